@@ -37,14 +37,11 @@ public final class StateMachine implements AutoCloseable {
     private final CheckpointWriter checkpoints;
     private final SnapshotStateView view;
     private final EntryState.Memory memory = new EntryState.Memory();
-    /** By the last entry that was applied. Apply thread. */
-    private SnapshotStateView.Applied newest;
 
     private StateMachine(RocksStore store) {
         this.store = store;
         this.checkpoints = new CheckpointWriter(store, FORMAT, StateMachine::position);
         this.view = new SnapshotStateView(store, memory.hashes());
-        this.newest = view.written();
     }
 
     /**
@@ -73,52 +70,46 @@ public final class StateMachine implements AutoCloseable {
         return new StateMachine(store);
     }
 
-    /** Applies one entry that no other follows at once. */
+    /** Applies one entry whose outcomes nobody waits for. */
     public ApplyResult apply(LogPosition position, Batch batch) {
-        return apply(position, batch, false, outcomes -> {});
+        return apply(position, batch, outcomes -> {});
     }
 
     /**
-     * Applies one entry: all commands in order. It is written as a whole, with the position.
+     * Applies one entry: all commands in order. From then on {@link #view()} sees it, as a whole.
      *
      * @param position must be above that of the entry before
-     * @param more whether another entry follows at once. Several may then be written as one, and {@link #view()} does not see this
-     *     one before.
      * @param decided is told the outcomes as soon as they are certain, which is before the tables have them
      */
-    public ApplyResult apply(LogPosition position, Batch batch, boolean more, Consumer<List<Outcome>> decided) {
+    public ApplyResult apply(LogPosition position, Batch batch, Consumer<List<Outcome>> decided) {
         if (batch.getFormat() < 1 || batch.getFormat() > BATCH_FORMAT) {
             throw new IllegalStateException("log entry of unknown format " + batch.getFormat() + " at " + position);
         }
-        LogPosition before = newest.position();
+        LogPosition before = view.applied();
         if (position.index() <= before.index() || position.term() < before.term()) {
             throw new IllegalStateException(position + " is not above " + before);
         }
-        long clockMs = Math.max(newest.clockMs(), batch.getTimeMs());
-        long epoch = batch.getEpoch() == 0 ? newest.epoch() : batch.getEpoch();
+        long clockMs = Math.max(view.clockMs(), batch.getTimeMs());
+        long epoch = batch.getEpoch() == 0 ? view.epoch() : batch.getEpoch();
         try (Transaction transaction = store.begin()) {
             EntryState.Entry entry = new EntryState.Entry(position, batch.getFormat(), epoch);
             EntryState state = new EntryState(transaction, entry, clockMs, memory);
             CommandApplier applier = new CommandApplier(state);
             List<Outcome> outcomes = new ArrayList<>(batch.getCommandsCount());
+            boolean ticked = false;
             for (Command command : batch.getCommandsList()) {
+                ticked |= command.hasTick();
                 outcomes.add(applier.apply(command));
             }
             decided.accept(List.copyOf(outcomes));
-            List<Effect> effects = state.commit(more);
-            newest = new SnapshotStateView.Applied(position, clockMs, epoch);
-            if (transaction.isWritten()) {
-                view.advance(newest, transaction.changed());
+            List<Effect> effects = state.commit();
+            // Keys and the backlog are read from what is written. And a disk's fault shows by the next tick.
+            if (ticked || transaction.hasChanged(Tables.PEERS)) {
+                store.flush();
             }
+            view.advance(new SnapshotStateView.Applied(position, clockMs, epoch), transaction.changed());
             return new ApplyResult(outcomes, effects);
         }
-    }
-
-    /** Writes entries that were applied and not written yet; says up to where the tables are then. Apply thread. */
-    public LogPosition finishRun() {
-        store.writeDeferred();
-        view.advance(newest, null);
-        return newest.position();
     }
 
     /** What the tables take. Any thread. */
@@ -139,11 +130,10 @@ public final class StateMachine implements AutoCloseable {
      * @param position position to name it by; not below the applied one (entries without commands may follow it)
      */
     public Checkpoint checkpoint(Path parent, LogPosition position) {
-        LogPosition applied = newest.position();
+        LogPosition applied = view.applied();
         if (position.index() < applied.index() || position.term() < applied.term()) {
             throw new IllegalArgumentException(position + " is below " + applied);
         }
-        finishRun();
         return checkpoints.write(parent, position);
     }
 

@@ -105,7 +105,7 @@ public interface StateView {
     Optional<ByteString> runningHash(long index);
 
     /**
-     * What waits for all peers together. Reads a row per peer.
+     * What waits for all peers together, as of the last tick or later. Reads a row per peer.
      *
      * @param peersMax looks at no more
      */

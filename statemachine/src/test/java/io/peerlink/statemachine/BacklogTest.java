@@ -31,24 +31,27 @@ final class BacklogTest {
         scenario.close();
     }
 
+    private Backlog afterTick(int peersMax) {
+        scenario.tick();
+        return scenario.view().backlog(peersMax);
+    }
+
     @Test
     void countsWhatIsNotConfirmedReceiptsIncluded() {
-        assertThat(scenario.view().backlog(ALL)).isEqualTo(new Backlog(0, 0, true));
+        assertThat(afterTick(ALL)).isEqualTo(new Backlog(0, 0, true));
 
         scenario.ask("alice", send("bob", "1", TTL_MS), send("bob", "2", TTL_MS), send("carol", "3", TTL_MS));
-        assertThat(scenario.view().backlog(ALL)).isEqualTo(new Backlog(3, 2, true));
+        assertThat(afterTick(ALL)).isEqualTo(new Backlog(3, 2, true));
 
         scenario.apply(advance("bob", 2));
-        assertThat(scenario.view().backlog(ALL))
-                .as("carol's message and alice's receipt")
-                .isEqualTo(new Backlog(2, 2, true));
+        assertThat(afterTick(ALL)).as("carol's message and alice's receipt").isEqualTo(new Backlog(2, 2, true));
     }
 
     @Test
     void looksAtNoMorePeersThanAllowed() {
         scenario.ask("alice", send("bob", "1", TTL_MS), send("carol", "2", TTL_MS));
 
-        assertThat(scenario.view().backlog(2)).isEqualTo(new Backlog(1, 1, false));
+        assertThat(afterTick(2)).isEqualTo(new Backlog(1, 1, false));
     }
 
     @Test

@@ -7,6 +7,11 @@ import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.InboxPage;
 import io.peerlink.statemachine.snapshot.Checkpoint;
+import io.peerlink.statemachine.state.RunningHash;
+import io.peerlink.statemachine.store.RocksStore;
+import io.peerlink.statemachine.view.SnapshotStateView;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +30,7 @@ final class ModelTest {
     private static final long LIVES = 40;
     private static final int BATCHES = 300;
     private static final int BATCHES_BETWEEN_LOOKS = 40;
-    private static final int RUN = 7;
+    private static final int BATCHES_HELD_BACK = 7;
 
     @TempDir
     Path directory;
@@ -38,7 +43,7 @@ final class ModelTest {
                 .toList();
     }
 
-    private void live(long seed) {
+    private void live(long seed) throws IOException {
         Path home = directory.resolve(Long.toString(seed));
         Model model = new Model();
         Generator generator = new Generator(seed, model);
@@ -46,21 +51,26 @@ final class ModelTest {
         List<Batch> log = new ArrayList<>();
         StateDigest digest;
         Checkpoint checkpoint = null;
-        try (StateMachine machine = StateMachine.open(home.resolve("live"), null)) {
+        RocksStore store = RocksStore.open(Files.createDirectories(home.resolve("live")));
+        try (StateMachine machine = StateMachine.over(store)) {
+            StateView tables = new SnapshotStateView(store, new RunningHash());
             ModelComparison comparison = new ModelComparison(model, machine.view());
             for (int i = 0; i < BATCHES; i++) {
                 Batch batch = generator.batch();
                 log.add(batch);
-                // The checkpoint must have what was deferred.
                 List<Outcome> decided = new ArrayList<>();
-                ApplyResult result = machine.apply(position(i), batch, i == checkpointAt, decided::addAll);
+                ApplyResult result = machine.apply(position(i), batch, decided::addAll);
                 assertThat(decided).isEqualTo(result.outcomes());
                 ApplyResult expected = model.apply(batch);
                 assertThat(unrolled(result, batch)).as("batch %d", i).isEqualTo(unrolled(expected, batch));
                 if (i == checkpointAt) {
                     checkpoint = machine.checkpoint(home.resolve("checkpoints"), position(i));
                 }
-                compareNewest(machine, result.effects());
+                // The machine's own view reads what the last entry brought from memory.
+                // In every other life seldom, as asking the tables writes what is held back.
+                if (seed % 2 == 0 || i % BATCHES_HELD_BACK == 0) {
+                    assertThat(pages(machine.view(), result.effects())).isEqualTo(pages(tables, result.effects()));
+                }
                 if (i % BATCHES_BETWEEN_LOOKS == 0 || i == BATCHES - 1) {
                     comparison.compareAll();
                 }
@@ -74,13 +84,6 @@ final class ModelTest {
             assertThat(replay(home.resolve("restored"), checkpoint, log, checkpointAt + 1))
                     .isEqualTo(digest);
         }
-    }
-
-    /** What the last entry brought is read from memory until a run ends, and then from the tables. */
-    private static void compareNewest(StateMachine machine, List<Effect> effects) {
-        List<InboxPage> newest = pages(machine.view(), effects);
-        machine.finishRun();
-        assertThat(newest).isEqualTo(pages(machine.view(), effects));
     }
 
     private static List<InboxPage> pages(StateView view, List<Effect> effects) {
@@ -98,15 +101,11 @@ final class ModelTest {
         return pages;
     }
 
-    /** As a follower does it: by the run. */
+    /** As on a follower: nobody reads meanwhile, so rows are held back for long. */
     private static StateDigest replay(Path live, @Nullable Checkpoint checkpoint, List<Batch> log, int from) {
         try (StateMachine machine = StateMachine.open(live, checkpoint)) {
             for (int i = from; i < log.size(); i++) {
-                boolean more = i % RUN != 0 && i < log.size() - 1;
-                ApplyResult result = machine.apply(position(i), log.get(i), more, outcomes -> {});
-                if (!more) {
-                    compareNewest(machine, result.effects());
-                }
+                machine.apply(position(i), log.get(i));
             }
             return machine.view().digest();
         }

@@ -2,12 +2,13 @@ package io.peerlink.server.raft;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.server.protocol.TermIndex;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a follower apply entries by the run. One by one they cost more: each time, code and rows have left the processor's caches,
- * and rows that each of them changes are written each time. Nobody waits for a follower; if its leader ends, it applies what is left
+ * Has a follower apply entries by the run. One by one they cost more: each time, code and rows have left the processor's caches.
+ * Nobody waits for a follower; if its leader ends, it applies what is left
  * while the votes are counted.
  *
  * <p>A run begins with a wait and takes all that is committed by then. What waits must be applied by the next leader first: so a
@@ -26,38 +27,20 @@ final class FollowerRuns {
     private long busyNanos;
     private volatile @Nullable Thread waiting;
 
-    /** What a run depends on. */
-    interface Log {
-        boolean isFollower();
-
-        /** Index of the last committed entry. */
-        long committed();
-
-        /** The entry's position; null if there is none. */
-        @Nullable TermIndex at(long index);
-    }
-
     /**
      * To be called before an entry is applied; waits for others if it begins a run.
      *
-     * @return whether the next one belongs to the same run, so that writing may be left to it. It is of the same term: before the
-     *     first entry of a leader everything is written.
+     * @param committed index of the last committed entry
      */
-    boolean leavesToNext(TermIndex entry, Log log) {
+    void await(long index, BooleanSupplier isFollower, LongSupplier committed) {
         waiting = Thread.currentThread();
         try {
-            if (!log.isFollower()) {
-                return false;
-            }
-            long index = entry.getIndex();
-            if (index > end) {
-                if (log.committed() - index < ENTRIES_AT_HAND) {
+            if (index > end && isFollower.getAsBoolean()) {
+                if (committed.getAsLong() - index < ENTRIES_AT_HAND) {
                     LockSupport.parkNanos(this, nextWait(System.nanoTime()));
                 }
-                end = log.committed();
+                end = committed.getAsLong();
             }
-            TermIndex next = index < end ? log.at(index + 1) : null;
-            return next != null && next.getTerm() == entry.getTerm();
         } finally {
             waiting = null;
         }

@@ -105,15 +105,14 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
-        boolean more = leavesToNext(entry);
+        awaitRun(entry.getIndex());
         long start = System.nanoTime();
         try {
             InFlight own = inFlight.find(entry.getStateMachineLogEntry());
             Batch batch = own != null ? own.batch() : InFlightBatches.parse(entry);
-            StateMachine machine = open();
             LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
-            ApplyResult result = machine.apply(position, batch, more, own != null ? own::decided : outcomes -> {});
-            advanceTo(machine.view().applied());
+            ApplyResult result = open().apply(position, batch, own != null ? own::decided : outcomes -> {});
+            updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
             listener.onApplied(result.effects());
             inFlight.written(entry.getStateMachineLogEntry(), result.outcomes());
             prepared.applied(entry.getStateMachineLogEntry().getLogData().size());
@@ -126,40 +125,13 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    /** Tells Ratis up to where the tables are written, which may be behind what was applied. */
-    private void advanceTo(LogPosition written) {
-        if (written.index() > getLastAppliedTermIndex().getIndex()) {
-            updateLastAppliedTermIndex(written.term(), written.index());
-        }
-    }
-
-    /** Of the division, as runs see it. */
-    private record DivisionLog(RaftServer.Division division) implements FollowerRuns.Log {
-        @Override
-        public boolean isFollower() {
-            return division.getInfo().isFollower();
-        }
-
-        @Override
-        public long committed() {
-            return division.getRaftLog().getLastCommittedIndex();
-        }
-
-        @Override
-        public @Nullable TermIndex at(long index) {
-            return division.getRaftLog().getTermIndex(index);
-        }
-    }
-
-    /** Whether an entry's rows may be written with those of the next one. */
-    private boolean leavesToNext(LogEntryProto entry) {
+    private void awaitRun(long index) {
         try {
-            return runs.leavesToNext(
-                    TermIndex.valueOf(entry), new DivisionLog(getServer().join().getDivision(getGroupId())));
+            RaftServer.Division division = getServer().join().getDivision(getGroupId());
+            runs.await(index, division.getInfo()::isFollower, division.getRaftLog()::getLastCommittedIndex);
         } catch (IOException e) {
             // The division is closing, and applies what it has.
             LOGGER.debug("no waiting for others", e);
-            return false;
         }
     }
 
@@ -168,28 +140,12 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
         runs.hurry();
     }
 
-    /** After an entry that is not for the state machine. Apply thread. */
-    @Override
-    public void notifyTermIndexUpdated(long term, long index) {
-        finishRun();
-        super.notifyTermIndexUpdated(term, index);
-    }
-
-    private void finishRun() {
-        try {
-            advanceTo(open().finishRun());
-        } catch (RuntimeException e) {
-            FatalFault.CANNOT_APPLY.halt("cannot write what was applied", e);
-        }
-    }
-
     /**
      * Apply thread. Announces the checkpoint that was prepared, which ends a little before what is applied now, or, if somebody
      * asked for everything, makes one of that.
      */
     @Override
     public long takeSnapshot() throws IOException {
-        finishRun();
         TermIndex applied = getLastAppliedTermIndex();
         if (applied.getIndex() < 0) {
             return -1;

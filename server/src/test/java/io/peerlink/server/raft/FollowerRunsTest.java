@@ -2,10 +2,9 @@ package io.peerlink.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class FollowerRunsTest {
@@ -13,58 +12,25 @@ final class FollowerRunsTest {
 
     private final FollowerRuns runs = new FollowerRuns();
 
-    /** One more entry is committed each time that somebody looks, so there is always a next one. */
-    private static final class Trickle implements FollowerRuns.Log {
-        private boolean follower = true;
-        private long committed = 10;
-        private long secondTerm = Long.MAX_VALUE;
-
-        @Override
-        public boolean isFollower() {
-            return follower;
-        }
-
-        @Override
-        public long committed() {
-            return committed++;
-        }
-
-        @Override
-        public @Nullable TermIndex at(long index) {
-            return index > committed ? null : TermIndex.valueOf(index < secondTerm ? 1 : 2, index);
-        }
-    }
-
-    private List<Boolean> apply(Trickle log, long from, int entries) {
-        List<Boolean> left = new ArrayList<>();
-        for (long index = from; index < from + entries; index++) {
-            TermIndex entry = log.at(index);
-            assertThat(entry).isNotNull();
-            if (entry != null) {
-                left.add(runs.leavesToNext(entry, log));
-            }
-        }
-        return left;
+    /** Those of the entries 8 to 14 that begin a run, if two more than the one in hand are always committed. */
+    private Set<Long> beginnings(boolean follower) {
+        Set<Long> looked = new TreeSet<>();
+        LongStream.rangeClosed(8, 14)
+                .forEach(index -> runs.await(index, () -> follower, () -> {
+                    looked.add(index);
+                    return index + 2;
+                }));
+        return looked;
     }
 
     @Test
     void aRunEndsHoweverSteadilyEntriesCome() {
-        // The first run takes what was committed after its wait: 11.
-        assertThat(apply(new Trickle(), 8, 6)).containsExactly(true, true, true, false, true, false);
+        assertThat(beginnings(true)).containsExactly(8L, 11L, 14L);
     }
 
     @Test
-    void everythingIsWrittenBeforeANewTerm() {
-        Trickle log = new Trickle();
-        log.secondTerm = 10;
-        assertThat(apply(log, 8, 4)).containsExactly(true, false, true, false);
-    }
-
-    @Test
-    void aLeaderWritesEachEntry() {
-        Trickle log = new Trickle();
-        log.follower = false;
-        assertThat(apply(log, 1, 3)).containsOnly(false);
+    void aLeaderWaitsForNoRun() {
+        assertThat(beginnings(false)).isEmpty();
     }
 
     private long waitAfter(double busy) {

@@ -136,12 +136,8 @@ public final class EntryState {
         return record == null ? NameKind.NAME_KIND_UNSPECIFIED : record.getKind();
     }
 
-    /**
-     * Writes everything together with the position, and tells what changed for whom.
-     *
-     * @param more whether another entry follows at once, so that writing may be deferred
-     */
-    public List<Effect> commit(boolean more) {
+    /** Commits everything together with the position, and tells what changed for whom. */
+    public List<Effect> commit() {
         messages.store();
         inboxes.store();
         sessions.store();
@@ -156,8 +152,7 @@ public final class EntryState {
                         .setClockMs(clockMs)
                         .setEpoch(entry.epoch())
                         .setChain(hashes.extend(entry.position(), changes))
-                        .build(),
-                more);
+                        .build());
         List<Effect> effects = new ArrayList<>(inboxes.effects());
         effects.addAll(hashes.takeComparisons());
         return effects;

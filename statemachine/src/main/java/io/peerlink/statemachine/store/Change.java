@@ -5,7 +5,7 @@ import com.google.protobuf.MessageLite;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of one row. Apply thread only, until the tables have it: then nothing changes any more. */
+/** What becomes of one row. Apply thread only, until its entry is committed: then nothing changes any more. */
 final class Change {
     private final RowKey key;
     private final @Nullable MessageLite value;

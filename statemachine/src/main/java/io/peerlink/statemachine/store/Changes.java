@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rows that are to be written. Most are only asked for by their keys, and come nearly in order: a hash table and one sort at the end
- * cost less than a tree, which is made for a table only if somebody asks for a row's neighbours. Apply thread only.
+ * cost less than a tree, which is made for a table only if somebody asks for a row's neighbours. Not thread-safe.
  */
 final class Changes {
     private static final NavigableMap<byte[], Change> NONE =

@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The changes of one entry as bytes, in table and key order: what is hashed is what is written. All rows lie in one array, one
- * behind the other, because a call for each costs more than its row: into RocksDB as well as for a checksum. Apply thread only.
+ * behind the other, because a call for each costs more than its row: into RocksDB as well as for a checksum. Not thread-safe.
  */
 final class EncodedChanges {
     /** Before each row: number of its table, lengths of key and value. */

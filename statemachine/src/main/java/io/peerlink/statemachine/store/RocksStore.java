@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,6 @@ import org.rocksdb.WriteOptions;
  * thread. Closing waits for open snapshots, because a native handle used after close kills the process.
  */
 public final class RocksStore implements AutoCloseable {
-    private static final int DEFERRED_BYTES_MAX = 1 << 20;
-
     private final ArrayDeque<AbstractNativeReference> handles = new ArrayDeque<>();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
     private final Map<ColumnFamily, ColumnFamilyHandle> families = new EnumMap<>(ColumnFamily.class);
@@ -43,11 +40,8 @@ public final class RocksStore implements AutoCloseable {
     private final WriteOptions writeOptions;
     private final ReadOptions readOptions;
     private final RowCache cache = new RowCache();
+    private final WriteBehind behind = new WriteBehind(this::write);
     private boolean closed;
-    /** Of entries that were applied and are not written yet. Apply thread. */
-    private @Nullable Changes deferred;
-
-    private int deferredBytes;
 
     private RocksStore(Path directory) {
         RocksDB.loadLibrary();
@@ -86,32 +80,48 @@ public final class RocksStore implements AutoCloseable {
 
     /** Begins the changes of one entry. */
     public Transaction begin() {
-        // Of this thread. Else it counts each comparison of keys, for nobody: a ninth of the time of applying.
-        db.setPerfLevel(PerfLevel.DISABLE);
-        return new Transaction(this, cache, readOptions, Optional.ofNullable(deferred));
+        return new Transaction(this, cache, readOptions, behind);
     }
 
-    /** The tables as of now. Close it on the same thread. */
+    /** Writes what is held back. Any thread; waits while RocksDB stalls its writers. */
+    public void flush() {
+        lockOpen();
+        try {
+            behind.flush();
+        } finally {
+            open.readLock().unlock();
+        }
+    }
+
+    /** The tables with all that was committed until now, after a {@link #flush}. Close it on the same thread. */
     public ReadSnapshot snapshot() {
+        flush();
+        return writtenSnapshot();
+    }
+
+    /** The tables without the entries that are held back: waits for no write. Close it on the same thread. */
+    public ReadSnapshot writtenSnapshot() {
+        lockOpen();
+        return new ReadSnapshot(this, db.getSnapshot());
+    }
+
+    private void lockOpen() {
         open.readLock().lock();
         if (closed) {
             open.readLock().unlock();
             throw new StoreException("database is closed");
         }
-        return new ReadSnapshot(this, db.getSnapshot());
     }
 
     /**
      * Writes everything to table files and links them into a directory that must not exist yet. Any thread; the apply thread
-     * may go on meanwhile. What is copied then ends with some entry, whole: no write ends within a transaction, and all families are
+     * may go on meanwhile. What is copied then ends with some entry, whole: writes hold whole entries, and all families are
      * flushed together.
      */
     public void copyTo(Path directory) {
-        open.readLock().lock();
+        lockOpen();
         try {
-            if (closed) {
-                throw new StoreException("database is closed");
-            }
+            behind.flush();
             run("checkpoint", () -> {
                 try (org.rocksdb.Checkpoint checkpoint = org.rocksdb.Checkpoint.create(db)) {
                     checkpoint.createCheckpoint(directory.toString());
@@ -156,11 +166,8 @@ public final class RocksStore implements AutoCloseable {
 
     /** What the database takes now. Any thread. */
     public StoreUse use() {
-        open.readLock().lock();
+        lockOpen();
         try {
-            if (closed) {
-                throw new StoreException("database is closed");
-            }
             return new StoreUse(
                     total("rocksdb.live-sst-files-size"),
                     total("rocksdb.cur-size-all-mem-tables"),
@@ -186,7 +193,11 @@ public final class RocksStore implements AutoCloseable {
         try {
             if (!closed) {
                 closed = true;
-                closeHandles();
+                try {
+                    behind.flush();
+                } finally {
+                    closeHandles();
+                }
             }
         } finally {
             open.writeLock().unlock();
@@ -211,34 +222,10 @@ public final class RocksStore implements AutoCloseable {
         open.readLock().unlock();
     }
 
-    /**
-     * Keeps changes for later, or writes them if nothing follows or they have become many.
-     *
-     * @param bytes what was added to them
-     * @return whether they are kept
-     */
-    boolean defer(Changes changes, int bytes, boolean more) {
-        deferred = changes;
-        deferredBytes += bytes;
-        if (more && deferredBytes < DEFERRED_BYTES_MAX) {
-            return true;
-        }
-        writeDeferred();
-        return false;
-    }
-
-    /** Writes what is deferred now. Apply thread. */
-    public void writeDeferred() {
-        Changes changes = deferred;
-        if (changes != null) {
-            deferred = null;
-            deferredBytes = 0;
-            write(changes.inOrder());
-        }
-    }
-
     /** Writes rows that know their bytes. */
-    void write(Map<ColumnFamily, Change[]> changes) {
+    private void write(Map<ColumnFamily, Change[]> changes) {
+        // Of this thread. Else it counts each comparison of keys, for nobody: a ninth of the time of applying.
+        db.setPerfLevel(PerfLevel.DISABLE);
         run("write", () -> {
             try (WriteBatch batch = new WriteBatch(
                     EncodedChanges.toBatch(changes, family -> handle(family).getID()))) {

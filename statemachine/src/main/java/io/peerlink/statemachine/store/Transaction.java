@@ -4,41 +4,38 @@ import com.google.protobuf.MessageLite;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksIterator;
 
 /**
- * Changes of one log entry over the stored tables. Reads see the changes; {@link #commit} writes them all at once. Values
- * stay decoded until then, so that commands of one entry share rows without parsing. Apply thread only; nothing else
- * writes to the database meanwhile, which is why iterators made at any point of the entry agree.
+ * Changes of one log entry over the stored tables. Reads see the changes; {@link #commit} hands them on all at once. Values
+ * stay decoded until then, so that commands of one entry share rows without parsing. Apply thread only. What others have written
+ * meanwhile is hidden by its overlay ({@link WriteBehind}), which is why iterators made at any point of the entry agree.
  */
 public final class Transaction implements Rows, AutoCloseable {
     private final RocksStore store;
     private final RowCache cache;
     private final ReadOptions options;
     private final IteratorPool iterators;
+    private final WriteBehind behind;
     /** Of this entry. */
     private final Changes own = new Changes();
-    /** What lies over the stored rows: that, and what entries before deferred. */
+    /** What lies over the stored rows: that, and what is held back of entries before. */
     private final Changes all;
 
     /** That of this entry, in order, once it is committed. */
     private Map<ColumnFamily, Change[]> changed = Map.of();
 
-    private boolean written;
-
-    /**
-     * @param deferred of entries before; this one's are added
-     */
-    Transaction(RocksStore store, RowCache cache, ReadOptions options, Optional<Changes> deferred) {
+    Transaction(RocksStore store, RowCache cache, ReadOptions options, WriteBehind behind) {
         this.store = store;
         this.cache = cache;
         this.options = options;
         this.iterators = new IteratorPool(store, options);
-        this.all = deferred.orElse(own);
+        this.behind = behind;
+        Changes overlay = behind.takeOverlay();
+        this.all = overlay == null ? own : overlay;
     }
 
     public <V extends MessageLite> void put(Table<V> table, byte[] key, V value) {
@@ -166,26 +163,20 @@ public final class Transaction implements Rows, AutoCloseable {
     }
 
     /**
-     * Ends the transaction and writes its changes as one batch, with those that were deferred before.
+     * Ends the transaction. Whoever reads from now on sees all of its changes.
      *
      * @param seal makes the last row from the checksums of all others of this entry, in order
-     * @param more whether another entry follows at once: then the changes may be deferred, and rows that both change are written once
      */
-    public <V extends MessageLite> void commit(Table<V> table, byte[] key, Function<byte[], V> seal, boolean more) {
+    public <V extends MessageLite> void commit(Table<V> table, byte[] key, Function<byte[], V> seal) {
         iterators.close();
         changed = own.inOrder();
         EncodedChanges encoded = EncodedChanges.of(changed);
         Change[] last = {new Change(new RowKey(key), seal.apply(encoded.checksums()))};
         remember(changed);
-        EncodedChanges.of(Map.of(table.family(), last));
-        if (all == own && !more) {
-            changed.put(table.family(), last);
-            store.write(changed);
-            written = true;
-        } else {
-            all.put(table.family(), last[0]);
-            written = !store.defer(all, encoded.bytes(), more);
-        }
+        EncodedChanges sealed = EncodedChanges.of(Map.of(table.family(), last));
+        changed.put(table.family(), last);
+        all.put(table.family(), last[0]);
+        behind.add(changed, encoded.bytes() + sealed.bytes(), all);
     }
 
     private void remember(Map<ColumnFamily, Change[]> changes) {
@@ -201,14 +192,14 @@ public final class Transaction implements Rows, AutoCloseable {
         }
     }
 
-    /** What this entry changed. Only if the tables have it: it may grow before. Then for any thread. */
-    public Rows changed() {
-        return new ChangedRows(changed);
+    /** Whether this entry, once it is committed, changed a row of the table. */
+    public boolean hasChanged(Table<?> table) {
+        return changed.containsKey(table.family());
     }
 
-    /** Whether the tables have the changes. */
-    public boolean isWritten() {
-        return written;
+    /** What this entry changed. Once it is committed, and then for any thread. */
+    public Rows changed() {
+        return new ChangedRows(changed);
     }
 
     @Override

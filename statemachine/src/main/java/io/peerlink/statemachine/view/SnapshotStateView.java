@@ -45,18 +45,13 @@ public final class SnapshotStateView implements StateView {
     }
 
     /**
-     * Called by the apply thread when the tables have an entry's changes.
+     * Called by the apply thread when an entry is committed.
      *
-     * @param changed what the last entry changed; null: not known
+     * @param changed what it changed
      */
-    public void advance(Applied written, @Nullable Rows changed) {
+    public void advance(Applied entry, Rows changed) {
         newest = changed;
-        applied = written;
-    }
-
-    /** Up to where the tables are written. */
-    public Applied written() {
-        return applied;
+        applied = entry;
     }
 
     @Override
@@ -150,7 +145,7 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Optional<PeerKeysView> peerKeys(String peer) {
-        return ask(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
+        return askWritten(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
                 .map(record -> new PeerKeysView(
                         record.getPublicKey(), record.getEncryptionKey(), record.getEncryptionKeySignature())));
     }
@@ -162,12 +157,19 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Backlog backlog(int peersMax) {
-        return ask(rows -> BacklogReader.read(rows, peersMax));
+        return askWritten(rows -> BacklogReader.read(rows, peersMax));
     }
 
     @Override
     public StateDigest digest() {
         return ask(DigestReader::digest);
+    }
+
+    /** For those who must not wait while RocksDB stalls its writers: attaching sessions, and the metrics that tell of it. */
+    private <T> T askWritten(Function<ReadSnapshot, T> question) {
+        try (ReadSnapshot rows = store.writtenSnapshot()) {
+            return question.apply(rows);
+        }
     }
 
     private <T> T ask(Function<ReadSnapshot, T> question) {

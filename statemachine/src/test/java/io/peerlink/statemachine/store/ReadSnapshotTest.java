@@ -34,7 +34,7 @@ final class ReadSnapshotTest {
         try (Transaction transaction = store.begin()) {
             ByteString bytes = ByteString.copyFrom(new byte[] {(byte) 0xFF});
             transaction.put(STORED, KEY, BytesValue.of(bytes));
-            transaction.commit(SEAL, KEY, changes -> BytesValue.of(ByteString.copyFrom(changes)), false);
+            transaction.commit(SEAL, KEY, changes -> BytesValue.of(ByteString.copyFrom(changes)));
         }
         snapshot = store.snapshot();
     }

@@ -56,6 +56,7 @@ final class TransactionTest {
     private static void live(
             RocksStore store, Table<ConversationRecord> table, NavigableMap<Long, Long> expected, Random random) {
         for (int entry = 0; entry < 10; entry++) {
+            NavigableMap<Long, Long> committed = new TreeMap<>(expected);
             try (Transaction transaction = store.begin()) {
                 for (int step = 0; step < 30; step++) {
                     long key = random.nextInt(KEYS);
@@ -68,12 +69,23 @@ final class TransactionTest {
                         transaction.put(table, key(key), record(value));
                     }
                     compare(transaction, table, expected, random);
+                    // Has what was held back written under the transaction's iterators.
+                    if (random.nextInt(100) == 0) {
+                        compareSnapshot(store, table, committed, random);
+                    }
                 }
-                transaction.commit(SEAL, key(0), changes -> record(0), false);
+                transaction.commit(SEAL, key(0), changes -> record(0));
             }
-            try (ReadSnapshot snapshot = store.snapshot()) {
-                compare(snapshot, table, expected, random);
+            if (random.nextInt(4) == 0) {
+                compareSnapshot(store, table, expected, random);
             }
+        }
+    }
+
+    private static void compareSnapshot(
+            RocksStore store, Table<ConversationRecord> table, NavigableMap<Long, Long> expected, Random random) {
+        try (ReadSnapshot snapshot = store.snapshot()) {
+            compare(snapshot, table, expected, random);
         }
     }
 
@@ -84,7 +96,7 @@ final class TransactionTest {
                 for (long key = 0; key < 10; key++) {
                     transaction.put(TABLE, key(key), record(key));
                 }
-                transaction.commit(SEAL, key(0), changes -> record(0), false);
+                transaction.commit(SEAL, key(0), changes -> record(0));
             }
             try (Transaction transaction = store.begin()) {
                 List<Long> seen = new ArrayList<>();

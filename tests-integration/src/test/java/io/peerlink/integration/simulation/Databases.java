@@ -135,7 +135,7 @@ public final class Databases implements AutoCloseable {
                     return true;
                 });
             }
-            changes.commit(Tables.APPLIED, Tables.appliedKey(), hash -> applied, false);
+            changes.commit(Tables.APPLIED, Tables.appliedKey(), hash -> applied);
         }
     }
 
