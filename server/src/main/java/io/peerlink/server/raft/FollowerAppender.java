@@ -11,15 +11,18 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
-import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.AwaitForSignal;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the log to one follower: Ratis' way over gRPC with a saving and three cures.
+ * Sends the log to one follower: Ratis' way over gRPC with a saving and four cures.
  *
- * <p><b>Fewer calls.</b> A follower that the majority can do without ({@link SpareFollowers}) gets what is new every {@value #PACE_MS} ms
- * at most, several entries at once: what an entry costs both ends is mostly the same for one and for ten.
+ * <p><b>Fewer calls.</b> A follower that the majority can do without ({@link SpareFollowers}) gets many entries at once ({@link SparePace}).
+ * Meanwhile its appender rests: new entries do not wake it, and every {@value #LOOK_MS} ms it looks whether it is needed.
+ *
+ * <p><b>No wake-up is lost</b> ({@link KeptSignal}).
  *
  * <p><b>No spinning</b> when a follower is gone.
  *
@@ -37,12 +40,10 @@ import org.slf4j.LoggerFactory;
  */
 final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.Follower {
     private static final Logger LOGGER = LoggerFactory.getLogger(FollowerAppender.class);
-    /** Short beside an election, long beside what it takes to commit an entry. */
-    static final long PACE_MS = 10;
+    /** How much later than another one a resting appender notices that it is needed. */
+    private static final long LOOK_MS = 5;
     /** Who has not answered for longer does not keep up, or there is so little to send that nothing is won. */
     private static final long ANSWER_MS = 10;
-    /** Who lacks more is catching up, and not made to wait. */
-    private static final long LACKS_MAX = 100;
     /** An answer is neither awaited nor taken note of for some microseconds: other threads than the heartbeats' see to it. */
     private static final long LOST_MS = 20;
 
@@ -50,6 +51,10 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
 
     private final SpareFollowers spares;
     private final LeadershipProof proof;
+    private final SparePace pace = new SparePace();
+    private final KeptSignal signal = new KeptSignal();
+    /** Set by the appender thread before it looks at the log for the last time and waits. */
+    private volatile boolean resting;
     /** The number of the first request whose answer somebody waits for. */
     private volatile long asked;
     /** The last entry that was sent, if it is not confirmed and no answer to it is awaited; else {@link #NONE}. As of the last heartbeat. */
@@ -125,11 +130,36 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
     }
 
     @Override
-    public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) throws RaftLogIOException {
-        sending = callId;
-        if (heartbeat || !isAnswerLost()) {
-            return super.newAppendEntriesRequest(callId, heartbeat);
+    public AwaitForSignal getEventAwaitForSignal() {
+        return signal;
+    }
+
+    @Override
+    public void notifyLogAppender() {
+        if (!resting || getHeartbeatWaitTimeMs() <= 0) {
+            super.notifyLogAppender();
         }
+    }
+
+    /** Null: there is nothing to send now. */
+    @Override
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+            throws RaftLogIOException {
+        sending = callId;
+        if (!heartbeat && isAnswerLost()) {
+            return repeatUnanswered(callId);
+        }
+        if (mayRest()) {
+            return null;
+        }
+        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        if (request != null && request.getEntriesCount() > 0) {
+            pace.sent(System.nanoTime(), request.getEntriesCount(), request.getSerializedSize());
+        }
+        return request;
+    }
+
+    private AppendEntriesRequestProto repeatUnanswered(long callId) throws RaftLogIOException {
         long last = unanswered;
         unanswered = NONE;
         // Its answer confirms everything before it, too. What Ratis counts as sent stays as it is.
@@ -144,16 +174,9 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
                 && follower.getMatchIndex() >= getRaftLog().getLastCommittedIndex();
     }
 
-    /** How long Ratis is to wait before it sends again. It asks with what it will send in hand, so entries wait for up to two paces. */
-    @Override
-    protected TimeDuration getRemainingWaitTime() {
-        long left = PACE_MS - getFollower().getLastRpcSendTime().elapsedTimeMs();
-        return left > 0 && mayBeLate() ? TimeDuration.valueOf(left, TimeUnit.MILLISECONDS) : TimeDuration.ZERO;
-    }
-
-    private boolean mayBeLate() {
-        if (getHeartbeatWaitTimeMs() <= 0
-                || getRaftLog().getNextIndex() - getFollower().getMatchIndex() > LACKS_MAX) {
+    private boolean mayRest() {
+        long unsent = getRaftLog().getNextIndex() - getFollower().getNextIndex();
+        if (getHeartbeatWaitTimeMs() <= 0 || !pace.mayWait(System.nanoTime(), unsent)) {
             return false;
         }
         RaftConfiguration routers = getServer().getRaftConf();
@@ -171,6 +194,10 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
      */
     @Override
     public long getWaitTimeMs() {
+        resting = mayRest();
+        if (resting) {
+            return LOOK_MS;
+        }
         long wait = super.getWaitTimeMs();
         if (!hasAppendEntries()) {
             wait = Math.max(wait, getHeartbeatWaitTimeMs());
