@@ -51,7 +51,7 @@ public final class CommandBatcher implements AutoCloseable {
     /** What a waiting command costs beside its bytes. */
     private static final int COMMAND_OVERHEAD_BYTES = 200;
     /** So many waiting bytes are worth an entry of their own beside others that are under way. */
-    static final int COMPANY_BYTES = 16 * 1024;
+    static final int COMPANY_BYTES = 64 * 1024;
     /** How many readers are looked at when an entry has its outcome; the next ones at the next. */
     private static final int READERS_PER_ENTRY = 64;
 
