@@ -91,25 +91,24 @@ public final class StateMachine implements AutoCloseable {
         }
         long clockMs = Math.max(view.clockMs(), batch.getTimeMs());
         long epoch = batch.getEpoch() == 0 ? view.epoch() : batch.getEpoch();
-        try (Transaction transaction = store.begin()) {
-            EntryState.Entry entry = new EntryState.Entry(position, batch.getFormat(), epoch);
-            EntryState state = new EntryState(transaction, entry, clockMs, memory);
-            CommandApplier applier = new CommandApplier(state);
-            List<Outcome> outcomes = new ArrayList<>(batch.getCommandsCount());
-            boolean ticked = false;
-            for (Command command : batch.getCommandsList()) {
-                ticked |= command.hasTick();
-                outcomes.add(applier.apply(command));
-            }
-            decided.accept(List.copyOf(outcomes));
-            List<Effect> effects = state.commit();
-            // Keys and the backlog are read from what is written. And a disk's fault shows by the next tick.
-            if (ticked || transaction.hasChanged(Tables.PEERS)) {
-                store.flush();
-            }
-            view.advance(new SnapshotStateView.Applied(position, clockMs, epoch), transaction.changed());
-            return new ApplyResult(outcomes, effects);
+        Transaction transaction = store.begin();
+        EntryState.Entry entry = new EntryState.Entry(position, batch.getFormat(), epoch);
+        EntryState state = new EntryState(transaction, entry, clockMs, memory);
+        CommandApplier applier = new CommandApplier(state);
+        List<Outcome> outcomes = new ArrayList<>(batch.getCommandsCount());
+        boolean ticked = false;
+        for (Command command : batch.getCommandsList()) {
+            ticked |= command.hasTick();
+            outcomes.add(applier.apply(command));
         }
+        decided.accept(List.copyOf(outcomes));
+        List<Effect> effects = state.commit();
+        // Keys and the backlog are read from what is written. And a disk's fault shows by the next tick.
+        if (ticked || transaction.hasChanged(Tables.PEERS)) {
+            store.flush();
+        }
+        view.advance(new SnapshotStateView.Applied(position, clockMs, epoch), transaction.changed());
+        return new ApplyResult(outcomes, effects);
     }
 
     /** What the tables take. Any thread. */

@@ -7,18 +7,16 @@ import java.util.NavigableMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksIterator;
 
 /**
  * Changes of one log entry over the stored tables. Reads see the changes; {@link #commit} hands them on all at once. Values
  * stay decoded until then, so that commands of one entry share rows without parsing. Apply thread only. What others have written
  * meanwhile is hidden by its overlay ({@link WriteBehind}), which is why iterators made at any point of the entry agree.
  */
-public final class Transaction implements Rows, AutoCloseable {
+public final class Transaction implements Rows {
     private final RocksStore store;
     private final RowCache cache;
     private final ReadOptions options;
-    private final IteratorPool iterators;
     private final WriteBehind behind;
     /** Of this entry. */
     private final Changes own = new Changes();
@@ -32,7 +30,6 @@ public final class Transaction implements Rows, AutoCloseable {
         this.store = store;
         this.cache = cache;
         this.options = options;
-        this.iterators = new IteratorPool(store, options);
         this.behind = behind;
         Changes overlay = behind.takeOverlay();
         this.all = overlay == null ? own : overlay;
@@ -86,11 +83,15 @@ public final class Transaction implements Rows, AutoCloseable {
             return exact;
         }
         NavigableMap<byte[], Change> changed = all.tree(table.family());
-        RocksIterator iterator = iterators.take(table.family());
-        try {
-            iterator.seekForPrev(key);
-            byte[] stored = IteratorPool.isValid(iterator) ? iterator.key() : null;
-            Map.Entry<byte[], Change> change = changed.floorEntry(key);
+        Map.Entry<byte[], Change> change = changed.floorEntry(key);
+        // Below a row that is not written yet, RocksDB may have nothing but deleted ones.
+        byte[] bound = change != null
+                        && change.getValue().value() != null
+                        && Arrays.compareUnsigned(change.getKey(), lowest) > 0
+                ? change.getKey()
+                : lowest;
+        try (StoredRange range = stored(table).descending(bound, key)) {
+            byte[] stored = range.key();
             while (stored != null || change != null) {
                 int order = stored == null ? 1 : change == null ? -1 : Arrays.compareUnsigned(change.getKey(), stored);
                 byte[] greater = order >= 0 && change != null ? change.getKey() : stored;
@@ -98,21 +99,18 @@ public final class Transaction implements Rows, AutoCloseable {
                     return null;
                 }
                 if (order < 0 || change == null) {
-                    return new Row<>(greater, table.decode(iterator.value()));
+                    return new Row<>(greater, table.decode(range.value()));
                 }
                 MessageLite value = change.getValue().value();
                 if (value != null) {
                     return new Row<>(greater, table.cast(value));
                 }
                 if (order == 0) {
-                    iterator.prev();
-                    stored = IteratorPool.isValid(iterator) ? iterator.key() : null;
+                    stored = range.next();
                 }
                 change = changed.lowerEntry(greater);
             }
             return null;
-        } finally {
-            iterators.giveBack(table.family(), iterator);
         }
     }
 
@@ -131,10 +129,8 @@ public final class Transaction implements Rows, AutoCloseable {
     }
 
     private <V extends MessageLite> void scanStored(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor) {
-        RocksIterator iterator = iterators.take(table.family());
-        try {
-            iterator.seek(from);
-            byte[] stored = keyBelow(iterator, end);
+        try (StoredRange range = stored(table).ascending(from, end)) {
+            byte[] stored = range.key();
             Map.Entry<byte[], Change> change = all.tree(table.family()).ceilingEntry(from);
             while (true) {
                 if (change != null && Arrays.compareUnsigned(change.getKey(), end) >= 0) {
@@ -146,19 +142,16 @@ public final class Transaction implements Rows, AutoCloseable {
                 int order = stored == null ? -1 : change == null ? 1 : Arrays.compareUnsigned(change.getKey(), stored);
                 byte[] least = order <= 0 && change != null ? change.getKey() : stored;
                 MessageLite value =
-                        order <= 0 && change != null ? change.getValue().value() : table.decode(iterator.value());
+                        order <= 0 && change != null ? change.getValue().value() : table.decode(range.value());
                 if (least == null || (value != null && !visitor.visit(new Row<>(least, table.cast(value))))) {
                     return;
                 }
                 if (order >= 0) {
-                    iterator.next();
-                    stored = keyBelow(iterator, end);
+                    stored = range.next();
                 }
                 // Looked up anew: the visitor may have changed the table.
                 change = all.tree(table.family()).higherEntry(least);
             }
-        } finally {
-            iterators.giveBack(table.family(), iterator);
         }
     }
 
@@ -168,7 +161,6 @@ public final class Transaction implements Rows, AutoCloseable {
      * @param seal makes the last row from the checksums of all others of this entry, in order
      */
     public <V extends MessageLite> void commit(Table<V> table, byte[] key, Function<byte[], V> seal) {
-        iterators.close();
         changed = own.inOrder();
         EncodedChanges encoded = EncodedChanges.of(changed);
         Change[] last = {new Change(new RowKey(key), seal.apply(encoded.checksums()))};
@@ -202,16 +194,7 @@ public final class Transaction implements Rows, AutoCloseable {
         return new ChangedRows(changed);
     }
 
-    @Override
-    public void close() {
-        iterators.close();
-    }
-
-    private static byte @Nullable [] keyBelow(RocksIterator iterator, byte[] end) {
-        if (!IteratorPool.isValid(iterator)) {
-            return null;
-        }
-        byte[] key = iterator.key();
-        return Arrays.compareUnsigned(key, end) < 0 ? key : null;
+    private StoredRange.Source stored(Table<?> table) {
+        return new StoredRange.Source(store, table.family(), null);
     }
 }

@@ -57,25 +57,24 @@ final class TransactionTest {
             RocksStore store, Table<ConversationRecord> table, NavigableMap<Long, Long> expected, Random random) {
         for (int entry = 0; entry < 10; entry++) {
             NavigableMap<Long, Long> committed = new TreeMap<>(expected);
-            try (Transaction transaction = store.begin()) {
-                for (int step = 0; step < 30; step++) {
-                    long key = random.nextInt(KEYS);
-                    if (random.nextInt(5) < 2) {
-                        expected.remove(key);
-                        transaction.delete(table, key(key));
-                    } else {
-                        long value = random.nextInt(1_000);
-                        expected.put(key, value);
-                        transaction.put(table, key(key), record(value));
-                    }
-                    compare(transaction, table, expected, random);
-                    // Has what was held back written under the transaction's iterators.
-                    if (random.nextInt(100) == 0) {
-                        compareSnapshot(store, table, committed, random);
-                    }
+            Transaction transaction = store.begin();
+            for (int step = 0; step < 30; step++) {
+                long key = random.nextInt(KEYS);
+                if (random.nextInt(5) < 2) {
+                    expected.remove(key);
+                    transaction.delete(table, key(key));
+                } else {
+                    long value = random.nextInt(1_000);
+                    expected.put(key, value);
+                    transaction.put(table, key(key), record(value));
                 }
-                transaction.commit(SEAL, key(0), changes -> record(0));
+                compare(transaction, table, expected, random);
+                // Has what was held back written under the transaction's iterators.
+                if (random.nextInt(100) == 0) {
+                    compareSnapshot(store, table, committed, random);
+                }
             }
+            transaction.commit(SEAL, key(0), changes -> record(0));
             if (random.nextInt(4) == 0) {
                 compareSnapshot(store, table, expected, random);
             }
@@ -92,23 +91,21 @@ final class TransactionTest {
     @Test
     void seesItsOwnDeletionsDuringAScan() {
         try (RocksStore store = RocksStore.open(directory)) {
-            try (Transaction transaction = store.begin()) {
-                for (long key = 0; key < 10; key++) {
-                    transaction.put(TABLE, key(key), record(key));
-                }
-                transaction.commit(SEAL, key(0), changes -> record(0));
+            Transaction transaction = store.begin();
+            for (long key = 0; key < 10; key++) {
+                transaction.put(TABLE, key(key), record(key));
             }
-            try (Transaction transaction = store.begin()) {
-                List<Long> seen = new ArrayList<>();
-                transaction.scan(TABLE, key(0), key(10), row -> {
-                    seen.add(row.lastNumber());
-                    transaction.delete(TABLE, row.key());
-                    transaction.delete(TABLE, key(row.lastNumber() + 1));
-                    return true;
-                });
-                assertThat(seen).containsExactly(0L, 2L, 4L, 6L, 8L);
-                assertThat(transaction.ceiling(TABLE, key(0), key(10))).isNull();
-            }
+            transaction.commit(SEAL, key(0), changes -> record(0));
+            Transaction second = store.begin();
+            List<Long> seen = new ArrayList<>();
+            second.scan(TABLE, key(0), key(10), row -> {
+                seen.add(row.lastNumber());
+                second.delete(TABLE, row.key());
+                second.delete(TABLE, key(row.lastNumber() + 1));
+                return true;
+            });
+            assertThat(seen).containsExactly(0L, 2L, 4L, 6L, 8L);
+            assertThat(second.ceiling(TABLE, key(0), key(10))).isNull();
         }
     }
 

@@ -76,9 +76,8 @@ final class WriteBehindTest {
     void anEntryThatBreaksOffLeavesNoTrace() {
         try (RocksStore store = RocksStore.open(directory)) {
             count(store);
-            try (Transaction broken = store.begin()) {
-                broken.put(TABLE, KEY, Int64Value.of(99));
-            }
+            Transaction broken = store.begin();
+            broken.put(TABLE, KEY, Int64Value.of(99));
 
             assertThat(count(store)).isEqualTo(2);
         }
@@ -111,12 +110,11 @@ final class WriteBehindTest {
     }
 
     private static long count(RocksStore store) {
-        try (Transaction transaction = store.begin()) {
-            Int64Value next = Int64Value.of(value(transaction, TABLE) + 1);
-            transaction.put(TABLE, KEY, next);
-            transaction.commit(SEAL, KEY, changes -> next);
-            return next.getValue();
-        }
+        Transaction transaction = store.begin();
+        Int64Value next = Int64Value.of(value(transaction, TABLE) + 1);
+        transaction.put(TABLE, KEY, next);
+        transaction.commit(SEAL, KEY, changes -> next);
+        return next.getValue();
     }
 
     private static long value(Rows rows, Table<Int64Value> table) {

@@ -126,8 +126,8 @@ public final class Databases implements AutoCloseable {
     }
 
     private static void clear(RocksStore store, List<ColumnFamily> families, AppliedRecord applied) {
-        try (Transaction changes = store.begin();
-                ReadSnapshot rows = store.snapshot()) {
+        Transaction changes = store.begin();
+        try (ReadSnapshot rows = store.snapshot()) {
             for (ColumnFamily family : families) {
                 Table<?> table = new Table<>(family, AppliedRecord.parser());
                 rows.scanRaw(family, new byte[0], (key, value) -> {

@@ -1,0 +1,100 @@
+package io.peerlink.statemachine.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Empty;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/** A read passes no rows that were deleted outside of what it asks for. By RocksDB's own count, not by a clock. */
+final class StoredRangeTest {
+    private static final Table<Empty> TABLE = new Table<>(ColumnFamily.OUTCOMES, Empty.parser());
+    private static final Table<Empty> SEAL = new Table<>(ColumnFamily.APPLIED, Empty.parser());
+    private static final Empty ROW = Empty.getDefaultInstance();
+    private static final int DELETED = 1_000;
+    private static final byte[] BOB = KeyCodec.prefix("bob");
+    private static final byte[] BEHIND_BOB = KeyCodec.endOf(BOB);
+
+    @TempDir
+    Path directory;
+
+    private RocksStore store;
+    /** Counts belong to the thread; any database tells them. */
+    private RocksDB counting;
+
+    @BeforeEach
+    void deleteRowsOnBothSidesOfBob(@TempDir Path other) throws RocksDBException {
+        store = RocksStore.open(directory);
+        counting = RocksDB.open(other.toString());
+        commit(transaction -> {
+            for (int i = 0; i < DELETED; i++) {
+                transaction.delete(TABLE, KeyCodec.numbered("alice", i));
+                transaction.delete(TABLE, KeyCodec.numbered("carol", i));
+            }
+        });
+        store.flush();
+    }
+
+    @AfterEach
+    void close() {
+        counting.setPerfLevel(PerfLevel.DISABLE);
+        counting.close();
+        store.close();
+    }
+
+    @Test
+    void transactionPassesNothingOfTheNeighbours() {
+        assertStaysWithBob(store.begin());
+    }
+
+    @Test
+    void snapshotPassesNothingOfTheNeighbours() {
+        try (ReadSnapshot snapshot = store.snapshot()) {
+            assertStaysWithBob(snapshot);
+        }
+    }
+
+    @Test
+    void rowThatIsHeldBackIsFoundWithoutThoseDeletedBeforeIt() {
+        byte[] carol = KeyCodec.prefix("carol");
+        commit(transaction -> transaction.put(TABLE, KeyCodec.append(carol, DELETED), ROW));
+        Transaction next = store.begin();
+
+        assertThat(passedBy(() -> assertThat(next.floorKey(TABLE, carol, KeyCodec.append(carol, DELETED + 1)))
+                        .isEqualTo(KeyCodec.append(carol, DELETED))))
+                .isZero();
+    }
+
+    private void assertStaysWithBob(Rows rows) {
+        assertThat(passedBy(() -> rows.ceiling(TABLE, KeyCodec.prefix("alice"), BEHIND_BOB)))
+                .as("what is asked for is passed, and counted")
+                .isEqualTo(DELETED);
+        assertThat(passedBy(() -> rows.ceiling(TABLE, BOB, BEHIND_BOB))).isZero();
+        assertThat(passedBy(() -> rows.floor(TABLE, BOB, KeyCodec.append(BOB, 1))))
+                .isZero();
+        assertThat(passedBy(() -> rows.floorKey(TABLE, BOB, KeyCodec.append(BOB, 1))))
+                .isZero();
+    }
+
+    private long passedBy(Runnable read) {
+        counting.setPerfLevel(PerfLevel.ENABLE_COUNT);
+        PerfContext counts = counting.getPerfContext();
+        counts.reset();
+        read.run();
+        return counts.getInternalDeleteSkippedCount();
+    }
+
+    private void commit(Consumer<Transaction> changes) {
+        Transaction transaction = store.begin();
+        changes.accept(transaction);
+        transaction.commit(SEAL, BOB, checksums -> ROW);
+    }
+}
