@@ -42,8 +42,7 @@ public final class Endings {
     public static List<Ending> within(
             Rows rows, String conversation, String peer, long first, long last, int endingsMax) {
         List<Ending> endings = new ArrayList<>();
-        byte[] prefix = KeyCodec.prefix(conversation, peer);
-        rows.scan(Tables.ENDINGS, KeyCodec.append(prefix, first), KeyCodec.endOf(prefix), row -> {
+        rows.scanFrom(Tables.ENDINGS, KeyCodec.prefix(conversation, peer), first, row -> {
             if (row.value().getFirstSequence() > last) {
                 return false;
             }

@@ -43,10 +43,15 @@ public final class Forgetting {
     /** Visits a peer's rows, keyed by a sequence below {@code end}. */
     <V extends MessageLite> void visit(
             Transaction transaction, Table<V> table, String peer, long end, Consumer<Row<V>> visitor) {
-        byte[] prefix = KeyCodec.prefix(conversation, peer);
-        byte[] from = KeyCodec.append(prefix, first);
+        long below = Math.min(last + 1, end);
+        if (first >= below) {
+            return;
+        }
         long before = rows;
-        transaction.scan(table, from, KeyCodec.append(prefix, Math.min(last + 1, end)), row -> {
+        transaction.scanFrom(table, KeyCodec.prefix(conversation, peer), first, row -> {
+            if (row.lastNumber() >= below) {
+                return false;
+            }
             visitor.accept(row);
             rows++;
             if (rows - before == shareRows) {

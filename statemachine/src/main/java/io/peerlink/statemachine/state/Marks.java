@@ -19,9 +19,7 @@ public record Marks(Table<MarkRecord> table) {
 
     /** The highest sequence passed; 0 for none. */
     public long watermark(Rows rows, String conversation, String peer) {
-        byte[] prefix = KeyCodec.prefix(conversation, peer);
-        var row = rows.floor(table, prefix, KeyCodec.append(prefix, Long.MAX_VALUE));
-        return row == null ? 0 : row.lastNumber();
+        return rows.lastNumber(table, KeyCodec.prefix(conversation, peer));
     }
 
     /** When the message was passed over, if it was. */

@@ -40,6 +40,7 @@ public final class RocksStore implements AutoCloseable {
     private final WriteOptions writeOptions;
     private final ReadOptions readOptions;
     private final RowCache cache = new RowCache();
+    private final LastNumbers lastNumbers = new LastNumbers();
     private final WriteBehind behind = new WriteBehind(this::write);
     private boolean closed;
 
@@ -80,7 +81,7 @@ public final class RocksStore implements AutoCloseable {
 
     /** Begins the changes of one entry. */
     public Transaction begin() {
-        return new Transaction(this, cache, readOptions, behind);
+        return new Transaction(this, cache, lastNumbers, readOptions, behind);
     }
 
     /** Writes what is held back. Any thread; waits while RocksDB stalls its writers. */

@@ -3,7 +3,6 @@ package io.peerlink.statemachine.store;
 import com.google.protobuf.MessageLite;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,21 +29,21 @@ final class RowCache {
     /** Together with the above at most 9 MiB as stored. */
     private static final int ROW_BYTES_MAX = 512;
 
-    private final Map<ColumnFamily, LeastLatelyUsed> tables = new EnumMap<>(ColumnFamily.class);
+    private final Map<ColumnFamily, Map<RowKey, MessageLite>> tables = new EnumMap<>(ColumnFamily.class);
 
     RowCache() {
-        KEPT.forEach(family -> tables.put(family, new LeastLatelyUsed()));
+        KEPT.forEach(family -> tables.put(family, new LeastLatelyUsed<>(ROWS_PER_TABLE_MAX)));
     }
 
     /** The stored row, or null if it is not kept here. */
     @Nullable MessageLite get(ColumnFamily family, RowKey key) {
-        LeastLatelyUsed rows = tables.get(family);
+        Map<RowKey, MessageLite> rows = tables.get(family);
         return rows == null ? null : rows.get(key);
     }
 
     /** Takes note of a stored row. */
     void put(ColumnFamily family, RowKey key, MessageLite value) {
-        LeastLatelyUsed rows = tables.get(family);
+        Map<RowKey, MessageLite> rows = tables.get(family);
         if (rows != null) {
             if (value.getSerializedSize() <= ROW_BYTES_MAX) {
                 rows.put(key, value);
@@ -56,22 +55,9 @@ final class RowCache {
 
     /** Takes note of a deletion. */
     void remove(ColumnFamily family, RowKey key) {
-        LeastLatelyUsed rows = tables.get(family);
+        Map<RowKey, MessageLite> rows = tables.get(family);
         if (rows != null) {
             rows.remove(key);
-        }
-    }
-
-    private static final class LeastLatelyUsed extends LinkedHashMap<RowKey, MessageLite> {
-        private static final long serialVersionUID = 1;
-
-        LeastLatelyUsed() {
-            super(16, 0.75f, true);
-        }
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<RowKey, MessageLite> eldest) {
-            return size() > ROWS_PER_TABLE_MAX;
         }
     }
 }

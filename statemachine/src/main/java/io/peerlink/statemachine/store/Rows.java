@@ -22,6 +22,17 @@ public interface Rows {
     /** Visits rows with {@code from <= key < end} in key order until the visitor returns false. It may change the table. */
     <V extends MessageLite> void scan(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor);
 
+    /** Of the rows whose keys are the prefix and a number, the highest number; 0 if there is none. */
+    default long lastNumber(Table<?> table, byte[] prefix) {
+        byte[] key = floorKey(table, prefix, KeyCodec.append(prefix, Long.MAX_VALUE));
+        return key == null ? 0 : KeyCodec.lastNumber(key);
+    }
+
+    /** As {@link #scan}, of the rows whose keys are the prefix and a number from {@code first} on. */
+    default <V extends MessageLite> void scanFrom(Table<V> table, byte[] prefix, long first, Visitor<V> visitor) {
+        scan(table, KeyCodec.append(prefix, first), KeyCodec.endOf(prefix), visitor);
+    }
+
     /** The row with the smallest key in {@code from..end}, the end excluded. */
     default <V extends MessageLite> @Nullable Row<V> ceiling(Table<V> table, byte[] from, byte[] end) {
         FirstRow<V> first = new FirstRow<>();

@@ -16,6 +16,7 @@ import org.rocksdb.ReadOptions;
 public final class Transaction implements Rows {
     private final RocksStore store;
     private final RowCache cache;
+    private final LastNumbers lastNumbers;
     private final ReadOptions options;
     private final WriteBehind behind;
     /** Of this entry. */
@@ -26,13 +27,15 @@ public final class Transaction implements Rows {
     /** That of this entry, in order, once it is committed. */
     private Map<ColumnFamily, Change[]> changed = Map.of();
 
-    Transaction(RocksStore store, RowCache cache, ReadOptions options, WriteBehind behind) {
+    Transaction(RocksStore store, RowCache cache, LastNumbers lastNumbers, ReadOptions options, WriteBehind behind) {
         this.store = store;
         this.cache = cache;
+        this.lastNumbers = lastNumbers;
         this.options = options;
         this.behind = behind;
         Changes overlay = behind.takeOverlay();
         this.all = overlay == null ? own : overlay;
+        lastNumbers.begin();
     }
 
     public <V extends MessageLite> void put(Table<V> table, byte[] key, V value) {
@@ -49,6 +52,7 @@ public final class Transaction implements Rows {
         if (all != own) {
             all.put(table.family(), change);
         }
+        lastNumbers.changed(table.family(), key, value != null);
     }
 
     @Override
@@ -128,6 +132,33 @@ public final class Transaction implements Rows {
         }
     }
 
+    @Override
+    public long lastNumber(Table<?> table, byte[] prefix) {
+        LastNumbers.Last known = lastNumbers.of(table.family(), prefix);
+        if (known != null && known.isExact()) {
+            return known.number();
+        }
+        long last = Rows.super.lastNumber(table, prefix);
+        lastNumbers.found(table.family(), prefix, last, true);
+        return last;
+    }
+
+    @Override
+    public <V extends MessageLite> void scanFrom(Table<V> table, byte[] prefix, long first, Visitor<V> visitor) {
+        LastNumbers.Last known = lastNumbers.of(table.family(), prefix);
+        if (known != null && first > known.number()) {
+            return;
+        }
+        boolean[] isAny = {false};
+        Rows.super.scanFrom(table, prefix, first, row -> {
+            isAny[0] = true;
+            return visitor.visit(row);
+        });
+        if (!isAny[0] && first > 0) {
+            lastNumbers.found(table.family(), prefix, first - 1, false);
+        }
+    }
+
     private <V extends MessageLite> void scanStored(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor) {
         try (StoredRange range = stored(table).ascending(from, end)) {
             byte[] stored = range.key();
@@ -169,6 +200,7 @@ public final class Transaction implements Rows {
         changed.put(table.family(), last);
         all.put(table.family(), last[0]);
         behind.add(changed, encoded.bytes() + sealed.bytes(), all);
+        lastNumbers.commit();
     }
 
     private void remember(Map<ColumnFamily, Change[]> changes) {

@@ -73,6 +73,21 @@ final class StoredRangeTest {
                 .isZero();
     }
 
+    @Test
+    void whereRowsEndIsLookedUpOnce() {
+        Table<Empty> marks = new Table<>(ColumnFamily.READ_MARKS, Empty.parser());
+        commit(transaction -> transaction.delete(marks, KeyCodec.append(BOB, 5)));
+        store.flush();
+
+        commit(transaction ->
+                assertThat(passedBy(() -> transaction.lastNumber(marks, BOB))).isPositive());
+        commit(transaction -> {
+            assertThat(passedBy(() -> transaction.lastNumber(marks, BOB))).isZero();
+            assertThat(passedBy(() -> transaction.scanFrom(marks, BOB, 1, row -> true)))
+                    .isZero();
+        });
+    }
+
     private void assertStaysWithBob(Rows rows) {
         assertThat(passedBy(() -> rows.ceiling(TABLE, KeyCodec.prefix("alice"), BEHIND_BOB)))
                 .as("what is asked for is passed, and counted")

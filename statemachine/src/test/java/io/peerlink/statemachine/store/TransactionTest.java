@@ -27,8 +27,13 @@ final class TransactionTest {
     private static final Table<ConversationRecord> UNCACHED =
             new Table<>(ColumnFamily.MESSAGES, ConversationRecord.parser());
 
+    /** Where its rows end is remembered. */
+    private static final Table<ConversationRecord> NUMBERED =
+            new Table<>(ColumnFamily.ENDINGS, ConversationRecord.parser());
+
     private static final Table<ConversationRecord> SEAL =
             new Table<>(ColumnFamily.APPLIED, ConversationRecord.parser());
+    private static final byte[] PREFIX = KeyCodec.prefix("k");
     private static final int KEYS = 40;
     /** Some rows are too large for the cache. */
     private static final String LARGE = "x".repeat(600);
@@ -37,7 +42,7 @@ final class TransactionTest {
     Path directory;
 
     static List<Table<ConversationRecord>> tables() {
-        return List.of(TABLE, UNCACHED);
+        return List.of(TABLE, UNCACHED, NUMBERED);
     }
 
     @ParameterizedTest
@@ -110,6 +115,17 @@ final class TransactionTest {
     }
 
     @Test
+    void remembersNoEndOfAnEntryThatBrokeOff() {
+        try (RocksStore store = RocksStore.open(directory)) {
+            Transaction broken = store.begin();
+            broken.put(NUMBERED, key(7), record(7));
+            assertThat(broken.lastNumber(NUMBERED, PREFIX)).isEqualTo(7);
+
+            assertThat(store.begin().lastNumber(NUMBERED, PREFIX)).isZero();
+        }
+    }
+
+    @Test
     void refusesSnapshotsAfterClose() {
         RocksStore store = RocksStore.open(directory);
         store.close();
@@ -137,10 +153,19 @@ final class TransactionTest {
             return true;
         });
         assertThat(scanned).isEqualTo(expected.tailMap(lowest));
+
+        // Near the end, where it matters what is remembered.
+        long first = (long) KEYS - random.nextInt(6);
+        List<Long> numbers = new ArrayList<>();
+        rows.scanFrom(table, PREFIX, first, row -> numbers.add(row.lastNumber()));
+        assertThat(numbers).containsExactlyElementsOf(expected.tailMap(first).keySet());
+        if (random.nextInt(20) == 0) {
+            assertThat(rows.lastNumber(table, PREFIX)).isEqualTo(expected.isEmpty() ? 0 : expected.lastKey());
+        }
     }
 
     private static byte[] key(long number) {
-        return KeyCodec.numbered("k", number);
+        return KeyCodec.append(PREFIX, number);
     }
 
     private static ConversationRecord record(long value) {
