@@ -198,10 +198,11 @@ final class LoadBench implements AutoCloseable {
     }
 
     private void watch(Duration time, LongConsumer seconds) throws InterruptedException {
-        long end = System.nanoTime() + time.toNanos();
+        long start = System.nanoTime();
         long before = happened();
-        for (long now = System.nanoTime(); now < end; now = System.nanoTime()) {
-            Thread.sleep(Math.max(1, Math.min(1_000, TimeUnit.NANOSECONDS.toMillis(end - now))));
+        for (long passed = 0; passed < time.toNanos(); ) {
+            passed = Math.min(time.toNanos(), passed + TimeUnit.SECONDS.toNanos(1));
+            TimeUnit.NANOSECONDS.sleep(start + passed - System.nanoTime());
             long count = happened();
             seconds.accept(count - before);
             before = count;

@@ -99,6 +99,17 @@ final class BenchIT {
     }
 
     @Test
+    void tellsEachSecondOnce() {
+        String load = "bench latency --duration 1s --warmup 1s --servers ";
+        try (ShellProcess bench = start(load + String.join(",", CLUSTER.servers()))) {
+            assertThat(bench.end()).isEqualTo(OK);
+            assertThat(bench.errors())
+                    .filteredOn(line -> line.endsWith(" in the last second"))
+                    .hasSize(2);
+        }
+    }
+
+    @Test
     void failsIfMoreWasDueThanCouldLeave() {
         String load = "bench send --rate 1000000 --size 4000 --duration 1s --warmup 0s --json --servers ";
         try (ShellProcess bench = start(load + String.join(",", CLUSTER.servers()))) {
