@@ -78,7 +78,7 @@ final class InFlightBatches {
 
     /** Of an entry that is not among them. */
     static Batch parse(LogEntryProto entry) {
-        // Two protobufs, Ratis' shaded one and ours: a read-only buffer crosses without a copy.
+        // Two protobufs, Ratis' shaded one and ours: they share no type but the JDK's buffer.
         ByteString data = entry.getStateMachineLogEntry().getLogData();
         try {
             return Batch.parseFrom(data.asReadOnlyByteBuffer());
