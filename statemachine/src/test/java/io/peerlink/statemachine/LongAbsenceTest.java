@@ -57,6 +57,23 @@ final class LongAbsenceTest {
     }
 
     @Test
+    void conversationThatSpellsTheKeyOfAnotherPeersMarkIsUnknown() {
+        scenario.peers("x");
+        scenario.ask("alice", createGroup("team"));
+        scenario.ask("bob", joinGroup("team"));
+        // The last two bytes of this number are the name x and its end.
+        int sequence = 'x' << Byte.SIZE;
+        scenario.ask(
+                "alice", Collections.nCopies(sequence, send("team", "", LONG)).toArray(Request[]::new));
+        for (int confirmed = 0; confirmed < sequence; confirmed += 10_000) {
+            scenario.confirmAll("bob");
+        }
+
+        assertThat(scenario.askOne("x", markRead("team\0bob" + "\0".repeat(6), 0)))
+                .isEqualTo(Scenario.refused(Rejection.UNKNOWN_CONVERSATION));
+    }
+
+    @Test
     void whoLeavesIsRidOfSomeAtOnceAndOfTheRestWithTicks() {
         scenario.ask("alice", createGroup("team"));
         scenario.ask("bob", joinGroup("team"));

@@ -36,7 +36,8 @@ final class MarkReadApplier {
         String conversation = request.getConversation();
         boolean unused = Conversations.isDirect(conversation)
                 && state.messages().of(conversation).lastSequence() == 0;
-        if (unused || !Entitlements.isPart(transaction, conversation, reader)) {
+        // With a zero byte it would begin the keys of somebody else's marks.
+        if (unused || conversation.indexOf(0) >= 0 || !Entitlements.isPart(transaction, conversation, reader)) {
             return new RequestResult.Refused(Rejection.UNKNOWN_CONVERSATION);
         }
         long delivered = Marks.DELIVERED.watermark(transaction, conversation, reader);

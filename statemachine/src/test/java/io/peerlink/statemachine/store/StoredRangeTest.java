@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
 import java.nio.file.Path;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
@@ -73,19 +76,27 @@ final class StoredRangeTest {
                 .isZero();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"DELIVERED_MARKS", "READ_MARKS"})
+    void watermarkIsLookedUpOnce(ColumnFamily family) {
+        assertReadsOnce(family, (rows, table) -> rows.lastNumber(table, BOB));
+    }
+
     @Test
-    void whereRowsEndIsLookedUpOnce() {
-        Table<Empty> marks = new Table<>(ColumnFamily.READ_MARKS, Empty.parser());
-        commit(transaction -> transaction.delete(marks, KeyCodec.append(BOB, 5)));
+    void endingsThatAreNotThereAreLookedForOnce() {
+        assertReadsOnce(ColumnFamily.ENDINGS, (rows, table) -> rows.scanFrom(table, BOB, 1, row -> true));
+    }
+
+    /** A deleted row in its way shows each time that it asks RocksDB. */
+    private void assertReadsOnce(ColumnFamily family, BiConsumer<Rows, Table<Empty>> read) {
+        Table<Empty> table = new Table<>(family, Empty.parser());
+        commit(transaction -> transaction.delete(table, KeyCodec.append(BOB, 5)));
         store.flush();
 
         commit(transaction ->
-                assertThat(passedBy(() -> transaction.lastNumber(marks, BOB))).isPositive());
-        commit(transaction -> {
-            assertThat(passedBy(() -> transaction.lastNumber(marks, BOB))).isZero();
-            assertThat(passedBy(() -> transaction.scanFrom(marks, BOB, 1, row -> true)))
-                    .isZero();
-        });
+                assertThat(passedBy(() -> read.accept(transaction, table))).isPositive());
+        commit(transaction ->
+                assertThat(passedBy(() -> read.accept(transaction, table))).isZero());
     }
 
     private void assertStaysWithBob(Rows rows) {

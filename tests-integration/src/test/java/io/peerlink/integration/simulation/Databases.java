@@ -72,7 +72,7 @@ public final class Databases implements AutoCloseable {
         return over(shelf.store);
     }
 
-    /** The same state once more, as after a restart: nothing is left of what the state machine remembered. */
+    /** The same state once more, as after a restart: of what the state machine remembered only its store's caches are left. */
     StateMachine again(StateMachine machine) {
         RocksStore store = stores.get(machine);
         if (store == null) {
