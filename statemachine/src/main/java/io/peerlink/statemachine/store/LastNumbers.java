@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * stale, because apply is the only writer and tells each change. Apply thread only.
  */
 final class LastNumbers {
-    private static final int PREFIXES_PER_TABLE_MAX = 8_192;
+    /** Above the members that a group may have by default: a round over more than fit finds none. Some 5 MB a table. */
+    private static final int PREFIXES_PER_TABLE_MAX = 32_768;
 
     /** Keys of these are a prefix and a number. */
     private final Map<ColumnFamily, Map<RowKey, Last>> tables = new EnumMap<>(ColumnFamily.class);
