@@ -1,0 +1,73 @@
+package io.peerlink.integration.compatibility;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/** Types and their members as text. In a file, each type is a line, and its members follow as indented lines. */
+final class Signatures {
+    private static final String INDENT = "  ";
+
+    private final SortedMap<String, SortedSet<String>> types = new TreeMap<>();
+
+    static Signatures read(Path file) throws IOException {
+        Signatures signatures = new Signatures();
+        String type = "";
+        for (String line : Files.readAllLines(file)) {
+            if (line.startsWith(INDENT)) {
+                signatures.add(type, line.strip());
+            } else {
+                type = line;
+            }
+        }
+        return signatures;
+    }
+
+    void write(Path file) throws IOException {
+        List<String> lines = new ArrayList<>();
+        types.forEach((type, members) -> {
+            lines.add(type);
+            members.forEach(member -> lines.add(INDENT + member));
+        });
+        Files.write(file, lines);
+    }
+
+    void add(String type, String member) {
+        types.computeIfAbsent(type, absent -> new TreeSet<>()).add(member);
+    }
+
+    Set<String> types() {
+        return types.keySet();
+    }
+
+    Set<String> members(String type) {
+        return types.getOrDefault(type, new TreeSet<>());
+    }
+
+    /**
+     * Describes each type and member of this baseline that {@code current} lacks.
+     *
+     * @param provides whether the current members of a type still provide a member of the baseline
+     */
+    List<String> missingFrom(Signatures current, BiPredicate<Set<String>, String> provides) {
+        List<String> missing = new ArrayList<>();
+        types.forEach((type, members) -> {
+            if (!current.types.containsKey(type)) {
+                missing.add(type + " was removed");
+                return;
+            }
+            members.stream()
+                    .filter(member -> !provides.test(current.members(type), member))
+                    .forEach(member -> missing.add(type + ": removed or changed: " + member));
+        });
+        return missing;
+    }
+}

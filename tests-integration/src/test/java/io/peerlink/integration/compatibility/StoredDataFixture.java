@@ -1,0 +1,100 @@
+package io.peerlink.integration.compatibility;
+
+import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.ClientBuilder;
+import io.peerlink.client.CursorStore;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.client.identity.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Runs a short scenario on one router and archives the files that the router and its clients wrote. */
+final class StoredDataFixture {
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
+    static final String DATA = "n1";
+    static final String BACKUP = "backup";
+    /** Identity keys, encryption keys, known peers and the cursor file. */
+    static final String CLIENTS = "clients";
+
+    static final String CURSOR = CLIENTS + "/bob.cursor";
+
+    private StoredDataFixture() {}
+
+    /** A router that keeps everything for 100 years, so that the fixture does not expire. */
+    static LocalCluster router(Path distribution, Path directory) {
+        return LocalCluster.prepare(
+                distribution,
+                directory,
+                1,
+                "limits.ttl = 36500d, retention { history = 36500d, incarnations = 36500d }");
+    }
+
+    static ClientBuilder client(LocalCluster cluster, String name) {
+        Path keys = cluster.directory().resolve(CLIENTS);
+        return PeerLinkClient.builder()
+                .servers(cluster.servers())
+                .identity(Identity.loadOrCreate(keys, name))
+                .endToEnd(keys)
+                .connectTimeout(TIMEOUT);
+    }
+
+    static void write(Path distribution, Path archive) throws IOException {
+        Path directory = Files.createTempDirectory("peerlink-fixture");
+        LocalCluster cluster = router(distribution, directory);
+        try (cluster) {
+            cluster.start();
+            run(cluster, cluster.awaitLeader(TIMEOUT));
+        }
+        // RocksDB's LOG files are diagnostics that describe the host.
+        Archive.pack(
+                directory,
+                name -> name.matches("(" + DATA + "|" + BACKUP + "|" + CLIENTS + ")/.*")
+                        && !name.matches(".*/LOG(\\..*)?"),
+                archive);
+        cluster.delete();
+    }
+
+    private static void run(LocalCluster cluster, LocalRouter router) {
+        try (PeerLinkClient alice = client(cluster, "alice").build().connect();
+                PeerLinkClient carol = client(cluster, "carol").build().connect();
+                PeerLinkClient bob = client(cluster, "bob")
+                        .cursorStore(CursorStore.file(cluster.directory().resolve(CURSOR)))
+                        .build()
+                        .connect()) {
+            CompletableFuture<Void> crashed = new CompletableFuture<>();
+            bob.subscribe(message -> {
+                if (message.text().equals("handled, not confirmed")) {
+                    router.kill();
+                    crashed.complete(null);
+                }
+            });
+            alice.subscribeToReceipts();
+            alice.createGroup("team").join();
+            carol.joinGroup("team").join();
+            alice.block("dave").join();
+            carol.keyPublished().join();
+            MessageId read = alice.send(OutgoingMessage.text("bob", "Grüße")).id();
+            alice.track(read).delivered("bob").join();
+            bob.markRead(read).join();
+            alice.send(OutgoingMessage.text("team", "to the group"));
+            alice.send(OutgoingMessage.bytes("carol", new byte[] {0, 1, -1}, "application/octet-stream"));
+            alice.send(OutgoingMessage.text("carol", "sealed").sealed());
+            ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
+            admin.backup(cluster.directory().resolve(BACKUP));
+            admin.checkpoint(router.clientAddress());
+
+            alice.send(OutgoingMessage.text("carol", "after the checkpoint"));
+            alice.sendAsync(OutgoingMessage.text("bob", "handled, not confirmed"));
+            crashed.join();
+            // Gives the client time to save its cursor. The confirmation cannot reach the dead router.
+            bob.drain(Duration.ofSeconds(1));
+        }
+    }
+}

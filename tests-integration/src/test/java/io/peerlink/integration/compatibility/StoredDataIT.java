@@ -1,0 +1,155 @@
+package io.peerlink.integration.compatibility;
+
+import static io.peerlink.integration.compatibility.StoredDataFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.CursorStore;
+import io.peerlink.client.GroupMember;
+import io.peerlink.client.GroupRole;
+import io.peerlink.client.HistoryMessage;
+import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus.RecipientStatus;
+import io.peerlink.client.MessageStatus.State;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.integration.structure.Checkout;
+import io.peerlink.server.audit.AuditCheck;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Today's router and SDK open the files that the release wrote in {@link StoredDataFixture}. */
+@Tag("company")
+final class StoredDataIT {
+    private static final Path DISTRIBUTION = Checkout.root().resolve("bin/target/dist");
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void unpack() throws IOException {
+        Archive.unpack(Baseline.STORED_DATA, directory);
+    }
+
+    @Test
+    void theDataDirectoryKeysCursorAndAuditLogOpen() throws IOException {
+        try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory)) {
+            cluster.start();
+            LocalRouter router = cluster.awaitLeader(TIMEOUT);
+
+            List<IncomingMessage> waiting = assertCheckpointContent(cluster, 4);
+            assertThat(waiting.get(3).text()).isEqualTo("after the checkpoint");
+            assertThat(bobReceives(cluster))
+                    .as("the cursor file suppresses the redelivery")
+                    .containsExactly("new");
+            assertThat(history(cluster)).containsExactly("Grüße", "handled, not confirmed", "new");
+
+            long released = auditLines(router);
+            new ClusterAdmin(cluster.servers(), TIMEOUT).checkpoint(router.clientAddress());
+            assertThat(released).isPositive();
+            assertThat(auditLines(router)).isGreaterThan(released);
+        }
+    }
+
+    @Test
+    void theBackupRestores() throws Exception {
+        Files.move(directory.resolve(StoredDataFixture.DATA), directory.resolve("unused"));
+        try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory)) {
+            Process restore = new ProcessBuilder(
+                            DISTRIBUTION.resolve("bin/peerlink-server").toString(),
+                            "restore",
+                            directory.resolve(StoredDataFixture.BACKUP).toString(),
+                            "-c",
+                            cluster.routers().get(0).config().toString())
+                    .redirectErrorStream(true)
+                    .start();
+            String output = new String(restore.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(restore.waitFor()).as(output).isZero();
+            cluster.start();
+            cluster.awaitLeader(TIMEOUT);
+
+            assertCheckpointContent(cluster, 3);
+            assertThat(bobReceives(cluster)).containsExactly("new");
+            assertThat(history(cluster)).containsExactly("Grüße", "new");
+        }
+    }
+
+    /** Returns the messages that waited for carol. */
+    private static List<IncomingMessage> assertCheckpointContent(LocalCluster cluster, int waitingForCarol) {
+        List<IncomingMessage> received = new CopyOnWriteArrayList<>();
+        try (PeerLinkClient alice = connect(cluster, "alice");
+                PeerLinkClient carol = connect(cluster, "carol")) {
+            assertThat(alice.members("team").join())
+                    .extracting(GroupMember::peer, GroupMember::role)
+                    .containsExactly(tuple("alice", GroupRole.OWNER), tuple("carol", GroupRole.MEMBER));
+            assertThat(alice.blocked().join()).containsExactly("dave");
+            assertThat(alice.status(MessageId.parse("alice~bob/1")).join().recipients())
+                    .extracting(RecipientStatus::peer, RecipientStatus::state)
+                    .containsExactly(tuple("bob", State.READ));
+            assertThat(alice.status(MessageId.parse("team/1")).join().recipients())
+                    .extracting(RecipientStatus::peer, RecipientStatus::state)
+                    .containsExactly(tuple("carol", State.SENT));
+
+            carol.subscribe(received::add);
+            await().atMost(TIMEOUT).until(() -> received.size() == waitingForCarol);
+        }
+        assertThat(received.get(0).text()).isEqualTo("to the group");
+        assertThat(received.get(1).body()).containsExactly(0, 1, -1);
+        assertThat(received.get(1).contentType()).isEqualTo("application/octet-stream");
+        assertThat(received.get(2).text())
+                .as("decrypted with the released key file")
+                .isEqualTo("sealed");
+        return received;
+    }
+
+    /** Sends bob one more message, and returns all that his handler gets up to that message. */
+    private List<String> bobReceives(LocalCluster cluster) {
+        List<String> received = new CopyOnWriteArrayList<>();
+        try (PeerLinkClient alice = connect(cluster, "alice");
+                PeerLinkClient bob = StoredDataFixture.client(cluster, "bob")
+                        .registerIfUnknown(false)
+                        .cursorStore(CursorStore.file(directory.resolve(StoredDataFixture.CURSOR)))
+                        .build()
+                        .connect()) {
+            alice.send(OutgoingMessage.text("bob", "new"));
+            bob.subscribe(message -> received.add(message.text()));
+            await().atMost(TIMEOUT).until(() -> received.contains("new"));
+        }
+        return received;
+    }
+
+    private static List<String> history(LocalCluster cluster) {
+        try (PeerLinkClient alice = connect(cluster, "alice")) {
+            return alice.history("alice~bob", 0, 10).join().messages().stream()
+                    .map(HistoryMessage::text)
+                    .toList();
+        }
+    }
+
+    /** Fails unless the router knows the name with the key from the fixture's key file. */
+    private static PeerLinkClient connect(LocalCluster cluster, String name) {
+        return StoredDataFixture.client(cluster, name)
+                .registerIfUnknown(false)
+                .build()
+                .connect();
+    }
+
+    private static long auditLines(LocalRouter router) throws IOException {
+        AuditCheck.Verdict verdict = AuditCheck.of(router.data());
+        assertThat(verdict).isInstanceOf(AuditCheck.Verdict.Whole.class);
+        return ((AuditCheck.Verdict.Whole) verdict).lines();
+    }
+}
