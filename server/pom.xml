@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-statemachine</artifactId></dependency>
-    <!-- For the generated public protocol only; a test keeps the SDK out. -->
+    <!-- For the generated public protocol and io.peerlink.text only; a test keeps the SDK out. -->
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-client</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>

@@ -1,6 +1,8 @@
 package io.peerlink.client;
 
 import io.peerlink.client.identity.KnownRouters;
+import io.peerlink.text.UserText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,7 +48,7 @@ public sealed interface RouterTrust {
      * @throws IllegalArgumentException if it cannot be read or holds no certificate
      */
     static RouterTrust authority(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = new ByteArrayInputStream(UserText.pem(Files.readAllBytes(file)))) {
             List<X509Certificate> found = CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                     .map(X509Certificate.class::cast)
                     .toList();

@@ -6,13 +6,15 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.filter.ThresholdFilter;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.peerlink.text.UserText;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -33,6 +35,8 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
     private static final String TARGET = "peerlink.log.target";
 
     private static final String LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{24} - %msg%n";
+    /** A command prints only warnings and errors, in the form that the command line uses for its notes. */
+    private static final String NOTE = "note: %msg%n%nopex";
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
@@ -43,7 +47,14 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
         ConsoleAppender<ILoggingEvent> output = new ConsoleAppender<>();
         output.setContext(context);
         output.setTarget(System.getProperty(TARGET, output.getTarget()));
-        output.setEncoder(JSON ? json(context) : text(context));
+        boolean command = System.getProperty(TARGET) != null;
+        output.setEncoder(JSON ? json(context) : text(context, command ? NOTE : LINE));
+        if (command) {
+            ThresholdFilter warnings = new ThresholdFilter();
+            warnings.setLevel(Level.WARN.toString());
+            warnings.start();
+            output.addFilter(warnings);
+        }
         output.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(output);
         setLevels(context, Path.of(levels));
@@ -55,8 +66,9 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
         Logger own = context.getLogger(RouterLogging.class);
         Properties levels = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            levels.load(reader);
+        try {
+            levels.load(
+                    new StringReader(UserText.decode(Files.readAllBytes(file)).content()));
         } catch (IOException | IllegalArgumentException e) {
             own.warn("cannot read the levels of this log: {}", e.toString());
         }
@@ -73,10 +85,10 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
         wanted.forEach((name, level) -> context.getLogger(name).setLevel(level));
     }
 
-    private static Encoder<ILoggingEvent> text(LoggerContext context) {
+    private static Encoder<ILoggingEvent> text(LoggerContext context, String pattern) {
         PatternLayoutEncoder encoder = new PatternLayoutEncoder();
         encoder.setContext(context);
-        encoder.setPattern(LINE);
+        encoder.setPattern(pattern);
         encoder.start();
         return encoder;
     }

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,17 @@ final class RouterLoggingTest {
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .containsExactly(file + ": io.grpc has no level WARM");
         assertThat(levelOf("io.grpc")).isEqualTo(Level.ERROR);
+    }
+
+    @Test
+    void aByteOrderMarkOrALatin1CommentChangesNoLevel() throws IOException {
+        RouterLogging.setLevels(context, Files.writeString(scratch.resolve("marked"), "\uFEFFa = ERROR\r\n"));
+        RouterLogging.setLevels(
+                context,
+                Files.writeString(scratch.resolve("latin1"), "# Köln\nb = ERROR\n", StandardCharsets.ISO_8859_1));
+
+        assertThat(levelOf("a")).isEqualTo(Level.ERROR);
+        assertThat(levelOf("b")).isEqualTo(Level.ERROR);
     }
 
     @Test

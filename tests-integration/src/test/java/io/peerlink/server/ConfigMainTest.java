@@ -3,6 +3,7 @@ package io.peerlink.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.cli.tls.ClusterCertificates;
+import io.peerlink.client.RouterTrust;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -61,6 +62,19 @@ final class ConfigMainTest {
                 .as("%s", errors)
                 .isZero();
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void pemFilesSavedAsUtf16AreRead() throws IOException {
+        for (String name : List.of("router.pem", "router.key", "ca.pem")) {
+            String pem = "\uFEFF" + Files.readString(host.resolve(name)).replace("\n", "\r\n");
+            Files.writeString(host.resolve(name), pem, StandardCharsets.UTF_16LE);
+        }
+
+        assertThat(check(ClusterCertificates.configuration(host)))
+                .as("%s", errors)
+                .isZero();
+        assertThat(RouterTrust.authority(host.resolve("ca.pem"))).isEqualTo(RouterTrust.authority(cluster.authority()));
     }
 
     @Test

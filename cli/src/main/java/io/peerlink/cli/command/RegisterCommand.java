@@ -8,13 +8,14 @@ import io.peerlink.cli.output.Happening;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +33,8 @@ import picocli.CommandLine.Spec;
         })
 public final class RegisterCommand implements Callable<Integer> {
     private static final int CODE_BYTES_MAX = 1024;
+    /** Blanks, line ends and quotes that were copied with a code. A code contains none of them. */
+    private static final Pattern AROUND_CODE = Pattern.compile("[\\p{Z}\\p{C}\\p{Pi}\\p{Pf}„\"'`]");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -62,7 +65,7 @@ public final class RegisterCommand implements Callable<Integer> {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         String who = name == null ? options.requireId() : name;
         // Before a key is made.
-        String code = code();
+        String code = AROUND_CODE.matcher(code()).replaceAll("");
         Path directory = Identity.defaultDirectory();
         ClientBuilder peer = newKey
                 ? options.peer(Identity.loadOrCreateNext(directory, who)).registerIfUnknown(true)
@@ -86,7 +89,12 @@ public final class RegisterCommand implements Callable<Integer> {
             return invite;
         }
         try (InputStream in = inviteFile.equals("-") ? System.in : Files.newInputStream(Path.of(inviteFile))) {
-            return new String(in.readNBytes(CODE_BYTES_MAX), StandardCharsets.US_ASCII).strip();
+            UserText text = UserText.decode(in.readNBytes(CODE_BYTES_MAX));
+            if (text.malformedLine().isPresent()) {
+                String where = inviteFile + ": line " + text.malformedLine().getAsInt();
+                throw new CliException(ExitCode.USAGE, "USAGE", where + " " + text.notValid(), "save it as UTF-8");
+            }
+            return text.content();
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, "USAGE", "the code in " + inviteFile + " cannot be read", "");
         }

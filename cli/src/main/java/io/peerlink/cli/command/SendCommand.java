@@ -68,8 +68,11 @@ public final class SendCommand implements Callable<Integer> {
             description = "send the contents of a file")
     private @Nullable Path file;
 
-    @Option(names = "--content-type", paramLabel = "TYPE", description = "default: text/plain; charset=utf-8")
-    private String contentType = OutgoingMessage.TEXT;
+    @Option(
+            names = "--content-type",
+            paramLabel = "TYPE",
+            description = "default: text/plain; charset=utf-8, or application/octet-stream for binary data")
+    private @Nullable String contentType;
 
     @Option(names = "--ttl", paramLabel = "TIME", description = "how long it may wait for its recipients, e.g. 1h")
     private @Nullable Duration ttl;
@@ -85,7 +88,7 @@ public final class SendCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        OutgoingMessage bare = OutgoingMessage.bytes(to, body(), contentType);
+        OutgoingMessage bare = message();
         OutgoingMessage plain = ttl == null ? bare : bare.withTtl(ttl);
         OutgoingMessage message = encrypt ? plain.sealed() : plain;
         return PeerTask.run(Objects.requireNonNull(spec), this::withKeys, task -> {
@@ -101,7 +104,7 @@ public final class SendCommand implements Callable<Integer> {
         return encrypt ? CommonOptions.visiting(builder) : builder;
     }
 
-    private byte[] body() throws IOException {
+    private OutgoingMessage message() throws IOException {
         if (file != null && !text.isEmpty()) {
             throw new IllegalArgumentException("give either TEXT or --file, not both");
         }
@@ -112,15 +115,15 @@ public final class SendCommand implements Callable<Integer> {
             if (Files.isDirectory(file)) {
                 throw new IllegalArgumentException(file + " is a directory");
             }
-            return Files.readAllBytes(file);
+            return MessageBody.ofBytes(to, Files.readAllBytes(file), file.toString(), contentType);
         }
         if (text.isEmpty()) {
             throw new IllegalArgumentException("nothing to send; give a TEXT, - or --file");
         }
         if (text.equals(List.of("-"))) {
-            return System.in.readAllBytes();
+            return MessageBody.ofBytes(to, System.in.readAllBytes(), "standard input", contentType);
         }
-        return String.join(" ", text).getBytes(java.nio.charset.StandardCharsets.UTF_8);
+        return MessageBody.ofArguments(to, String.join(" ", text), contentType);
     }
 
     /** Asks for the status until everybody is there: a question sees what a subscription might have missed. */

@@ -1,11 +1,12 @@
 package io.peerlink.cli.shell;
 
+import io.peerlink.cli.CliException;
 import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.output.Printer;
-import java.io.BufferedReader;
+import io.peerlink.text.UserText;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,32 +47,35 @@ public final class ShellCommand implements Callable<Integer> {
         Printer printer = options.printer();
         ShellSession session = new ShellSession(PeerSource.of(options), options.timeout(), printer, event -> {});
         session.encrypt(encrypt);
-        return piped(
-                session,
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
-                printer,
-                options.idOrEmpty());
+        return piped(session, System.in, printer, options.idOrEmpty());
     }
 
     /**
      * Reads commands from a pipe: no prompt, goes on after an error, ends with the pipe or with a session that the routers
      * ended. The first failure decides the exit code.
      */
-    static int piped(ShellSession session, BufferedReader input, Printer printer, String ownName) {
+    static int piped(ShellSession session, InputStream input, Printer printer, String ownName) {
         try (session;
                 PipedLines lines = new PipedLines(input)) {
             ShellCommands commands = new ShellCommands(session, printer, ownName);
             CommandLine line = commands.commandLine();
             session.attachIfRegistered(ownName);
             for (int number = 1; !commands.isQuit(); number++) {
-                CompletableFuture<Optional<String>> next = lines.next();
+                CompletableFuture<Optional<UserText>> next = lines.next();
                 CompletableFuture.anyOf(next, session.ended()).join();
                 if (session.ended().isDone() || next.join().isEmpty()) {
                     break;
                 }
-                List<String> words = ShellLine.words(next.join().get());
-                if (!words.isEmpty()) {
-                    session.atLine(number);
+                UserText text = next.join().get();
+                List<String> words = ShellLine.words(text.content());
+                if (words.isEmpty()) {
+                    continue;
+                }
+                session.atLine(number);
+                if (text.malformedLine().isPresent()) {
+                    session.failCommand(new CliException(
+                            ExitCode.USAGE, "USAGE", "the line " + text.notValid(), "save the script as UTF-8"));
+                } else {
                     line.execute(words.toArray(String[]::new));
                 }
             }

@@ -13,7 +13,7 @@ final class ShellLine {
 
     /** Words for picocli; empty for a blank line or a comment. */
     static List<String> words(String line) {
-        String trimmed = line.strip();
+        String trimmed = skipBlanks(line).stripTrailing();
         if (trimmed.isEmpty() || trimmed.startsWith("#")) {
             return List.of();
         }
@@ -40,10 +40,23 @@ final class ShellLine {
             return text;
         }
         int end = 0;
-        while (end < text.length() && !Character.isWhitespace(text.charAt(end))) {
+        while (end < text.length() && !isBlank(text.charAt(end))) {
             end++;
         }
         words.add(text.substring(0, end));
-        return text.substring(end).strip();
+        return skipBlanks(text.substring(end));
+    }
+
+    private static String skipBlanks(String text) {
+        int start = 0;
+        while (start < text.length() && isBlank(text.charAt(start))) {
+            start++;
+        }
+        return text.substring(start);
+    }
+
+    /** Includes the no-break spaces of commands that were copied from a web page. */
+    private static boolean isBlank(char character) {
+        return Character.isWhitespace(character) || Character.isSpaceChar(character);
     }
 }

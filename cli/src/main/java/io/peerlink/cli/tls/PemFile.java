@@ -3,8 +3,10 @@ package io.peerlink.cli.tls;
 import io.peerlink.cli.CliException;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.OwnerOnly;
+import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,8 @@ final class PemFile {
 
     /** Reads the first object of a file. */
     static byte[] read(Path file, String label) throws IOException {
-        try (Reader reader = Files.newBufferedReader(file);
+        try (Reader reader = new StringReader(
+                        UserText.decode(Files.readAllBytes(file)).normalized());
                 PemReader pem = new PemReader(reader)) {
             PemObject found = pem.readPemObject();
             if (found == null || !found.getType().equals(label)) {

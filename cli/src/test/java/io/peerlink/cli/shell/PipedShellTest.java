@@ -17,12 +17,13 @@ import io.peerlink.client.ReadMark;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.ReceiptListener;
 import io.peerlink.client.SendReceipt;
-import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PipedReader;
-import java.io.PipedWriter;
-import java.io.StringReader;
+import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -167,10 +168,10 @@ final class PipedShellTest {
         ShellSession session = session();
         PeerLinkException refusal = new PeerLinkException(ErrorCode.NOT_REGISTERED, "nobody", "", false);
         // Nobody writes to the pipe or closes it: only the refusal can end the shell.
-        try (PipedReader silence = new PipedReader(new PipedWriter())) {
+        try (PipedInputStream silence = new PipedInputStream(new PipedOutputStream())) {
             Printer printer = printer();
-            CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(
-                    () -> ShellCommand.piped(session, new BufferedReader(silence), printer, "alice"));
+            CompletableFuture<Integer> exit =
+                    CompletableFuture.supplyAsync(() -> ShellCommand.piped(session, silence, printer, "alice"));
             peer.attached.get(5, TimeUnit.SECONDS).onEvent(new ConnectionEvent.Refused(refusal));
 
             assertThat(exit.get(5, TimeUnit.SECONDS)).isEqualTo(3);
@@ -193,7 +194,7 @@ final class PipedShellTest {
     }
 
     private int run(String ownName, String... commands) throws IOException {
-        BufferedReader input = new BufferedReader(new StringReader(String.join("\n", commands)));
+        InputStream input = new ByteArrayInputStream(String.join("\n", commands).getBytes(StandardCharsets.UTF_8));
         return ShellCommand.piped(session(), input, printer(), ownName);
     }
 

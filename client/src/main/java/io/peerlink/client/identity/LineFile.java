@@ -2,6 +2,7 @@ package io.peerlink.client.identity;
 
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.text.UserText;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -75,7 +76,15 @@ public final class LineFile {
             if (Files.size(file) > bytesMax) {
                 throw new IOException("it is too large");
             }
-            return Files.readAllLines(file);
+            UserText text = UserText.decode(Files.readAllBytes(file));
+            if (!text.charset().equals(StandardCharsets.UTF_8)) {
+                // New lines are appended in UTF-8.
+                throw new IOException("it is in " + text.charset() + "; save it as UTF-8");
+            }
+            if (text.malformedLine().isPresent()) {
+                throw new IOException("line " + text.malformedLine().getAsInt() + " " + text.notValid());
+            }
+            return text.content().lines().toList();
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.peerlink.client.identity;
 
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -47,7 +48,11 @@ public final class SecretFile {
             if (posix(file) && !Collections.disjoint(Files.getPosixFilePermissions(file), OTHERS)) {
                 throw bad("the key file " + file + " can be read or written by others", "chmod 600 " + file, null);
             }
-            return Files.readString(file, StandardCharsets.US_ASCII);
+            UserText text = UserText.decode(Files.readAllBytes(file));
+            if (text.malformedLine().isPresent()) {
+                throw new IOException("line " + text.malformedLine().getAsInt() + " " + text.notValid());
+            }
+            return text.normalized();
         } catch (NoSuchFileException e) {
             throw bad("there is no key file " + file, "Register the name on this machine, or copy its key here.", e);
         } catch (IOException e) {

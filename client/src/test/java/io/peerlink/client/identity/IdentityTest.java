@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +23,15 @@ class IdentityTest {
 
     private Path keyFile() {
         return directory.resolve("keys").resolve("alice.pem");
+    }
+
+    @Test
+    void aKeyFileSavedAsUtf16IsRead(@TempDir Path keys) throws IOException {
+        Identity created = Identity.loadOrCreate(keys, "alice");
+        Path file = keys.resolve("keys/alice.pem");
+        Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+
+        assertThat(Identity.load(keys, "alice").publicKey()).isEqualTo(created.publicKey());
     }
 
     @Test

@@ -37,6 +37,13 @@ class KnownRoutersTest {
     }
 
     @Test
+    void aByteOrderMarkDoesNotHideTheFirstRouter() throws IOException {
+        Path file = Files.writeString(directory.resolve("known_routers"), "\uFEFFa:1 " + ONE + "\r\n");
+
+        assertThat(new KnownRouters(file).fingerprint("a:1")).contains(ONE);
+    }
+
+    @Test
     void areTheSameIfTheirFileIs() {
         Path file = directory.resolve("known_routers");
         assertThat(new KnownRouters(file)).isEqualTo(new KnownRouters(file)).hasSameHashCodeAs(new KnownRouters(file));

@@ -211,7 +211,7 @@ public final class ConfigLoader {
         if (!Files.isRegularFile(file)) {
             throw new com.typesafe.config.ConfigException.Generic(file + ": is no file");
         }
-        return ConfigFactory.parseFile(file.toFile());
+        return ConfigFile.parse(file);
     }
 
     private void rejectUnknownKeys(Config given, Config defaults) {

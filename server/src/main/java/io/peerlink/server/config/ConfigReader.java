@@ -86,7 +86,7 @@ final class ConfigReader {
                         duration("retention.incarnations", Duration.ofMinutes(1), Duration.ofDays(36500))),
                 duration("tick", Duration.ofMillis(100), Duration.ofMinutes(1)),
                 tls(),
-                value("insecure", config::getBoolean, false, "true or false"));
+                value("insecure", key -> StrictValues.flag(config, key), false, "true or false"));
         // Of a configuration with other problems nobody knows where it would listen.
         if (problems.isEmpty() && read.tls().isEmpty() && !read.insecure() && read.listensBeyondLoopback()) {
             problem(
@@ -240,7 +240,9 @@ final class ConfigReader {
     private Path path(String key) {
         String text = text(key, "");
         try {
-            return Path.of(text);
+            Path path = Path.of(text);
+            StrictValues.pathFault(text).ifPresent(fault -> problem(key, fault));
+            return path;
         } catch (InvalidPathException e) {
             problem(key, "is not a path: " + e.getReason());
             return Path.of("");
@@ -285,11 +287,11 @@ final class ConfigReader {
     }
 
     private long number(String key, long min, long max) {
-        return within(Range.ofNumbers(min, max), key, config::getLong, "a number");
+        return within(Range.ofNumbers(min, max), key, name -> StrictValues.wholeNumber(config, name), "a number");
     }
 
     private long bytes(String key, long min, long max) {
-        return within(Range.ofBytes(min, max), key, config::getBytes, "bytes (64 MiB)");
+        return within(Range.ofBytes(min, max), key, name -> StrictValues.bytes(config, name), "bytes (64 MiB)");
     }
 
     private Duration duration(String key, Duration min, Duration max) {
@@ -337,6 +339,8 @@ final class ConfigReader {
             String fault =
                     String.valueOf(e.getMessage()).replaceFirst("(?<!\\.)\\b" + Pattern.quote(key), "peerlink." + key);
             problems.add(fault + "; needed is " + form + defaultOf(key));
+            // Later checks would see the substitute, and the key may have no value at all.
+            lost.add("peerlink." + key);
             return otherwise;
         }
     }

@@ -3,6 +3,7 @@ package io.peerlink.server.config;
 import com.google.protobuf.ByteString;
 import io.peerlink.server.config.ServerConfig.Access;
 import io.peerlink.server.config.ServerConfig.Operator;
+import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,8 +74,8 @@ public final class OperatorList {
     }
 
     private void take(Path file) throws IOException {
-        String text = OperatorsReader.text(file);
-        if (text.equals(taken)) {
+        UserText text = OperatorsReader.text(file);
+        if (text.content().equals(taken)) {
             return;
         }
         List<String> problems = new ArrayList<>();
@@ -86,7 +87,7 @@ public final class OperatorList {
             throw new IOException(String.join("; ", problems));
         }
         operators = reader.operators();
-        taken = text;
+        taken = text.content();
         LOGGER.info("operators, with those in {}: {}", file, names());
     }
 

@@ -2,11 +2,10 @@ package io.peerlink.server.config;
 
 import com.google.protobuf.ByteString;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
 import io.peerlink.server.config.ServerConfig.Operator;
+import io.peerlink.text.UserText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -40,7 +39,7 @@ final class OperatorsReader {
      *
      * @throws IOException saying why it cannot be read, or must not be believed
      */
-    static String text(Path file) throws IOException {
+    static UserText text(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > FILE_BYTES_MAX) {
             throw new IOException(file + ": is no file of at most 1 MiB that can be read");
         }
@@ -48,17 +47,14 @@ final class OperatorsReader {
         if (fault.isPresent()) {
             throw new IOException(file + ": " + fault.get());
         }
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        return UserText.decode(Files.readAllBytes(file));
     }
 
     /** Takes the text of such a file: HOCON with {@code operators} and nothing else. */
-    void takeText(String text, Path file) {
+    void takeText(UserText text, Path file) {
         try {
-            Config content = ConfigFactory.parseString(
-                            text,
-                            ConfigParseOptions.defaults()
-                                    .setOriginDescription(file.toString())
-                                    .setIncluder(new NoIncludes()))
+            Config content = new HoconText(text, file.toString(), ConfigSyntax.CONF)
+                    .parse(new NoIncludes())
                     .resolve();
             for (String key : content.root().keySet()) {
                 if (!key.equals(LIST)) {

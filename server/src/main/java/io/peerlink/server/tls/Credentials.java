@@ -6,6 +6,7 @@ import io.grpc.util.AdvancedTlsX509TrustManager.Verification;
 import io.grpc.util.CertificateUtils;
 import io.peerlink.server.config.FileRights;
 import io.peerlink.server.config.ServerConfig.PemFiles;
+import io.peerlink.text.UserText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -118,7 +119,7 @@ public final class Credentials {
         if (!Files.isReadable(file)) {
             throw new IOException(file + " cannot be read");
         }
-        return Files.readString(file, StandardCharsets.ISO_8859_1);
+        return new String(UserText.pem(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
     }
 
     private void take(List<String> contents) throws IOException, GeneralSecurityException {

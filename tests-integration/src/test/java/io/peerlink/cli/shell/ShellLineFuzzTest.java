@@ -35,7 +35,8 @@ final class ShellLineFuzzTest {
         List<String> words = ShellLine.words(line);
 
         if (words.isEmpty()) {
-            assertThat(line.isBlank() || line.strip().startsWith("#")).isTrue();
+            assertThat(withoutBlanks(line).isEmpty() || withoutBlanks(line).startsWith("#"))
+                    .isTrue();
             return;
         }
         assertThat(words).noneMatch(String::isEmpty);
@@ -84,7 +85,7 @@ final class ShellLineFuzzTest {
 
     private static String withoutBlanks(String text) {
         return text.chars()
-                .filter(c -> !Character.isWhitespace(c))
+                .filter(c -> !Character.isWhitespace(c) && !Character.isSpaceChar(c))
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining());
     }
