@@ -83,7 +83,7 @@ prepare_for_java() {
   { : 3<&0; } 2> /dev/null || exec < /dev/null
 }
 
-# Sets JAVA to a Java 17 or newer.
+# Sets JAVA to a Java 17 or newer, and major to its feature version.
 find_java() {
   JAVA=java
   if [ -n "${JAVA_HOME:-}" ]; then
@@ -118,13 +118,22 @@ returns_native_memory() {
 
 # Options of a jvm.options file, without comments, one word each.
 jvm_options() {
-  sed -e 's/#.*//' "$1" | tr -s '[:space:]' '\n' | sed '/^$/d'
+  # An editor may have left CR line ends, a byte order mark, or comments in another encoding.
+  LC_ALL=C tr '\r' '\n' < "$1" | LC_ALL=C sed -e $'1s/^\xef\xbb\xbf//' -e 's/#.*//' | tr -s '[:space:]' '\n' | sed '/^$/d'
 }
 
-# Sets CLASSES, an option for the JVM: the archive of classes that the build made for this command, if there is one.
-find_classes() {
-  CLASSES=-Xshare:auto
+# Sets RUNTIME_OPTIONS to the JVM options that depend on the installation. $1: the command. $2: its JVM options from a file, if any.
+find_runtime_options() {
+  RUNTIME_OPTIONS=()
+  # RocksDB, Netty and JLine load native libraries, and Netty and protobuf use sun.misc.Unsafe. Java 24 and newer warn about both.
+  if [ "$major" -ge 24 ]; then
+    RUNTIME_OPTIONS+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+  fi
+  # The JVM refuses to start with both an AOT cache and the class archive that the build made.
+  case "${2:-} ${PEERLINK_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
+    *-XX:AOT*) return ;;
+  esac
   if [ -f "$PEERLINK_HOME/lib/$1.jsa" ]; then
-    CLASSES=-XX:SharedArchiveFile=$PEERLINK_HOME/lib/$1.jsa
+    RUNTIME_OPTIONS+=("-XX:SharedArchiveFile=$PEERLINK_HOME/lib/$1.jsa")
   fi
 }

@@ -11,6 +11,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.ClusterClient;
+import io.peerlink.client.home.UserDirectories;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.identity.KnownRouters;
 import io.peerlink.client.session.Endpoint;
@@ -155,14 +156,21 @@ public final class CommonOptions {
             // Its ports may have been another cluster's, or its own before it was wiped.
             return RouterTrust.plainText();
         }
-        KnownRouters known = new KnownRouters(KnownRouters.defaultFile());
-        if (tls || servers.stream().anyMatch(server -> known.fingerprint(server).isPresent())) {
-            return RouterTrust.firstSight(known.file());
+        if (tls || hasKnownRouter()) {
+            return RouterTrust.firstSight(KnownRouters.defaultFile());
         }
         if (!insecure) {
             requireLoopback();
         }
         return RouterTrust.plainText();
+    }
+
+    private boolean hasKnownRouter() {
+        if (UserDirectories.ofProcess().data().isEmpty()) {
+            return false;
+        }
+        KnownRouters known = new KnownRouters(KnownRouters.defaultFile());
+        return servers.stream().anyMatch(server -> known.fingerprint(server).isPresent());
     }
 
     /** Whether TLS was asked for. Without it {@link #trust} may find that the routers speak it. */

@@ -5,7 +5,8 @@ import java.util.Locale;
 /**
  * A message's name: its conversation and its place there. As text: {@code alice~bob/17}, {@code team/3}.
  *
- * @param conversation the group's name, or both peers' names in ascending order joined by {@code ~}
+ * @param conversation the group's name, or both peers' names in ascending order joined by {@code ~}. Status queries and
+ *     {@link PeerLinkClient#markRead(MessageId)} also accept the other peer's name
  * @param sequence the place in the conversation, from 1
  */
 public record MessageId(String conversation, long sequence) {

@@ -115,7 +115,11 @@ public interface PeerLinkClient extends AutoCloseable {
      */
     CompletableFuture<ReadMark> markRead(MessageId upTo);
 
-    /** Marks everything read that was confirmed so far or has been given to the handler. */
+    /**
+     * Marks everything read that was confirmed so far or has been given to the handler.
+     *
+     * @param conversation the other peer's name, a group's name, or a conversation id such as alice~bob
+     */
     CompletableFuture<ReadMark> markRead(String conversation);
 
     /** Adds a receipt listener. Receipts flow while subscribed (see {@link SubscribeOptions#onlyReceipts()}). */
@@ -159,15 +163,14 @@ public interface PeerLinkClient extends AutoCloseable {
     /**
      * A page of a conversation's history, oldest first. Fails with UNKNOWN_CONVERSATION.
      *
-     * @param conversation a group's name, or both peers' with ~ between them, the lesser one first: alice~bob. {@link #conversation}
-     *     tells it
+     * @param conversation the other peer's name, a group's name, or a conversation id such as alice~bob
      * @param before only messages with a lower sequence; 0 for the newest
      * @param limit at most this many, up to 1,000
      */
     CompletableFuture<HistoryPage> history(String conversation, long before, int limit);
 
     /**
-     * The id of the conversation with a peer or in a group, as {@link #history} and {@link #markRead(String)} take it. Does not ask whether
+     * The id of the conversation with a peer or in a group, as it appears in a {@link MessageId}. Does not ask whether
      * there is such a peer.
      */
     CompletableFuture<String> conversation(String with);

@@ -123,7 +123,7 @@ final class Reads {
             }
             Throwable cause = refusal instanceof CompletionException ? refusal.getCause() : refusal;
             if (cause instanceof PeerLinkException known && known.code() == ErrorCode.UNKNOWN_CONVERSATION) {
-                return self.compareTo(with) <= 0 ? self + "~" + with : with + "~" + self;
+                return ConversationNames.direct(self, with);
             }
             throw new CompletionException(cause);
         });

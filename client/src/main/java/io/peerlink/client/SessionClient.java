@@ -35,6 +35,7 @@ final class SessionClient implements PeerLinkClient {
     private final SessionSettings settings;
     private final Parts parts;
     private final Reads reads;
+    private final ConversationNames names;
 
     /**
      * What a client is made of.
@@ -57,6 +58,7 @@ final class SessionClient implements PeerLinkClient {
     SessionClient(SessionSettings settings, Parts parts) {
         this.settings = settings;
         this.parts = parts;
+        this.names = new ConversationNames(settings.identity().name());
         this.reads = new Reads(
                 parts.session().queries(),
                 parts.sealed().map(SealedSends::opener).orElseGet(Opener::none));
@@ -240,12 +242,12 @@ final class SessionClient implements PeerLinkClient {
 
     @Override
     public CompletableFuture<ReadMark> markRead(MessageId upTo) {
-        return markRead(upTo.conversation(), upTo.sequence());
+        return names.request(upTo.conversation(), id -> markRead(id, upTo.sequence()));
     }
 
     @Override
     public CompletableFuture<ReadMark> markRead(String conversation) {
-        return markRead(fold(conversation), 0);
+        return names.request(fold(conversation), id -> markRead(id, 0));
     }
 
     private CompletableFuture<ReadMark> markRead(String conversation, long upTo) {
@@ -291,12 +293,18 @@ final class SessionClient implements PeerLinkClient {
 
     @Override
     public CompletableFuture<MessageStatus> status(MessageId id) {
-        return reads.status(id, false);
+        return status(id, false);
     }
 
     @Override
     public CompletableFuture<MessageStatus> whoLacks(MessageId id) {
-        return reads.status(id, true);
+        return status(id, true);
+    }
+
+    private CompletableFuture<MessageStatus> status(MessageId id, boolean lackingOnly) {
+        return names.query(
+                id.conversation(),
+                conversation -> reads.status(new MessageId(conversation, id.sequence()), lackingOnly));
     }
 
     @Override
@@ -306,7 +314,7 @@ final class SessionClient implements PeerLinkClient {
 
     @Override
     public CompletableFuture<HistoryPage> history(String conversation, long before, int limit) {
-        return reads.history(fold(conversation), before, limit);
+        return names.query(fold(conversation), id -> reads.history(id, before, limit));
     }
 
     @Override

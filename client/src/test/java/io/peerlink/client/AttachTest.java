@@ -41,6 +41,26 @@ class AttachTest extends ClientFixture {
         assertThat(client.attachment().orElseThrow().router()).isEqualTo("r1");
     }
 
+    /** Behind a port mapping, the address that the leader advertises can belong to an unrelated router. */
+    @Test
+    void aGivenAddressWinsOverAnAdvertisedOneOfAnotherCluster() {
+        FakeRouter unrelated = router("other");
+        unrelated.clusterId = "another-cluster";
+        FakeRouter leader = router("r1");
+        leader.addresses = List.of(unrelated.address());
+        PeerLinkClient client = connect(leader);
+        leader.frozen = true;
+
+        leader.breakStreams();
+        await().until(() -> client.state() == ConnectionState.REFUSED
+                || unrelated.frames(ClientFrame.KindCase.HELLO).size() >= 2);
+        leader.frozen = false;
+        leader.breakStreams();
+
+        assertThat(client.send(text("x")).id().sequence()).isPositive();
+        assertThat(unrelated.frames(ClientFrame.KindCase.ATTACH)).isEmpty();
+    }
+
     @Test
     void waitsForALeader() {
         FakeRouter router = router("r1");

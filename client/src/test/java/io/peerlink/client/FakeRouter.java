@@ -69,6 +69,7 @@ final class FakeRouter implements AutoCloseable {
     volatile CompletableFuture<Void> keysShown = CompletableFuture.completedFuture(null);
 
     volatile String leaderAddress = "";
+    volatile String clusterId = FakeCluster.ID;
     volatile long term = 1;
     volatile long epoch = 1_766_000_000_000L;
     volatile int unsettledMax = 10_000;

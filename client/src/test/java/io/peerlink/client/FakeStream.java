@@ -97,7 +97,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
             send(RouterFrame.newBuilder()
                     .setChallenge(Challenge.newBuilder()
                             .setNonce(router.nonce())
-                            .setClusterId(FakeCluster.ID)
+                            .setClusterId(router.clusterId)
                             .setUndecided(isUndecided())
                             .setRouterId(router.id)));
         } else {

@@ -10,9 +10,12 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.Leadership;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,9 +41,7 @@ final class ClusterLeaderCommand implements Callable<Integer> {
         long deadline = System.nanoTime() + (wait == null ? 0 : wait.toNanos());
         try (ClusterClient cluster = new ClusterClient(CALL_LIMIT, options.trust())) {
             while (true) {
-                Optional<String> leader = options.servers().stream()
-                        .flatMap(server -> leading(cluster, server).stream())
-                        .findFirst();
+                Optional<String> leader = leading(cluster, options.servers());
                 if (leader.isPresent()) {
                     tell(leader.get(), options);
                     return ExitCode.OK.number();
@@ -66,16 +67,34 @@ final class ClusterLeaderCommand implements Callable<Integer> {
         }
     }
 
-    /** The id of this router, or of the one that it follows, if that leads and takes sessions. */
-    private static Optional<String> leading(ClusterClient cluster, String server) {
+    /** The id of the router that takes sessions. Advertised addresses are tried only if no given server leads. */
+    private static Optional<String> leading(ClusterClient cluster, List<String> servers) {
+        Set<String> answered = new HashSet<>();
+        Set<Leadership.Leader> named = new LinkedHashSet<>();
+        for (String server : servers) {
+            Leadership router = ask(cluster, server, named.isEmpty()).orElse(null);
+            if (router != null) {
+                if (router.ready()) {
+                    return Optional.of(router.routerId());
+                }
+                answered.add(router.routerId());
+                router.leader().ifPresent(named::add);
+            }
+        }
+        return named.stream()
+                .filter(leader -> !answered.contains(leader.routerId()))
+                .flatMap(leader -> ask(cluster, leader.address(), true).stream())
+                .filter(Leadership::ready)
+                .map(Leadership::routerId)
+                .findFirst();
+    }
+
+    /** @param mustBeTrusted whether an untrusted router fails the command instead of being skipped */
+    private static Optional<Leadership> ask(ClusterClient cluster, String server, boolean mustBeTrusted) {
         try {
-            Leadership router = cluster.leadership(server);
-            Leadership leader = router.ready() || router.leader().isEmpty()
-                    ? router
-                    : cluster.leadership(router.leader().get().address());
-            return leader.ready() ? Optional.of(leader.routerId()) : Optional.empty();
+            return Optional.of(cluster.leadership(server));
         } catch (PeerLinkException e) {
-            if (e.code().isDistrust()) {
+            if (mustBeTrusted && e.code().isDistrust()) {
                 throw e;
             }
             return Optional.empty();

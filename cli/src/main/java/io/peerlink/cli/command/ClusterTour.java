@@ -67,7 +67,7 @@ final class ClusterTour {
                     .filter(seen::add)
                     .map(address -> CompletableFuture.supplyAsync(() -> visit(address), VISITORS))
                     .toList();
-            next = new ArrayList<>();
+            List<RouterInfo.RouterAddress> advertised = new ArrayList<>();
             for (CompletableFuture<Visit> visiting : visits) {
                 Visit visit = visiting.join();
                 if (visit.failure != null) {
@@ -80,11 +80,14 @@ final class ClusterTour {
                     if (routerIds.add(visit.info.routerId())) {
                         stops.add(new Stop(visit.address, visit.info.routerId(), Optional.of(visit.info), ""));
                     }
-                    visit.info.routers().stream()
-                            .map(RouterInfo.RouterAddress::clientAddress)
-                            .forEach(next::add);
+                    advertised.addAll(visit.info.routers());
                 }
             }
+            // A router that answered at a given address may be unreachable at the address that it advertises.
+            next = advertised.stream()
+                    .filter(router -> !routerIds.contains(router.routerId()))
+                    .map(RouterInfo.RouterAddress::clientAddress)
+                    .toList();
         }
         if (refusal.isPresent() && routerIds.isEmpty()) {
             throw refusal.get();

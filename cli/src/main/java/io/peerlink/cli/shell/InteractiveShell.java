@@ -8,6 +8,7 @@ import io.peerlink.cli.output.Theme;
 import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.ConnectionState;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.home.UserDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jline.reader.ParsedLine;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /**
@@ -53,10 +55,10 @@ final class InteractiveShell {
                 .terminal(terminal)
                 .appName("peerlink")
                 .completer((lineReader, parsed, candidates) -> complete(parsed, candidates))
-                .variable(LineReader.HISTORY_FILE, historyFile())
                 // "!" is punctuation in a chat.
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .build();
+        reader.setVariable(LineReader.HISTORY_FILE, historyFile());
     }
 
     int run() throws IOException {
@@ -123,11 +125,11 @@ final class InteractiveShell {
     }
 
     /** Where JLine keeps what was typed: for the owner's eyes, since it holds the texts of messages. */
-    private static Path historyFile() throws IOException {
-        String state = System.getenv("XDG_STATE_HOME");
-        Path base = state == null || state.isEmpty()
-                ? Path.of(System.getProperty("user.home"), ".local", "state")
-                : Path.of(state);
-        return OwnerOnly.file(OwnerOnly.directory(base.resolve("peerlink")).resolve("history"));
+    private static @Nullable Path historyFile() throws IOException {
+        Path directory = UserDirectories.ofProcess().state().orElse(null);
+        // Without a file, JLine keeps the history in memory.
+        return directory == null
+                ? null
+                : OwnerOnly.file(OwnerOnly.directory(directory).resolve("history"));
     }
 }

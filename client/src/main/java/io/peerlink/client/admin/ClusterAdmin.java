@@ -29,8 +29,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -46,9 +48,13 @@ public final class ClusterAdmin {
     /** Longer than any disk takes; that a router falls silent is noticed long before. */
     private static final Duration BACKUP_TIMEOUT = Duration.ofHours(12);
 
+    /** Once a router has named the leader, the remaining servers get this long each to answer. */
+    private static final Duration ALTERNATIVE_TIMEOUT = Duration.ofSeconds(2);
+
     private final List<String> servers;
     private final Duration timeout;
     private final ClusterClient routers;
+    private final ClusterClient alternatives;
     private final Channels channels;
     private final Optional<Identity> operator;
 
@@ -78,6 +84,8 @@ public final class ClusterAdmin {
         this.servers = List.copyOf(servers);
         this.timeout = timeout;
         this.routers = new ClusterClient(timeout, trust);
+        this.alternatives =
+                new ClusterClient(timeout.compareTo(ALTERNATIVE_TIMEOUT) < 0 ? timeout : ALTERNATIVE_TIMEOUT, trust);
         this.channels = new Channels(trust);
         this.operator = operator;
     }
@@ -239,13 +247,14 @@ public final class ClusterAdmin {
         });
     }
 
-    /** Where the leader listens for clients; waits for one as long as calls may take. */
+    /**
+     * The leader's client address. Waits for a leader up to the timeout. If the leader answers at one of the given servers,
+     * that address is returned: the address that the leader advertises may be unreachable behind a port mapping.
+     */
     public String leaderAddress() {
         long deadline = System.nanoTime() + timeout.toNanos();
         do {
-            Optional<String> leader = servers.stream()
-                    .flatMap(server -> leaderBy(server).stream())
-                    .findFirst();
+            Optional<String> leader = findLeader();
             if (leader.isPresent()) {
                 return leader.get();
             }
@@ -258,22 +267,29 @@ public final class ClusterAdmin {
                 true);
     }
 
-    private Optional<String> leaderBy(String server) {
-        try {
-            Leadership router = routers.leadership(server);
-            return router.ready()
-                    ? Optional.of(server)
-                    : router.leader()
-                            .filter(leader -> !leader.routerId().equals(router.routerId()))
-                            .map(Leadership.Leader::address)
-                            .filter(address -> !address.isEmpty());
-        } catch (PeerLinkException e) {
-            if (e.code().isDistrust()) {
-                throw e;
+    private Optional<String> findLeader() {
+        Set<String> answered = new HashSet<>();
+        List<Leadership.Leader> named = new ArrayList<>();
+        for (String server : servers) {
+            try {
+                Leadership router = (named.isEmpty() ? routers : alternatives).leadership(server);
+                if (router.ready()) {
+                    return Optional.of(server);
+                }
+                answered.add(router.routerId());
+                router.leader().filter(leader -> !leader.address().isEmpty()).ifPresent(named::add);
+            } catch (PeerLinkException e) {
+                // Another server may answer.
+                if (e.code().isDistrust() && named.isEmpty()) {
+                    throw e;
+                }
             }
-            // Another one may answer.
-            return Optional.empty();
         }
+        // A leader that answered at a given address is not ready yet. The next round asks it again.
+        return named.stream()
+                .filter(leader -> !answered.contains(leader.routerId()))
+                .map(Leadership.Leader::address)
+                .findFirst();
     }
 
     /** Runs a task with the leader's address, again with another one as long as those asked say that they do not lead. */

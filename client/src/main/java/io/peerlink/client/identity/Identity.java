@@ -2,6 +2,7 @@ package io.peerlink.client.identity;
 
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.home.UserDirectories;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -35,13 +36,14 @@ public final class Identity {
         this.publicKey = publicKey;
     }
 
-    /** {@code $XDG_DATA_HOME/peerlink}, or {@code ~/.local/share/peerlink}. */
+    /**
+     * {@code $XDG_DATA_HOME/peerlink}, or {@code ~/.local/share/peerlink}. The home directory is {@code user.home} if
+     * that is an existing directory, and {@code $HOME} otherwise.
+     *
+     * @throws PeerLinkException BAD_IDENTITY if neither is an absolute path
+     */
     public static Path defaultDirectory() {
-        String data = System.getenv("XDG_DATA_HOME");
-        if (data != null && !data.isEmpty()) {
-            return Path.of(data, "peerlink");
-        }
-        return Path.of(System.getProperty("user.home", "."), ".local", "share", "peerlink");
+        return UserDirectories.ofProcess().requireData();
     }
 
     /** Whether routers may call a peer or a group so: they tell names in lower case. */

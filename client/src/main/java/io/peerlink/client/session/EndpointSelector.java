@@ -45,6 +45,10 @@ final class EndpointSelector {
         return configured.contains(address) || learned.contains(address) || strangers.test(address);
     }
 
+    boolean isConfigured(String address) {
+        return configured.contains(address);
+    }
+
     Optional<String> hint() {
         return Optional.ofNullable(hint);
     }

@@ -270,10 +270,18 @@ final class LeaderSearch implements Connection.Events {
 
     private void onChallenge(Candidate candidate, Challenge challenge) {
         if (!clusterId.isEmpty() && !clusterId.equals(challenge.getClusterId())) {
+            String address = candidate.connection.address();
+            boolean onlyLearned =
+                    !endpoints.isConfigured(address) && !endpoints.hint().equals(Optional.of(address));
+            if (onlyLearned || yieldsToConfigured(address)) {
+                setbacks.note(address, "belongs to cluster " + challenge.getClusterId());
+                drop(candidate);
+                return;
+            }
             refuse(new PeerLinkException(
                     ErrorCode.CLUSTER_CHANGED,
-                    candidate.connection.address() + " belongs to cluster " + challenge.getClusterId()
-                            + ", this client began with " + clusterId,
+                    address + " belongs to cluster " + challenge.getClusterId() + ", this client began with "
+                            + clusterId,
                     "If the cluster was set up anew, start the client again.",
                     false));
             return;
@@ -370,9 +378,20 @@ final class LeaderSearch implements Connection.Events {
         }
         if (active && !isProbe()) {
             distrusted
-                    .verdict(endpoints.hint(), heardThisRound || !candidates.isEmpty())
+                    .verdict(
+                            endpoints.hint().filter(leader -> !yieldsToConfigured(leader)),
+                            heardThisRound || !candidates.isEmpty())
                     .ifPresent(this::refuse);
         }
+    }
+
+    /**
+     * Whether a fault at an advertised address is not final yet, because a configured address may still answer. Behind a
+     * port mapping the advertised address can lead to an unrelated server.
+     */
+    private boolean yieldsToConfigured(String address) {
+        return !endpoints.isConfigured(address)
+                && (headStart || candidates.keySet().stream().anyMatch(endpoints::isConfigured));
     }
 
     private void refuse(PeerLinkException error) {

@@ -24,8 +24,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One client's stream from Hello to its end: who is it, may it attach, and what happens when either side goes. What an
@@ -36,7 +34,6 @@ import org.slf4j.LoggerFactory;
  * {@link #state} is guarded by this.
  */
 final class PeerStream implements StreamObserver<ClientFrame> {
-    private static final Logger LOGGER = LoggerFactory.getLogger(PeerStream.class);
     private static final int PROTOCOL_VERSION = 1;
     /** While it is not attached, which takes seconds at most. */
     private static final int STRANGERS_PINGS_MAX = 100;
@@ -53,6 +50,7 @@ final class PeerStream implements StreamObserver<ClientFrame> {
     private int strangersPings;
     private volatile long turn;
     private volatile String lostLeader = "";
+    private volatile String agent = "";
 
     /**
      * A new stream.
@@ -124,6 +122,7 @@ final class PeerStream implements StreamObserver<ClientFrame> {
         }
         boolean serving = context.leadership().isServing();
         lostLeader = hello.getLostLeader();
+        agent = AgentLog.sanitize(hello.getAgent());
         Optional<String> otherLeader = context.leadership().otherLeaderThan(lostLeader);
         if (!serving && otherLeader.isPresent()) {
             end(ErrorMapper.notLeader(otherLeader));
@@ -244,10 +243,10 @@ final class PeerStream implements StreamObserver<ClientFrame> {
             goAway("leads no longer", context.leadership().otherLeaderAddress());
             return;
         }
+        context.sessions().agents().attached(key.peer(), key.incarnation(), agent);
         writer.write(RouterFrame.newBuilder()
                 .setAttached(attachedFrame(opened, token))
                 .build());
-        LOGGER.debug("{} attached, incarnation {}", key.peer(), key.incarnation());
         writer.requestNext();
     }
 

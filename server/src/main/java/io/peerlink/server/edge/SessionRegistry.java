@@ -20,6 +20,7 @@ public final class SessionRegistry {
     private final int sessionsMax;
     private final int perPeerMax;
     private final RandomGenerator random;
+    private final AgentLog agents = new AgentLog();
     private final AtomicLong turns = new AtomicLong();
     private final ConcurrentHashMap<String, PeerStream> byToken = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SessionKey, PeerStream> byKey = new ConcurrentHashMap<>();
@@ -49,6 +50,10 @@ public final class SessionRegistry {
         this.sessionsMax = limits.sessions();
         this.perPeerMax = limits.sessionsPerPeer();
         this.random = random;
+    }
+
+    AgentLog agents() {
+        return agents;
     }
 
     boolean hasRoom() {
