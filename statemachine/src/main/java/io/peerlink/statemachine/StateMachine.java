@@ -116,6 +116,11 @@ public final class StateMachine implements AutoCloseable {
         return store.use();
     }
 
+    /** See {@link RocksStore#compactDeletedRows}. */
+    public boolean compactDeletedRows(long freeBytes) {
+        return store.compactDeletedRows(freeBytes);
+    }
+
     /** Reads. The same object for the life of the state machine. */
     public StateView view() {
         return view;

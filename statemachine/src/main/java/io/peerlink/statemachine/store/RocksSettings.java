@@ -44,6 +44,8 @@ final class RocksSettings implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(4 * MIB)
+                // Every flush appends to the MANIFEST, and every checkpoint copies it. By default it grows to 1 GiB.
+                .setMaxManifestFileSize(MIB)
                 .setStatsDumpPeriodSec(0);
         handles.push(database);
         BlockBasedTableConfig tables = new BlockBasedTableConfig()
@@ -77,6 +79,8 @@ final class RocksSettings implements AutoCloseable {
                 .setLevel0StopWritesTrigger(64)
                 .setTargetFileSizeBase(64 * MIB)
                 .setMaxBytesForLevelBase(512 * MIB)
+                // The router reserves this much disk space. The default is 25 table files, 1,600 MiB.
+                .setMaxCompactionBytes(StoreUse.COMPACTION_BYTES_MAX)
                 .setTableFormatConfig(tables);
     }
 

@@ -32,9 +32,12 @@ import org.rocksdb.WriteOptions;
  * thread. Closing waits for open snapshots, because a native handle used after close kills the process.
  */
 public final class RocksStore implements AutoCloseable {
+    private static final long COMPACTION_STEP_BYTES = 128 << 20;
+
     private final ArrayDeque<AbstractNativeReference> handles = new ArrayDeque<>();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
     private final Map<ColumnFamily, ColumnFamilyHandle> families = new EnumMap<>(ColumnFamily.class);
+    private final List<DeletedRowCompaction> compactions = new ArrayList<>();
     private final RocksSettings settings;
     private final RocksDB db;
     private final WriteOptions writeOptions;
@@ -68,6 +71,7 @@ public final class RocksStore implements AutoCloseable {
         for (ColumnFamily family : ColumnFamily.values()) {
             ColumnFamilyHandle next = handle.next();
             families.put(family, next);
+            compactions.add(new DeletedRowCompaction(db, next, COMPACTION_STEP_BYTES));
         }
         // The Raft log is the write-ahead log.
         writeOptions = keep(new WriteOptions().setDisableWAL(true));
@@ -128,6 +132,28 @@ public final class RocksStore implements AutoCloseable {
                     checkpoint.createCheckpoint(directory.toString());
                 }
             });
+        } finally {
+            open.readLock().unlock();
+        }
+    }
+
+    /**
+     * Compacts one key range of a table in which many rows are deleted. One thread at a time; the apply thread may continue.
+     *
+     * @param freeBytes disk space that the compaction may use
+     * @return whether there was such a range
+     */
+    public boolean compactDeletedRows(long freeBytes) {
+        lockOpen();
+        try {
+            for (DeletedRowCompaction compaction : compactions) {
+                if (compaction.step(freeBytes)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (RocksDBException e) {
+            throw new StoreException("compaction failed", e);
         } finally {
             open.readLock().unlock();
         }

@@ -16,4 +16,7 @@ public record StoreUse(
         long readerBytes,
         long rows,
         long pendingCompactionBytes,
-        long runningCompactions) {}
+        long runningCompactions) {
+    /** The input of one compaction: eight full files of level 0 and a full base level. RocksDB treats it as a target. */
+    public static final long COMPACTION_BYTES_MAX = 640L << 20;
+}

@@ -1,0 +1,82 @@
+package io.peerlink.statemachine.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
+import io.peerlink.statemachine.snapshot.CheckpointFiles;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class StoreDiskUseTest {
+    private static final Table<BytesValue> TABLE = new Table<>(ColumnFamily.MESSAGES, BytesValue.parser());
+    private static final Table<BytesValue> SEAL = new Table<>(ColumnFamily.APPLIED, BytesValue.parser());
+    private static final BytesValue ROW = BytesValue.of(ByteString.copyFrom(new byte[100_000]));
+    private static final int ROWS = 100;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void compactionFreesDeletedRowsAndKeepsTheOthers() {
+        try (RocksStore store = RocksStore.open(directory.resolve("live"))) {
+            commit(store, rows -> IntStream.range(0, ROWS).forEach(i -> rows.put(TABLE, key(i), ROW)));
+            checkpoint(store);
+            commit(store, rows -> IntStream.range(0, 10).forEach(i -> rows.delete(TABLE, key(i))));
+            assertThat(store.compactDeletedRows(Long.MAX_VALUE))
+                    .as("a tenth is deleted")
+                    .isFalse();
+
+            commit(store, rows -> IntStream.range(10, 90).forEach(i -> rows.delete(TABLE, key(i))));
+            assertThat(store.compactDeletedRows(1_000_000))
+                    .as("too little free space")
+                    .isFalse();
+            assertThat(store.compactDeletedRows(Long.MAX_VALUE)).isTrue();
+
+            assertThat(store.use().tableBytes()).isLessThan(1_100_000);
+            assertThat(store.compactDeletedRows(Long.MAX_VALUE)).isFalse();
+            try (ReadSnapshot rows = store.snapshot()) {
+                assertThat(IntStream.range(0, ROWS).filter(i -> rows.get(TABLE, key(i)) != null))
+                        .containsExactlyElementsOf(
+                                IntStream.range(90, ROWS).boxed().toList());
+            }
+        }
+    }
+
+    /** The MANIFEST names the first and last key of every flushed file, so long keys fill it with few flushes. */
+    @Test
+    void theManifestDoesNotGrowWithEveryFlush() {
+        Path live = directory.resolve("live");
+        try (RocksStore store = RocksStore.open(live)) {
+            for (int i = 0; i < 120; i++) {
+                commit(store, rows -> rows.put(TABLE, new byte[20_000], BytesValue.getDefaultInstance()));
+                checkpoint(store);
+            }
+
+            File[] manifests = live.toFile().listFiles((parent, name) -> name.startsWith("MANIFEST"));
+            assertThat(manifests)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file.length()).isLessThan(3_000_000));
+        }
+    }
+
+    private static byte[] key(int number) {
+        return KeyCodec.numbered("conversation", number);
+    }
+
+    private static void commit(RocksStore store, Consumer<Transaction> changes) {
+        Transaction transaction = store.begin();
+        changes.accept(transaction);
+        transaction.commit(SEAL, key(0), changed -> BytesValue.getDefaultInstance());
+        store.flush();
+    }
+
+    private void checkpoint(RocksStore store) {
+        store.copyTo(directory.resolve("checkpoint"));
+        CheckpointFiles.delete(directory.resolve("checkpoint"));
+    }
+}
