@@ -80,7 +80,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has less than a tenth of its disk left"
-          description: Below disk-free-min the leader refuses new messages (STORAGE_LOW); a follower whose disk is full stops. Besides messages, the last raft.keep-entries of the log take room.
+          description: Below disk-free-min the leader refuses new messages (STORAGE_LOW); a follower whose disk is full stops. Besides messages, the Raft log takes up to raft.keep-bytes, or raft.catch-up-bytes while a follower catches up.
 
       - alert: PeerLinkCommitSlow
         expr: histogram_quantile(0.99, sum by (job, le) (rate(peerlink_commit_seconds_bucket[5m]))) > 1

@@ -132,7 +132,7 @@ public final class PeerLinkServer implements AutoCloseable {
         Ticker ticker = part("tick", new Ticker(batcher, config));
         ReplicaAgreement agreement = part("agreement", agreement(config, batcher));
         Leadership leadership = new Leadership(raft::otherLeaderAddress, System::nanoTime);
-        FreeSpace freeSpace = new FreeSpace(config.dataDir(), config.diskFreeMin());
+        FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);
         EdgeContext context = new EdgeContext(
                 config,
                 batcher,
@@ -203,7 +203,14 @@ public final class PeerLinkServer implements AutoCloseable {
                 meters::load,
                 others,
                 operators,
-                part("audit", AuditLog.open(config.dataDir(), config.access().auditBytes(), InstantSource.system())));
+                part(
+                        "audit",
+                        AuditLog.open(
+                                config.dataDir(),
+                                new AuditLog.Limits(
+                                        config.access().auditBytes(),
+                                        config.access().auditKeepBytes()),
+                                InstantSource.system())));
     }
 
     private ReplicaAgreement agreement(ServerConfig config, CommandBatcher batcher) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** Whether the lines of an audit log still follow each other, through all of its files. One thread. */
@@ -16,6 +17,8 @@ public final class AuditCheck {
     private String before = "";
     private String fileBefore = "";
     private long lines;
+    /** The file before the oldest one present, until a line records its deletion; null if none is missing. */
+    private @Nullable Path unexplained;
 
     private AuditCheck(AuditFiles files) {
         this.files = files;
@@ -42,8 +45,10 @@ public final class AuditCheck {
     }
 
     private Verdict run() throws IOException {
-        int number = 0;
-        for (Map.Entry<Integer, Path> older : files.setAside().entrySet()) {
+        SortedMap<Integer, Path> rotated = files.setAside();
+        int number = rotated.isEmpty() ? 0 : rotated.firstKey() - 1;
+        unexplained = number == 0 ? null : files.setAside(number);
+        for (Map.Entry<Integer, Path> older : rotated.entrySet()) {
             number++;
             if (older.getKey() != number) {
                 return new Verdict.Broken(files.setAside(number), "is missing");
@@ -67,8 +72,11 @@ public final class AuditCheck {
         if (fault.isPresent()) {
             return new Verdict.Broken(current, fault.get());
         }
+        if (unexplained != null) {
+            return new Verdict.Broken(unexplained, "is missing");
+        }
         return FileEnd.of(current).cutOff().isEmpty()
-                ? new Verdict.Whole(number + 1, lines)
+                ? new Verdict.Whole(rotated.size() + 1, lines)
                 : new Verdict.CutOff(current, lines);
     }
 
@@ -90,8 +98,15 @@ public final class AuditCheck {
                 if (line.isEmpty()) {
                     return Optional.of("line " + number + " is not an entry");
                 }
-                if (!line.get().previous().equals(AuditLine.previousOf(before))) {
+                boolean followsDeletedFile = lines == 0 && unexplained != null;
+                if (!followsDeletedFile && !line.get().previous().equals(AuditLine.previousOf(before))) {
                     return Optional.of("line " + number + predecessor(number));
+                }
+                if (unexplained != null
+                        && AuditLog.DELETE.equals(line.get().call())
+                        && String.valueOf(unexplained.getFileName())
+                                .equals(line.get().what())) {
+                    unexplained = null;
                 }
                 before = text;
                 lines++;

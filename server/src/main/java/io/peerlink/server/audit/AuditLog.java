@@ -11,6 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -24,19 +26,23 @@ import org.slf4j.LoggerFactory;
  * A file of JSON lines that is only appended to, each on disk before the call goes on and each with the hash of the one before it:
  * a line that is changed or taken out breaks the chain (the pattern of Schneier and Kelsey's secure logs, without their keys). That
  * lines are missing at the end shows only beside a copy, and whoever can write the file can also write all of it anew. A file that
- * has become large is set aside under a number, and the chain goes on in the next one; none is ever removed here. Only calls of
+ * has become large is set aside under a number, and the chain goes on in the next one. The oldest files are deleted beyond a size limit, and
+ * the chain records each deletion. Only calls of
  * proven operators are written, and where nobody needs to be one, what changes something. Any thread; nothing blocks but opening and closing.
  */
 public final class AuditLog implements AutoCloseable {
     /** In the router's data directory. */
     public static final String FILE = "audit.log";
 
+    /** The call of a line that records the deletion of a rotated file. */
+    static final String DELETE = "DeleteAuditFile";
+
     private static final Logger LOGGER = LoggerFactory.getLogger(AuditLog.class);
     private static final int WHAT_LENGTH_MAX = 1_000;
     private static final int STOP_SECONDS = 5;
 
     private final AuditFiles files;
-    private final long bytesMax;
+    private final Limits limits;
     private final InstantSource clock;
     /** Owns all that follows. */
     private final ExecutorService thread;
@@ -50,15 +56,23 @@ public final class AuditLog implements AutoCloseable {
     /** What a former run left of a line; told by the next one. */
     private String cutOff;
 
+    /**
+     * Size limits in bytes.
+     *
+     * @param fileBytes a file of this size is rotated before the next line
+     * @param keepBytes cap on the rotated files together, of which the newest always stays; 0 keeps all
+     */
+    public record Limits(long fileBytes, long keepBytes) {}
+
     /** Opens a file to append to it, and makes it if it is missing. */
     interface Opener {
         FileChannel open(Path file) throws IOException;
     }
 
-    private AuditLog(AuditFiles files, long bytesMax, InstantSource clock, ExecutorService thread, Opener opener)
+    private AuditLog(AuditFiles files, Limits limits, InstantSource clock, ExecutorService thread, Opener opener)
             throws IOException {
         this.files = files;
-        this.bytesMax = bytesMax;
+        this.limits = limits;
         this.thread = thread;
         this.clock = clock;
         this.opener = opener;
@@ -74,22 +88,20 @@ public final class AuditLog implements AutoCloseable {
 
     /**
      * Goes on with the log in a directory, or begins one; readable by its owner alone.
-     *
-     * @param bytesMax a file with so many is set aside before the next line
      */
-    public static AuditLog open(Path directory, long bytesMax, InstantSource clock) throws IOException {
-        return open(directory, bytesMax, clock, Executors.newSingleThreadExecutor(task -> new Thread(task, "audit")));
+    public static AuditLog open(Path directory, Limits limits, InstantSource clock) throws IOException {
+        return open(directory, limits, clock, Executors.newSingleThreadExecutor(task -> new Thread(task, "audit")));
     }
 
-    /** As {@link #open(Path, long, InstantSource)}; writes on {@code thread}, which it takes over and which must keep the order. */
-    public static AuditLog open(Path directory, long bytesMax, InstantSource clock, ExecutorService thread)
+    /** As {@link #open(Path, Limits, InstantSource)}; writes on {@code thread}, which it takes over and which must keep the order. */
+    public static AuditLog open(Path directory, Limits limits, InstantSource clock, ExecutorService thread)
             throws IOException {
-        return open(directory, bytesMax, clock, thread, AuditLog::appendTo);
+        return open(directory, limits, clock, thread, AuditLog::appendTo);
     }
 
-    static AuditLog open(Path directory, long bytesMax, InstantSource clock, ExecutorService thread, Opener opener)
+    static AuditLog open(Path directory, Limits limits, InstantSource clock, ExecutorService thread, Opener opener)
             throws IOException {
-        return new AuditLog(new AuditFiles(directory), bytesMax, clock, thread, opener);
+        return new AuditLog(new AuditFiles(directory), limits, clock, thread, opener);
     }
 
     static FileChannel appendTo(Path file) throws IOException {
@@ -130,8 +142,24 @@ public final class AuditLog implements AutoCloseable {
             append(ServerConfig.ROUTER_ITSELF, "Start", cutOff, "CUT_OFF");
             cutOff = "";
         }
-        if (end >= bytesMax) {
+        if (end >= limits.fileBytes()) {
             setAside();
+            deleteOldest();
+        }
+    }
+
+    /** Records each deletion first, so that {@link AuditCheck} can tell it from a file that somebody removed. */
+    private void deleteOldest() throws IOException {
+        if (limits.keepBytes() == 0) {
+            return;
+        }
+        Deque<Path> rotated = new ArrayDeque<>(files.setAside().values());
+        long bytes = rotated.stream().mapToLong(file -> file.toFile().length()).sum();
+        while (bytes > limits.keepBytes() && rotated.size() > 1) {
+            Path oldest = rotated.removeFirst();
+            bytes -= oldest.toFile().length();
+            append(ServerConfig.ROUTER_ITSELF, DELETE, String.valueOf(oldest.getFileName()), "asked");
+            Files.deleteIfExists(oldest);
         }
     }
 

@@ -145,6 +145,8 @@ final class ConfigReader {
                 (int) number("raft.checkpoint-entries", 100, 100_000_000),
                 bytes("raft.checkpoint-bytes", MIB, 64L * 1024 * MIB),
                 (int) number("raft.keep-entries", 0, 100_000_000),
+                bytes("raft.keep-bytes", 0, 1024L * 1024 * MIB),
+                bytes("raft.catch-up-bytes", 0, 1024L * 1024 * MIB),
                 (int) number("raft.checkpoints-kept", 2, 10));
     }
 
@@ -200,7 +202,8 @@ final class ConfigReader {
                 reader.operators(),
                 Optional.of(path("access.operators-file"))
                         .filter(named -> !named.toString().isEmpty()),
-                bytes("access.audit-bytes", KIB, 1024L * MIB));
+                bytes("access.audit-bytes", KIB, 1024L * MIB),
+                bytes("access.audit-keep-bytes", 0, 1024L * 1024 * MIB));
     }
 
     private List<RouterAddress> routers() {

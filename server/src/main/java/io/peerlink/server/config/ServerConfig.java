@@ -139,6 +139,8 @@ public record ServerConfig(
             int checkpointEntries,
             long checkpointBytes,
             int keepEntries,
+            long keepBytes,
+            long catchUpBytes,
             int checkpointsKept) {}
 
     /**
@@ -197,9 +199,14 @@ public record ServerConfig(
      * @param operators named in the configuration itself
      * @param operatorsFile has more of them, and is read again when it changes: {@link OperatorList}
      * @param auditBytes a file of the audit log with so many is set aside
+     * @param auditKeepBytes cap on the rotated files of the audit log; 0 keeps all
      */
     public record Access(
-            Registration registration, List<Operator> operators, Optional<Path> operatorsFile, long auditBytes) {
+            Registration registration,
+            List<Operator> operators,
+            Optional<Path> operatorsFile,
+            long auditBytes,
+            long auditKeepBytes) {
         public Access {
             operators = List.copyOf(operators);
         }

@@ -3,6 +3,7 @@ package io.peerlink.server.edge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +18,7 @@ public final class FreeSpace {
     private static final long SLACK_BYTES = 64 << 20;
 
     private final Path directory;
-    private final long floorBytes;
+    private final LongSupplier floor;
     private volatile boolean low;
 
     /**
@@ -25,13 +26,19 @@ public final class FreeSpace {
      * @param floorBytes below this it is low; 0: never
      */
     public FreeSpace(Path directory, long floorBytes) {
+        this(directory, () -> floorBytes);
+    }
+
+    /** With a floor in bytes that changes over time. */
+    public FreeSpace(Path directory, LongSupplier floor) {
         this.directory = directory;
-        this.floorBytes = floorBytes;
+        this.floor = floor;
     }
 
     /** Looks at the disk. Once low, a little more than the floor must be free, so that it does not flap. */
     public void look() {
         try {
+            long floorBytes = floor.getAsLong();
             long free = Files.getFileStore(directory).getUsableSpace();
             boolean now = free < floorBytes + (low ? Math.min(floorBytes / 8, SLACK_BYTES) : 0);
             if (now != low) {

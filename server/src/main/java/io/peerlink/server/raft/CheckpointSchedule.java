@@ -10,7 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a checkpoint is due: each time when so many entries were applied, and before that when bytes were. Either can be
- * what a restart takes long to replay. Has a thread of its own, which makes it while entries are applied, and sets old ones aside.
+ * what a restart takes long to replay. Has a thread of its own, which makes it while entries are applied, sets old ones aside,
+ * and runs {@link DiskCleanup}.
  */
 final class CheckpointSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(CheckpointSchedule.class);
@@ -26,15 +27,16 @@ final class CheckpointSchedule implements AutoCloseable {
         return created;
     });
     private final GradualDeletion deletion = new GradualDeletion();
-    private final PurgedSegments purged;
+    private final DiskCleanup cleanup;
     /** The last one asked for. Own thread. */
     private CompletableFuture<?> running = CompletableFuture.completedFuture("none");
 
-    CheckpointSchedule(ReplicatedStateMachine stateMachine, Membership membership, ServerConfig config) {
+    CheckpointSchedule(
+            ReplicatedStateMachine stateMachine, Membership membership, DiskCleanup cleanup, ServerConfig config) {
         this.stateMachine = stateMachine;
         this.membership = membership;
         this.limits = config.raft();
-        this.purged = new PurgedSegments(StoredData.of(config).log());
+        this.cleanup = cleanup;
         this.turns = CheckpointTurns.of(
                 config.routerId(),
                 config.routers().stream().map(ServerConfig.RouterAddress::id).toList(),
@@ -49,13 +51,9 @@ final class CheckpointSchedule implements AutoCloseable {
         try {
             stateMachine.getStateMachineStorage().setOldAside(deletion::begin);
             stateMachine.getStateMachineStorage().setBrokenAside(deletion::begin);
-            purged.release(deletion::begin);
-            if (running.isDone() && isDue()) {
-                long checkpoint = stateMachine.prepareCheckpoint();
-                // As Ratis purges: what stays beyond that would keep all that is held from being released.
-                purged.hold(
-                        Math.min(checkpoint, stateMachine.appliedIndex() - limits.keepEntries()),
-                        stateMachine.getStateMachineStorage().temporary());
+            boolean freesSpace = cleanUp() && stateMachine.appliedIndex() > stateMachine.newestIndex();
+            if (running.isDone() && (freesSpace || isDue())) {
+                stateMachine.prepareCheckpoint();
                 running = membership.takeCheckpoint().thenAccept(CheckpointSchedule::tell);
             }
         } catch (RuntimeException e) {
@@ -63,6 +61,18 @@ final class CheckpointSchedule implements AutoCloseable {
             if (!thread.isShutdown()) {
                 LOGGER.warn("no checkpoint now, or an old one stays until the next", e);
             }
+        }
+    }
+
+    /** A failed cleanup must not keep checkpoints from being made. */
+    private boolean cleanUp() {
+        try {
+            return cleanup.run(deletion::begin);
+        } catch (RuntimeException e) {
+            if (!thread.isShutdown()) {
+                LOGGER.warn("disk cleanup failed and will be retried", e);
+            }
+            return false;
         }
     }
 

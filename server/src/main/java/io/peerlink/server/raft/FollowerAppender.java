@@ -1,7 +1,14 @@
 package io.peerlink.server.raft;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -11,6 +18,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +32,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>No wake-up is lost</b> ({@link KeptSignal}).
  *
+ * <p><b>Checkpoints</b> go through {@link CheckpointSender}, and only to a follower that answers heartbeats. The leader retains the log after
+ * the checkpoint until the follower has caught up ({@link FollowerPositions}).
+ *
  * <p><b>No spinning</b> when a follower is gone.
  *
  * <p><b>An entry whose confirmation got lost</b> with its connection is sent once more when a heartbeat is accepted: Ratis 3.3.0 goes on behind it,
@@ -35,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * else: the follower's confirmed index stays as the leader remembers it, and what was committed with its help stays committed. That relies
  * on a majority still having those entries; if routers of a majority lost them together, they are gone, and this cure does not tell. It
  * works only in the leader that heard the confirmation (a new leader starts from nothing confirmed and finds the right place by itself),
- * only for the refusal of a heartbeat (refused entries take Ratis' own way), and not for entries that the leader has purged: Ratis then
+ * only for the refusal of a heartbeat that was sent after the confirmation (refused entries take Ratis' own way), and not for entries that the leader has purged: Ratis then
  * sends a checkpoint.
  */
 final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.Follower {
@@ -47,10 +58,18 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
     /** An answer is neither awaited nor taken note of for some microseconds: other threads than the heartbeats' see to it. */
     private static final long LOST_MS = 20;
 
+    /** The pause after a failed checkpoint transfer. */
+    private static final long TRANSFER_RETRY_MS = 1_000;
+    /** The leader stops retaining the log for a follower that has been silent for this many election timeouts. */
+    private static final int SILENT_TIMEOUTS = 3;
+
     private static final long NONE = -1;
 
     private final SpareFollowers spares;
     private final LeadershipProof proof;
+    private final FollowerPositions positions;
+    private final Supplier<OptionalLong> position = this::position;
+    private final CheckpointSender sender;
     private final SparePace pace = new SparePace();
     private final KeptSignal signal = new KeptSignal();
     /** Set by the appender thread before it looks at the log for the last time and waits. */
@@ -63,18 +82,117 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
     private volatile long unansweredNanos;
     /** The number of the request that is being sent. Appender thread. */
     private long sending;
+    /** Whether the follower needs a checkpoint before it can take entries. */
+    private volatile boolean needsCheckpoint;
+    /** The index of the checkpoint that is being sent or was last sent, until the follower has caught up; else {@link #NONE}. */
+    private volatile long sentCheckpoint = NONE;
+    /** The earliest time for the next transfer. Appender thread. */
+    private long nextTransferNanos = System.nanoTime();
+
+    private final AtomicReference<Confirmation> confirmation = new AtomicReference<>(new Confirmation(NONE, 0));
+    /** The first entry that the follower has confirmed and then lost, until it is sent again; else {@link #NONE}. */
+    private final AtomicLong firstLost = new AtomicLong(NONE);
+
+    /** What all appenders of a router use. */
+    record Shared(LeadershipProof proof, FollowerPositions positions, CheckpointSender sender) {}
+
+    /** The highest index that the follower has confirmed, and the id of the first request built after the confirmation. */
+    private record Confirmation(long index, long nextCallId) {}
 
     FollowerAppender(
             RaftServer.Division server,
             LeaderState state,
             FollowerInfo follower,
             SpareFollowers spares,
-            LeadershipProof proof) {
+            Shared shared) {
         super(server, state, follower);
         this.spares = spares;
-        this.proof = proof;
+        this.proof = shared.proof();
+        this.positions = shared.positions();
+        this.sender = shared.sender();
         spares.add(follower.getId().toString(), this::keepsUp);
         proof.add(follower.getId().toString(), this);
+    }
+
+    @Override
+    public void run() throws IOException {
+        positions.add(getFollowerId().toString(), position);
+        try {
+            super.run();
+        } finally {
+            positions.remove(getFollowerId().toString(), position);
+        }
+    }
+
+    /** A follower that was sent a checkpoint may be silent for longer, because losing its position repeats the transfer. */
+    private OptionalLong position() {
+        long checkpoint = sentCheckpoint;
+        long silenceMaxMs = checkpoint == NONE
+                ? (long) SILENT_TIMEOUTS * getServer().properties().maxRpcTimeoutMs()
+                : CheckpointSender.STALL_MAX.toMillis();
+        return silenceMs() < silenceMaxMs
+                ? OptionalLong.of(Math.max(checkpoint, getFollower().getMatchIndex()))
+                : OptionalLong.empty();
+    }
+
+    private long silenceMs() {
+        return getFollower().getLastRpcResponseTime().elapsedTimeMs();
+    }
+
+    /** Ratis calls this before it builds each request. Sends the checkpoint itself and returns null, so that Ratis sends none. */
+    @Override
+    public @Nullable SnapshotInfo shouldInstallSnapshot() {
+        SnapshotInfo checkpoint = super.shouldInstallSnapshot();
+        if (checkpoint != null
+                && silenceMs() < getServer().properties().minRpcTimeoutMs()
+                && System.nanoTime() - nextTransferNanos >= 0) {
+            transfer(checkpoint);
+            checkpoint = super.shouldInstallSnapshot();
+        }
+        needsCheckpoint = checkpoint != null;
+        if (sentCheckpoint != NONE && !needsCheckpoint && hasCaughtUp()) {
+            sentCheckpoint = NONE;
+        }
+        return null;
+    }
+
+    private boolean hasCaughtUp() {
+        SnapshotInfo newest = getServer().getStateMachine().getLatestSnapshot();
+        return newest == null || getFollower().getMatchIndex() > newest.getIndex();
+    }
+
+    private void transfer(SnapshotInfo checkpoint) {
+        long start = System.nanoTime();
+        sentCheckpoint = checkpoint.getIndex();
+        LOGGER.info("sending checkpoint {} to {}", checkpoint, getFollowerId());
+        try {
+            sender.send(this, checkpoint);
+            getFollower().setSnapshotIndex(checkpoint.getIndex());
+            getFollower().setAttemptedToInstallSnapshot();
+            confirmed(checkpoint.getIndex());
+            firstLost.set(NONE);
+            countTransfer();
+            LOGGER.info(
+                    "{} has checkpoint {} after {} ms",
+                    getFollowerId(),
+                    checkpoint.getTermIndex(),
+                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | RuntimeException e) {
+            LOGGER.warn(
+                    "cannot send checkpoint {} to {}: {}", checkpoint.getTermIndex(), getFollowerId(), e.toString());
+            sentCheckpoint = NONE;
+            nextTransferNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TRANSFER_RETRY_MS);
+        }
+    }
+
+    /** Increments Ratis' own counter of transfers. The registry is shared and reference-counted. */
+    private void countTransfer() {
+        GrpcServerMetrics metrics =
+                new GrpcServerMetrics(getServer().getMemberId().toString());
+        metrics.onInstallSnapshot();
+        metrics.unregister();
     }
 
     @Override
@@ -95,9 +213,13 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
 
     /** The follower answered. On the network's thread, after Ratis has taken note of it and before it wakes the appender. */
     void onReply(AppendEntriesReplyProto reply) {
+        if (reply.getResult() == AppendResult.INCONSISTENCY && reply.getIsHearbeat()) {
+            detectLostEntries(reply);
+        }
         if (reply.getResult() != AppendResult.SUCCESS) {
             return;
         }
+        confirmed(reply.getMatchIndex());
         if (reply.getIsHearbeat()) {
             long last = lastUnanswered();
             if (last != unanswered) {
@@ -106,6 +228,24 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
             }
         }
         proof.accepted(getFollowerId().toString(), this, reply.getServerReply().getCallId());
+    }
+
+    private void confirmed(long index) {
+        confirmation.updateAndGet(highest -> index > highest.index() ? new Confirmation(index, getCallId()) : highest);
+    }
+
+    /** The rejection of a heartbeat that was built before the confirmation proves nothing: it may only have arrived late. */
+    private void detectLostEntries(AppendEntriesReplyProto rejection) {
+        Confirmation confirmed = Objects.requireNonNull(confirmation.get());
+        if (rejection.getNextIndex() <= confirmed.index()
+                && rejection.getServerReply().getCallId() >= confirmed.nextCallId()) {
+            LOGGER.warn(
+                    "{} had confirmed entry {} and now needs entry {}: its disk lost some; they are sent again",
+                    getFollowerId(),
+                    confirmed.index(),
+                    rejection.getNextIndex());
+            firstLost.set(rejection.getNextIndex());
+        }
     }
 
     private long lastUnanswered() {
@@ -126,7 +266,7 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
 
     @Override
     public boolean hasAppendEntries() {
-        return super.hasAppendEntries() || isAnswerLost();
+        return !needsCheckpoint && (super.hasAppendEntries() || isAnswerLost() || firstLost.get() != NONE);
     }
 
     @Override
@@ -146,6 +286,14 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
         sending = callId;
+        if (firstLost.get() != NONE) {
+            // Ratis holds the lock that guards the next index here. The next round sends entries or a checkpoint.
+            getFollower().setNextIndex(firstLost.getAndSet(NONE));
+            return null;
+        }
+        if (needsCheckpoint) {
+            return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
+        }
         if (!heartbeat && isAnswerLost()) {
             return repeatUnanswered(callId);
         }
@@ -203,20 +351,5 @@ final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.
             wait = Math.max(wait, getHeartbeatWaitTimeMs());
         }
         return unanswered == NONE ? wait : Math.min(wait, LOST_MS);
-    }
-
-    @Override
-    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
-        long confirmed = getFollower().getMatchIndex();
-        boolean heartbeat = requestFirstIndex < 0;
-        if (heartbeat && replyNextIndex <= confirmed) {
-            LOGGER.warn(
-                    "{} had confirmed entry {} and now needs entry {}: its disk lost some; they are sent again",
-                    getFollowerId(),
-                    confirmed,
-                    replyNextIndex);
-            return replyNextIndex;
-        }
-        return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
     }
 }

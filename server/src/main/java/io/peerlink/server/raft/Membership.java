@@ -46,8 +46,7 @@ public final class Membership {
     private static final long POLL_MS = 50;
 
     /** What Ratis says of a transfer that it gave up before it asked the successor. */
-    private static final List<String> FAILED_AT_ONCE =
-            List.of("COMPLETED_EXCEPTIONALLY", "NULL_FOLLOWER", "NULL_LOG_APPENDER");
+    static final List<String> FAILED_AT_ONCE = List.of("COMPLETED_EXCEPTIONALLY", "NULL_FOLLOWER", "NULL_LOG_APPENDER");
 
     private static final MembershipOutcome TIMED_OUT = new MembershipOutcome.Unknown("it took too long");
 

@@ -14,6 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses what is addressed to another router. Ratis does not look: a router that came to the address of one that lost its
@@ -34,13 +35,15 @@ final class OwnMailOnly implements ServerInterceptor {
 
             @Override
             public void onMessage(ReqT message) {
-                if (!refused && isForThisRouter(message)) {
+                if (refused) {
+                    return;
+                }
+                Status status = check(message);
+                if (status.isOk()) {
                     super.onMessage(message);
-                } else if (!refused) {
+                } else {
                     refused = true;
-                    call.close(
-                            Status.FAILED_PRECONDITION.withDescription("another router listens here now"),
-                            new Metadata());
+                    call.close(status, new Metadata());
                 }
             }
 
@@ -53,24 +56,31 @@ final class OwnMailOnly implements ServerInterceptor {
         };
     }
 
-    private boolean isForThisRouter(Object message) {
-        if (message instanceof AppendEntriesRequestProto append) {
-            return isForThisRouter(append.getServerRequest());
+    private Status check(Object message) {
+        RaftRpcRequestProto header = header(message);
+        if (header == null) {
+            return Status.UNIMPLEMENTED.withDescription(
+                    "unknown request type " + message.getClass().getSimpleName());
         }
-        if (message instanceof RequestVoteRequestProto vote) {
-            return isForThisRouter(vote.getServerRequest());
-        }
-        if (message instanceof InstallSnapshotRequestProto snapshot) {
-            return isForThisRouter(snapshot.getServerRequest());
-        }
-        if (message instanceof ReadIndexRequestProto read) {
-            return isForThisRouter(read.getServerRequest());
-        }
-        return !(message instanceof StartLeaderElectionRequestProto election)
-                || isForThisRouter(election.getServerRequest());
+        return header.getReplyId().equals(ownId)
+                ? Status.OK
+                : Status.FAILED_PRECONDITION.withDescription("another router listens here now");
     }
 
-    private boolean isForThisRouter(RaftRpcRequestProto request) {
-        return request.getReplyId().equals(ownId);
+    /** Null for an unknown type of request, whose addressee cannot be checked. */
+    private static @Nullable RaftRpcRequestProto header(Object message) {
+        if (message instanceof AppendEntriesRequestProto append) {
+            return append.getServerRequest();
+        }
+        if (message instanceof RequestVoteRequestProto vote) {
+            return vote.getServerRequest();
+        }
+        if (message instanceof InstallSnapshotRequestProto snapshot) {
+            return snapshot.getServerRequest();
+        }
+        if (message instanceof ReadIndexRequestProto read) {
+            return read.getServerRequest();
+        }
+        return message instanceof StartLeaderElectionRequestProto election ? election.getServerRequest() : null;
     }
 }

@@ -27,6 +27,10 @@ final class PreparedCheckpoint {
         bytesApplied += bytes;
     }
 
+    synchronized long bytesApplied() {
+        return bytesApplied;
+    }
+
     /** Bytes of commands that the newest checkpoint may lack. */
     synchronized long bytesSince() {
         return bytesApplied - bytesHeld;

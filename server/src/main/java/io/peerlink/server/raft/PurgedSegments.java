@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the work out of Ratis' purges. After a checkpoint Ratis deletes the oldest files of the log, all at once, on the thread that
+ * Takes the work out of Ratis' purges. Ratis deletes the oldest files of the log, all at once, on the thread that
  * writes the log. After full load these are several hundred, and everybody waited for them for 100 ms and more. So they get a second
  * name first: Ratis then only takes names away, and the files go on another thread. One thread at a time.
  */
@@ -29,7 +29,7 @@ final class PurgedSegments {
     }
 
     /**
-     * To be called before a checkpoint is taken.
+     * To be called before a purge.
      *
      * @param index what ends below this entry is about to be purged
      * @param parent gets a directory with the second names; on the same file system
@@ -44,7 +44,7 @@ final class PurgedSegments {
                 link(segment, place);
             }
         } catch (IOException | RuntimeException e) {
-            // No reason to go without a checkpoint.
+            // No reason to skip the purge.
             LOGGER.debug("files of the log go with their purge", e);
         }
     }
@@ -55,7 +55,7 @@ final class PurgedSegments {
         } catch (NoSuchFileException e) {
             // Purged already, with a checkpoint that another router sent.
         } catch (FileAlreadyExistsException e) {
-            // Held since a checkpoint that was not taken.
+            // Held since an earlier purge.
         }
     }
 

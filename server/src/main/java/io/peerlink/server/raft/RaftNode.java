@@ -30,6 +30,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ApplyThread;
 import org.apache.ratis.server.impl.EarlyElection;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.util.ProtoUtils;
@@ -65,6 +66,7 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
     private final OrderlyHalt halt = new OrderlyHalt(FatalFault::halt);
     private final ClosedLogWatch closedLogWatch;
     private final DiskProbe diskProbe;
+    private final DiskFloor diskFloor;
     private final CheckpointSchedule checkpoints;
     private final InFlightBatches inFlight = new InFlightBatches();
     private final ReplicatedStateMachine stateMachine;
@@ -89,6 +91,7 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
             BooleanSupplier unknownToOthers,
             Optional<RouterTls> tls)
             throws IOException {
+        RatisCompatibility.check(RaftServer.class.getClassLoader());
         RaftGroup configured = RaftSettings.group(config);
         // A router that joins takes its configuration from the leader that adds it; with one of its own it would vote.
         this.group = joins ? RaftGroup.valueOf(configured.getGroupId()) : configured;
@@ -101,12 +104,13 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
         stored.refuseHole();
         stored.restoreConfiguration();
         this.stateMachine = new ReplicatedStateMachine(config.dataDir(), inFlight, listener, halt);
+        FollowerPositions positions = new FollowerPositions();
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.routerId()))
                 .setGroup(group)
                 .setStateMachine(stateMachine)
                 .setProperties(RaftSettings.properties(config, stored.log().corruptionPolicy()))
-                .setParameters(RaftSettings.parameters(config, this::syncedIndex, voice, proof, tls))
+                .setParameters(RaftSettings.parameters(config, this::confirmableIndex, voice, proof, positions, tls))
                 .setOption(StartupOption.RECOVER)
                 .build();
         // Ratis keeps the first addresses that it hears of. One that joined would hear those of that time.
@@ -118,7 +122,9 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
                 stateMachine,
                 addresses,
                 new ElectionTimeouts(config.raft().electionTimeoutMin(), electionTimeoutMax));
-        this.checkpoints = new CheckpointSchedule(stateMachine, membership, config);
+        this.diskFloor = new DiskFloor(config.diskFreeMin());
+        DiskCleanup cleanup = new DiskCleanup(stateMachine, this::division, positions, diskFloor, config);
+        this.checkpoints = new CheckpointSchedule(stateMachine, membership, cleanup, config);
         this.closedLogWatch = new ClosedLogWatch(this::division, server.getId(), unknownToOthers, halt);
         this.diskProbe = new DiskProbe(config.dataDir().resolve("disk.probe"), this::syncedIndex, halt);
     }
@@ -148,6 +154,8 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
         eachSecond(() -> reviveElection(division));
         watch.scheduleWithFixedDelay(
                 () -> EarlyElection.endLost(division), LOST_LOOK_MS, LOST_LOOK_MS, TimeUnit.MILLISECONDS);
+        watch.scheduleWithFixedDelay(
+                () -> ApplyThread.wakeIfBehind(division), LOST_LOOK_MS, LOST_LOOK_MS, TimeUnit.MILLISECONDS);
         watch.execute(RaftNode::rehearse);
         checkpoints.start();
         leaderWatch = new LeaderWatch(this::division, addresses, voice, electionTimeoutMax, stateMachine::hurry);
@@ -213,6 +221,11 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
     /** What the tables take; empty while they are closed. */
     public Optional<StoreUse> storeUse() {
         return stateMachine.storeUse();
+    }
+
+    /** The free disk space below which new messages are refused; it grows with the tables. */
+    public long diskFloorBytes() {
+        return diskFloor.bytes();
     }
 
     /** The log for the submit thread. */
@@ -361,6 +374,10 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
     /** Of the last entry that this router's disk has. */
     private long syncedIndex() {
         return division().getRaftLog().getFlushIndex();
+    }
+
+    private long confirmableIndex() {
+        return stateMachine.truncations().syncedIndex(this::syncedIndex);
     }
 
     private RaftServer.Division division() {

@@ -57,16 +57,20 @@ final class RaftSettings {
      * @param syncedIndex of the last entry that this router's disk has; any thread
      * @param voice is told of answers to the leader
      * @param proof asks the followers when this router leads
+     * @param positions where the appenders report what their followers need
      */
     static Parameters parameters(
             ServerConfig config,
             LongSupplier syncedIndex,
             LeaderVoice voice,
             LeadershipProof proof,
+            FollowerPositions positions,
             Optional<RouterTls> tls) {
         Parameters parameters = new Parameters();
-        RouterRpc.serve(proof, parameters);
-        tls.map(RaftSettings::mutualTls).ifPresent(conf -> GrpcConfigKeys.TLS.setConf(parameters, conf));
+        Optional<GrpcTlsConfig> mutualTls = tls.map(RaftSettings::mutualTls);
+        mutualTls.ifPresent(conf -> GrpcConfigKeys.TLS.setConf(parameters, conf));
+        CheckpointSender sender = new CheckpointSender(new Addresses(config.routers()), mutualTls.orElse(null));
+        RouterRpc.serve(new FollowerAppender.Shared(proof, positions, sender), parameters);
         SyncedOnly syncedOnly = new SyncedOnly(syncedIndex);
         // The one named last is asked first.
         GrpcConfigKeys.Server.setServicesCustomizer(
@@ -144,7 +148,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("8MB"));
         // A returning follower is tried again quickly and without end; the default waits up to 5 s between tries.
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,10, 300ms,1000000");
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,10, 300ms," + Integer.MAX_VALUE);
     }
 
     /** CommandBatcher bounds what is under way. By what Ratis refuses beyond its own limit, all who wait are sent away. */
@@ -183,17 +187,10 @@ final class RaftSettings {
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(
                 properties, config.raft().checkpointsKept());
-        // Else one dead follower makes the log grow without end.
-        RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-        RaftServerConfigKeys.Log.setPurgePreservationLogNum(
-                properties, config.raft().keepEntries());
-        // At each checkpoint: Ratis would wait for 1024 more entries, which are gigabytes when they are large.
+        // DiskCleanup decides when to purge. Ratis would wait for 1024 more entries, which can be gigabytes.
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         // A chunk lies on the heap at both ends, and each costs an fsync of Ratis' own.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("4MB"));
-        // The product of the two is how long a sender waits on a follower that went away in the middle: 4 s, not 24 s.
-        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
-        GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(properties, 4);
     }
 
     private static void reads(RaftProperties properties) {

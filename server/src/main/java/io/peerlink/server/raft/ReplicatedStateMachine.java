@@ -14,6 +14,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -58,6 +59,7 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
     private final RaftCounts counts = new RaftCounts();
     private final PreparedCheckpoint prepared = new PreparedCheckpoint();
     private final FollowerRuns runs = new FollowerRuns();
+    private final PendingTruncations truncations = new PendingTruncations();
 
     /**
      * @param halt for a log that cannot be written
@@ -143,6 +145,8 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
     /**
      * Apply thread. Announces the checkpoint that was prepared, which ends a little before what is applied now, or, if somebody
      * asked for everything, makes one of that.
+     *
+     * @return -1, because Ratis would purge the log up to any other index, whatever followers need; {@link DiskCleanup} purges it
      */
     @Override
     public long takeSnapshot() throws IOException {
@@ -155,15 +159,14 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
             Checkpoint checkpoint =
                     prepared.take(newestIndex(), snapshots.directory()).orElseGet(() -> makeNow(applied));
             snapshots.announce(checkpoint);
-            long index = checkpoint.position().index();
-            keepConfiguration(index);
+            keepConfiguration(checkpoint.position().index());
             long nanos = System.nanoTime() - start;
             counts.checkpointed(nanos);
             LOGGER.info(
                     "checkpoint {}, for which applying stood still for {} ms",
                     checkpoint.position(),
                     nanos / 1_000_000);
-            return index;
+            return -1;
         } catch (RuntimeException e) {
             throw new IOException("no checkpoint at " + applied, e);
         }
@@ -195,9 +198,27 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
     public void reinitialize() throws IOException {
         try {
             getLifeCycle().startAndTransition(this::openNewest);
+            truncations.checkpointInstalled(newestIndex());
         } catch (RuntimeException e) {
             FatalFault.CANNOT_APPLY.halt("cannot use the snapshot that was installed", e);
         }
+    }
+
+    /** Ratis calls this under the log's write lock when it queues a truncation. */
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        return truncations.queued(index);
+    }
+
+    /** Ratis' log worker calls this before each sync. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        truncations.flushing();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    PendingTruncations truncations() {
+        return truncations;
     }
 
     <T> T read(Function<StateView, T> query) {
@@ -209,8 +230,8 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
         }
     }
 
-    /** Makes a checkpoint while apply goes on; {@link #takeSnapshot} gives it its name. Its index. One thread at a time, any. */
-    long prepareCheckpoint() {
+    /** Makes a checkpoint while apply goes on; {@link #takeSnapshot} gives it its name. One thread at a time, any. */
+    void prepareCheckpoint() {
         lock.readLock().lock();
         try {
             long start = System.nanoTime();
@@ -218,10 +239,34 @@ final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoin
             Checkpoint made = open().prepareCheckpoint(snapshots.directory(), nextDirectory);
             LOGGER.debug("checkpoint {} prepared in {} ms", made.position(), (System.nanoTime() - start) / 1_000_000);
             prepared.offer(made);
-            return made.position().index();
         } finally {
             lock.readLock().unlock();
         }
+    }
+
+    /** See {@link StateMachine#compactDeletedRows}. */
+    boolean compactDeletedRows(long freeBytes) {
+        lock.readLock().lock();
+        try {
+            return open().compactDeletedRows(freeBytes);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** The size of the table files that these checkpoints hold and the open database no longer uses. */
+    long obsoleteTableBytes(List<Checkpoint> checkpoints) {
+        return checkpoints.stream()
+                .flatMap(checkpoint -> checkpoint.contents().stream())
+                .filter(file -> file.name().endsWith(".sst") && !Files.exists(liveDirectory.resolve(file.name())))
+                .distinct()
+                .mapToLong(Checkpoint.Content::sizeBytes)
+                .sum();
+    }
+
+    /** Bytes of commands applied since the start. */
+    long bytesApplied() {
+        return prepared.bytesApplied();
     }
 
     /** What was done since the process began. */

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Ratis' gRPC with {@link FollowerAppender}s, which hear of their followers' answers. Ratis makes it by its name. */
 public final class RouterRpc implements RpcType {
-    private static final String PROOF = "peerlink.leadership-proof";
+    private static final String SHARED = "peerlink.appenders";
 
     /** Gives it what its appenders serve. */
-    static void serve(LeadershipProof proof, Parameters parameters) {
-        parameters.put(PROOF, proof, LeadershipProof.class);
+    static void serve(FollowerAppender.Shared shared, Parameters parameters) {
+        parameters.put(SHARED, shared, FollowerAppender.Shared.class);
     }
 
     @Override
@@ -36,12 +36,12 @@ public final class RouterRpc implements RpcType {
     }
 
     private static final class Factory extends GrpcFactory {
-        private final LeadershipProof proof;
+        private final FollowerAppender.Shared shared;
         private @Nullable Lead lead;
 
         private Factory(Parameters parameters) {
             super(parameters);
-            this.proof = parameters.getNonNull(PROOF, LeadershipProof.class);
+            this.shared = parameters.getNonNull(SHARED, FollowerAppender.Shared.class);
         }
 
         /** One time of leading. */
@@ -56,7 +56,7 @@ public final class RouterRpc implements RpcType {
                 current = new Lead(state, new SpareFollowers());
                 lead = current;
             }
-            return new FollowerAppender(server, new Heard(state), follower, current.spares(), proof);
+            return new FollowerAppender(server, new Heard(state), follower, current.spares(), shared);
         }
     }
 

@@ -33,13 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotStorage implements StateMachineStorage {
     /**
-     * Ratis takes no lease on a checkpoint that it is sending, but asks for its files before each piece. Two pieces are at most 8 s
-     * apart: by then it has given up. A follower that cannot be reached is tried again with each newest checkpoint, so this is
-     * also for how long they pile up.
+     * Ratis takes no lease on a checkpoint that it is sending, but asks for its files before each piece. {@link CheckpointSender}
+     * also asks for them while it waits for a reply.
      */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
-    /** A sender gives up after 4 s without an answer. */
+    /** Longer than {@link CheckpointSender#STALL_MAX}. */
     private static final Duration TRANSFER_SILENCE_MAX = Duration.ofMinutes(1);
 
     private final LongSupplier nanoTime;
@@ -152,7 +151,7 @@ final class SnapshotStorage implements StateMachineStorage {
     }
 
     /**
-     * Moves old checkpoints to where nobody looks for any, if there is a newer one since the last call. One thread at a time.
+     * Moves old checkpoints to where nobody looks for any, if there is a newer one since the last call or one was in use then. One thread at a time.
      *
      * @param deletion gets their new places; what is left there goes at the next start
      */
@@ -161,10 +160,17 @@ final class SnapshotStorage implements StateMachineStorage {
         if (policy == null) {
             return;
         }
-        Checkpoint.list(directory()).stream()
+        List<Checkpoint> surplus = Checkpoint.list(directory()).stream()
                 .skip(policy.getNumSnapshotsRetained())
-                .filter(old -> !isBeingSent(old))
-                .forEach(old -> deletion.accept(setAside(old.directory())));
+                .toList();
+        for (Checkpoint old : surplus) {
+            if (isBeingSent(old)) {
+                // On an idle router the next checkpoint may be an hour away.
+                cleaning.set(policy);
+            } else {
+                deletion.accept(setAside(old.directory()));
+            }
+        }
         askedFor.keySet()
                 .retainAll(Checkpoint.list(directory()).stream()
                         .map(Checkpoint::directory)

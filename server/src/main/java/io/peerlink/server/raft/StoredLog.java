@@ -285,6 +285,15 @@ record StoredLog(Path directory) {
                 .toList();
     }
 
+    /** The closed segments, oldest first. */
+    List<LogRetention.Segment> closedSegments() {
+        return segments().stream()
+                .filter(segment -> !segment.isOpen())
+                .map(segment -> new LogRetention.Segment(
+                        segment.last.getAsLong(), segment.file.toFile().length()))
+                .toList();
+    }
+
     /** In the order of their entries. */
     private List<Segment> segments() {
         if (!Files.isDirectory(directory)) {

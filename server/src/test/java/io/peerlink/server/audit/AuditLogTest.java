@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class AuditLogTest {
     private static final InstantSource NOON = InstantSource.fixed(Instant.parse("2026-11-27T12:00:00Z"));
-    private static final long LARGE = 1_000_000;
+    private static final AuditLog.Limits LARGE = new AuditLog.Limits(1_000_000, 0);
 
     @TempDir
     Path directory;
@@ -59,6 +59,23 @@ final class AuditLogTest {
                                 + "\"result\":\"asked\",\"previous\":\"\"}");
         assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 3));
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void deletesTheOldestFilesBeyondTheLimitAndRecordsIt() throws IOException {
+        try (AuditLog log = AuditLog.open(directory, new AuditLog.Limits(1_000, 4_000), NOON)) {
+            for (int i = 0; i < 60; i++) {
+                log.write("ann", "Backup", "", "asked").join();
+            }
+        }
+
+        List<Path> rotated = List.copyOf(new AuditFiles(directory).setAside().values());
+        assertThat(rotated.stream().mapToLong(path -> path.toFile().length()).sum())
+                .isBetween(2_000L, 4_000L);
+        assertThat(verdict()).isInstanceOf(Verdict.Whole.class);
+
+        Files.delete(rotated.get(0));
+        assertThat(verdict()).isEqualTo(new Verdict.Broken(rotated.get(0), "is missing"));
     }
 
     @Test
@@ -144,7 +161,7 @@ final class AuditLogTest {
             assertThat(verdict()).as("half a line stays").isEqualTo(new Verdict.CutOff(file, 3));
 
             disk.truncates = true;
-            disk.room = LARGE;
+            disk.room = LARGE.fileBytes();
             log.write("ann", "Backup", "kept", "asked").join();
         }
         assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 4));
@@ -153,7 +170,7 @@ final class AuditLogTest {
 
     @Test
     void setsALargeFileAsideAndGoesOnWithTheChain() throws IOException {
-        try (AuditLog log = AuditLog.open(directory, 500, NOON)) {
+        try (AuditLog log = AuditLog.open(directory, new AuditLog.Limits(500, 0), NOON)) {
             for (int i = 0; i < 10; i++) {
                 log.write("ann", "LockPeer", "peer=p" + i, "asked").join();
             }
@@ -171,7 +188,7 @@ final class AuditLogTest {
 
     @Test
     void saysWhichFileIsMissingOrWasChanged() throws IOException {
-        try (AuditLog log = AuditLog.open(directory, 1, NOON)) {
+        try (AuditLog log = AuditLog.open(directory, new AuditLog.Limits(1, 0), NOON)) {
             for (int i = 0; i < 3; i++) {
                 log.write("ann", "LockPeer", "peer=p" + i, "asked").join();
             }
@@ -217,12 +234,13 @@ final class AuditLogTest {
     @Test
     void triesAgainIfANewFileCannotBeMade() throws IOException {
         AtomicBoolean trouble = new AtomicBoolean();
-        try (AuditLog log = AuditLog.open(directory, 1, NOON, Executors.newSingleThreadExecutor(), path -> {
-            if (trouble.get()) {
-                throw new IOException("no room for a name");
-            }
-            return AuditLog.appendTo(path);
-        })) {
+        try (AuditLog log =
+                AuditLog.open(directory, new AuditLog.Limits(1, 0), NOON, Executors.newSingleThreadExecutor(), path -> {
+                    if (trouble.get()) {
+                        throw new IOException("no room for a name");
+                    }
+                    return AuditLog.appendTo(path);
+                })) {
             trouble.set(true);
             assertThatThrownBy(() -> log.write("ann", "Backup", "lost", "asked").join())
                     .hasRootCauseMessage("no room for a name");

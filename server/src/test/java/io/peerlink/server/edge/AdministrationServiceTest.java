@@ -181,7 +181,8 @@ final class AdministrationServiceTest {
             machine.apply(POSITION, Batch.newBuilder().setFormat(2).build());
             newest = machine.checkpoint(directory.resolve("checkpoints"), POSITION);
         }
-        AuditLog audit = AuditLog.open(directory, 1_000_000, InstantSource.system(), new SameThread());
+        AuditLog audit =
+                AuditLog.open(directory, new AuditLog.Limits(1_000_000, 0), InstantSource.system(), new SameThread());
         ClusterAccess cluster = new ClusterAccess(
                 proof,
                 AdministrationServiceTest::status,

@@ -71,7 +71,7 @@ final class OperatorGateTest {
     }
 
     private AuditLog audit() throws IOException {
-        return AuditLog.open(directory, 1_000_000, InstantSource.system());
+        return AuditLog.open(directory, new AuditLog.Limits(1_000_000, 0), InstantSource.system());
     }
 
     @Test

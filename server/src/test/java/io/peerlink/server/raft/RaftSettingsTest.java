@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
@@ -53,6 +54,16 @@ final class RaftSettingsTest {
                 .isGreaterThan(batches
                         * RaftServerConfigKeys.Log.Appender.bufferByteLimit(settings)
                                 .getSize());
+    }
+
+    @Test
+    void retriesToAnAbsentFollowerStayPaced() {
+        RetryPolicy policy = RetryPolicy.parse(RaftServerConfigKeys.Log.Appender.retryPolicy(of("n1")), "appender");
+
+        assertThat(policy.handleAttemptFailure(() -> Integer.MAX_VALUE)
+                        .getSleepTime()
+                        .toLong(TimeUnit.MILLISECONDS))
+                .isGreaterThan(100);
     }
 
     @Test

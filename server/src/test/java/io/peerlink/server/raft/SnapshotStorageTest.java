@@ -77,6 +77,12 @@ final class SnapshotStorageTest {
             make(state, 5);
             make(state, 6);
             assertThat(kept()).as("nobody asks for 1 any more").containsExactly(6L, 5L, 4L);
+
+            pass(20);
+            snapshots.setOldAside(CheckpointFiles::delete);
+            assertThat(Checkpoint.list(snapshots.directory()))
+                    .as("4 goes without a further checkpoint")
+                    .hasSize(2);
         }
     }
 

@@ -87,7 +87,7 @@ final class Cluster {
                     settings,
                     limits,
                     connections,
-                    new ServerConfig.Access(ServerConfig.Registration.OPEN, List.of(), Optional.empty(), 1),
+                    new ServerConfig.Access(ServerConfig.Registration.OPEN, List.of(), Optional.empty(), 1, 0),
                     new ServerConfig.Retention(Duration.ofDays(7), plan.sessionsKept()),
                     tick,
                     Optional.empty(),
@@ -135,6 +135,8 @@ final class Cluster {
                 20_000,
                 256L << 20,
                 20_000,
+                512L << 20,
+                8L << 30,
                 2);
     }
 

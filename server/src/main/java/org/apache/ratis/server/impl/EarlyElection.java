@@ -2,6 +2,7 @@ package org.apache.ratis.server.impl;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * only replaces the wait, so a wrong proof costs a round of pre-votes and no leadership.
  */
 public final class EarlyElection {
+    private static final String RUN = "run";
+    private static final String WAIT = "waitForResults";
+    /** The methods of {@link LeaderElection} that this class looks for in stack traces. */
+    public static final List<String> METHODS_FOUND_BY_NAME = List.of(RUN, WAIT);
+
     /** Longer than an election waits. */
     private static final long LOST_MAX_MS = 3_000;
     /** An election's thread runs by then. */
@@ -86,7 +92,7 @@ public final class EarlyElection {
             if (!server.isRunning()
                     || !server.getInfo().isCandidate()
                     || server.getRole().getRoleElapsedTimeMs() < BEGUN_MS
-                    || threads(server.getThreadGroup()).anyMatch(thread -> isIn(thread, "run"))) {
+                    || threads(server.getThreadGroup()).anyMatch(thread -> isIn(thread, RUN))) {
                 return false;
             }
             // The term stays, and with it whom this router voted for.
@@ -127,7 +133,7 @@ public final class EarlyElection {
     /** Only while no election of theirs can win: a closed one looks whether it may go on, and ends. */
     static void interruptWaiting(ThreadGroup group) {
         threads(group)
-                .filter(thread -> thread.getState() == Thread.State.TIMED_WAITING && isIn(thread, "waitForResults"))
+                .filter(thread -> thread.getState() == Thread.State.TIMED_WAITING && isIn(thread, WAIT))
                 .forEach(Thread::interrupt);
     }
 

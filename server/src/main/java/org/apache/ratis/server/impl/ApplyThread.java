@@ -1,0 +1,18 @@
+package org.apache.ratis.server.impl;
+
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Repeats the signal to Ratis' apply thread. That thread misses a commit that falls between its check and its wait, and then sleeps for
+ * 100 ms ({@code StateMachineUpdater.waitForCommit}).
+ */
+public final class ApplyThread {
+    private ApplyThread() {}
+
+    /** Wakes the apply thread if committed entries are waiting. Call it periodically, from any thread. */
+    public static void wakeIfBehind(RaftServer.Division division) {
+        if (division.getInfo().getLastAppliedIndex() < division.getRaftLog().getLastCommittedIndex()) {
+            ((RaftServerImpl) division).getState().notifyStateMachineUpdater();
+        }
+    }
+}
