@@ -52,6 +52,7 @@ public enum ExitCode {
                     OVERLOADED,
                     SHUTTING_DOWN,
                     STORAGE_LOW,
+                    UPGRADE_PENDING,
                     ROUTER_UNREACHABLE,
                     RATE_LIMITED,
                     FANOUT_LIMITED,

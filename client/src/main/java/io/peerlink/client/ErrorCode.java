@@ -170,7 +170,9 @@ public enum ErrorCode {
     /** The recipient's key to encrypt with is not signed by the recipient. Nothing was sent. */
     FORGED_KEY,
     /** The router gave a code that this version of the library does not know. */
-    UNKNOWN;
+    UNKNOWN,
+    /** The request needs a log format that some routers do not support yet. Retry after they are upgraded. */
+    UPGRADE_PENDING;
 
     /** Whether it says that whoever answered cannot be talked to as this client wants to. */
     public boolean isDistrust() {

@@ -17,6 +17,9 @@ import io.peerlink.server.edge.Introductions;
 import io.peerlink.server.edge.Leadership;
 import io.peerlink.server.edge.RouterCalls;
 import io.peerlink.server.edge.SessionRegistry;
+import io.peerlink.server.format.ClusterFormat;
+import io.peerlink.server.format.ClusterFormatLog;
+import io.peerlink.server.format.FormatRaiser;
 import io.peerlink.server.health.Readiness;
 import io.peerlink.server.http.OperatorHttp;
 import io.peerlink.server.identity.DataDirectory;
@@ -127,7 +130,10 @@ public final class PeerLinkServer implements AutoCloseable {
                 InstantSource.system(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 () -> introductions.clocks(raft.status()));
-        CommandBatcher batcher = part("submit", new CommandBatcher(epochLog(meters), config.raft(), clock));
+        ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
+        CommandBatcher batcher = part(
+                "submit", new CommandBatcher(new ClusterFormatLog(epochLog(meters), format), config.raft(), clock));
+        FormatRaiser raiser = new FormatRaiser(format, batcher, () -> introductions.supportedFormats(raft.status()));
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
         Ticker ticker = part("tick", new Ticker(batcher, config));
         ReplicaAgreement agreement = part("agreement", agreement(config, batcher));
@@ -138,6 +144,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 batcher,
                 dispatcher,
                 leadership,
+                format,
                 raft::clientAddresses,
                 sessions,
                 ClientLimits.of(config, raft),
@@ -157,7 +164,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 leadership,
                 dispatcher,
                 agreement::onCompared,
-                List.of(ticker::setLeading, agreement::setLeading, edge::setServing),
+                List.of(ticker::setLeading, agreement::setLeading, edge::setServing, raiser::setLeading),
                 sessions,
                 () -> servingTerm(clock)));
         raft.start();
@@ -169,6 +176,7 @@ public final class PeerLinkServer implements AutoCloseable {
         each(timer, CHECK_MS, freeSpace::look);
         each(timer, CHECK_MS, () -> edge.setReady(readiness.look().ready()));
         each(timer, CHECK_MS, duties::check);
+        each(timer, MEET_MS, raiser::poll);
         each(timer, QuietCollection.PERIOD_MS, QuietCollection.of(raft.counts()::commands));
         each(timer, MEET_MS, () -> meetOthers(work));
         followFiles(timer, operators);

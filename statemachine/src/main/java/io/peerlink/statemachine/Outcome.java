@@ -64,6 +64,9 @@ public sealed interface Outcome {
      */
     record AccessChanged(long atMs) implements Outcome {}
 
+    /** The cluster format was raised, or had been raised before. */
+    record FormatRaised() implements Outcome {}
+
     /** The whole command was refused. */
     record Refused(Rejection rejection) implements Outcome {}
 

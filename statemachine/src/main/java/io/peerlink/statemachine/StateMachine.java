@@ -27,12 +27,6 @@ import org.jspecify.annotations.Nullable;
  * broken invariant): the caller must stop the process. Refusals are never exceptions.
  */
 public final class StateMachine implements AutoCloseable {
-    /** Of the state that this version writes and reads; a checkpoint tells its own. */
-    public static final int FORMAT = EntryState.FORMAT;
-
-    /** The newest that this version knows; it reads all from 1 on. */
-    static final int BATCH_FORMAT = 10;
-
     private final RocksStore store;
     private final CheckpointWriter checkpoints;
     private final SnapshotStateView view;
@@ -40,7 +34,7 @@ public final class StateMachine implements AutoCloseable {
 
     private StateMachine(RocksStore store) {
         this.store = store;
-        this.checkpoints = new CheckpointWriter(store, FORMAT, StateMachine::position);
+        this.checkpoints = new CheckpointWriter(store, StateMachine::content);
         this.view = new SnapshotStateView(store, memory.hashes());
     }
 
@@ -82,7 +76,7 @@ public final class StateMachine implements AutoCloseable {
      * @param decided is told the outcomes as soon as they are certain, which is before the tables have them
      */
     public ApplyResult apply(LogPosition position, Batch batch, Consumer<List<Outcome>> decided) {
-        if (batch.getFormat() < 1 || batch.getFormat() > BATCH_FORMAT) {
+        if (batch.getFormat() < 1 || batch.getFormat() > Formats.NEWEST) {
             throw new IllegalStateException("log entry of unknown format " + batch.getFormat() + " at " + position);
         }
         LogPosition before = view.applied();
@@ -91,8 +85,9 @@ public final class StateMachine implements AutoCloseable {
         }
         long clockMs = Math.max(view.clockMs(), batch.getTimeMs());
         long epoch = batch.getEpoch() == 0 ? view.epoch() : batch.getEpoch();
+        int clusterFormat = Math.max(view.clusterFormat(), batch.getFormat());
         Transaction transaction = store.begin();
-        EntryState.Entry entry = new EntryState.Entry(position, batch.getFormat(), epoch);
+        EntryState.Entry entry = new EntryState.Entry(position, batch.getFormat(), epoch, clusterFormat);
         EntryState state = new EntryState(transaction, entry, clockMs, memory);
         CommandApplier applier = new CommandApplier(state);
         List<Outcome> outcomes = new ArrayList<>(batch.getCommandsCount());
@@ -107,7 +102,7 @@ public final class StateMachine implements AutoCloseable {
         if (ticked || transaction.hasChanged(Tables.PEERS)) {
             store.flush();
         }
-        view.advance(new SnapshotStateView.Applied(position, clockMs, epoch), transaction.changed());
+        view.advance(new SnapshotStateView.Applied(position, clockMs, epoch, clusterFormat), transaction.changed());
         return new ApplyResult(outcomes, effects);
     }
 
@@ -138,7 +133,7 @@ public final class StateMachine implements AutoCloseable {
         if (position.index() < applied.index() || position.term() < applied.term()) {
             throw new IllegalArgumentException(position + " is below " + applied);
         }
-        return checkpoints.write(parent, position);
+        return checkpoints.write(parent, new CheckpointWriter.Content(position, Formats.tables(view.clusterFormat())));
     }
 
     /**
@@ -157,17 +152,20 @@ public final class StateMachine implements AutoCloseable {
         store.close();
     }
 
-    private static LogPosition position(Path database) {
+    private static CheckpointWriter.Content content(Path database) {
         var applied = RocksStore.peek(database, Tables.APPLIED, Tables.appliedKey());
-        return applied == null ? LogPosition.NONE : new LogPosition(applied.getTerm(), applied.getIndex());
+        return applied == null
+                ? new CheckpointWriter.Content(LogPosition.NONE, Formats.tables(Formats.BASELINE))
+                : new CheckpointWriter.Content(
+                        new LogPosition(applied.getTerm(), applied.getIndex()), applied.getFormat());
     }
 
     private static void checkFormat(RocksStore store) {
         try (var rows = store.snapshot()) {
             var applied = rows.get(Tables.APPLIED, Tables.appliedKey());
-            if (applied != null && applied.getFormat() != FORMAT) {
+            if (applied != null && !Formats.readsTables(applied.getFormat())) {
                 throw new StoreException(
-                        "tables of format " + applied.getFormat() + "; this version reads format " + FORMAT + " only");
+                        "tables of format " + applied.getFormat() + "; this version reads " + Formats.readableTables());
             }
         }
     }

@@ -25,6 +25,9 @@ public interface StateView {
      */
     long epoch();
 
+    /** The log format in force: the highest one applied, and at least {@link Formats#BASELINE}. */
+    int clusterFormat();
+
     /** The peer's confirmed cursor and head, or empty if there is no such peer. */
     Optional<InboxState> inboxState(String peer);
 

@@ -112,7 +112,7 @@ final class DueWorkTest {
 
     private static Batch batch(long timeMs, Command... commands) {
         return Batch.newBuilder()
-                .setFormat(StateMachine.BATCH_FORMAT)
+                .setFormat(Formats.NEWEST)
                 .setTimeMs(timeMs)
                 .addAllCommands(List.of(commands))
                 .build();

@@ -42,8 +42,7 @@ final class Generator {
 
     Batch batch() {
         timeMs += random.nextInt(10) == 0 ? -random.nextInt(50) : random.nextInt(200);
-        Batch.Builder batch =
-                Batch.newBuilder().setFormat(StateMachine.BATCH_FORMAT).setTimeMs(timeMs);
+        Batch.Builder batch = Batch.newBuilder().setFormat(Formats.NEWEST).setTimeMs(timeMs);
         int commands = 1 + random.nextInt(6);
         for (int i = 0; i < commands; i++) {
             add(batch);

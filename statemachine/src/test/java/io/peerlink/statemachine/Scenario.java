@@ -34,7 +34,7 @@ final class Scenario implements AutoCloseable {
     private final Path directory;
     long timeMs = 100;
     /** Of the entries from now on. */
-    int format = StateMachine.BATCH_FORMAT;
+    int format = Formats.NEWEST;
 
     private long index;
     private final Map<String, Long> nextSequence = new TreeMap<>();

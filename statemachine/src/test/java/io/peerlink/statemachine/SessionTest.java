@@ -362,9 +362,7 @@ final class SessionTest {
 
         assertThatThrownBy(() -> machine.apply(
                         position,
-                        Batch.newBuilder()
-                                .setFormat(StateMachine.BATCH_FORMAT + 1)
-                                .build()))
+                        Batch.newBuilder().setFormat(Formats.NEWEST + 1).build()))
                 .hasMessageContaining("unknown format");
         assertThatThrownBy(() -> machine.apply(
                         position,

@@ -5,7 +5,9 @@ import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.command.ClusterTour.Stop;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.ClusterClient;
+import io.peerlink.client.admin.LogFormats;
 import io.peerlink.client.admin.RouterInfo;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Asks every router in --servers, and those that they know of. The leader is marked with *. Lag counts",
             "log entries that the leader has committed and the router has not applied. Exits with 5 if none leads.",
+            "Format is the log format in force, and max_format the highest one that the router supports.",
             "With --digest, content leaves out what a router stores for itself: it stays as it is while no peer does anything."
         })
 final class ClusterStatusCommand implements Callable<Integer> {
@@ -44,6 +47,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
             "disk_free_mb",
             "version",
             "digest");
+    /** Last, so that every other column keeps its position. */
+    private static final List<String> FORMAT_COLUMNS = List.of("format", "max_format");
+
     private static final String CONTENT = "content";
     private static final int DIGEST_CHARACTERS = 16;
     private static final long MB = 1_000_000;
@@ -85,16 +91,32 @@ final class ClusterStatusCommand implements Callable<Integer> {
             if (digest) {
                 columns.add(CONTENT);
             }
-            Table table = new Table(
-                    columns,
-                    stops.stream()
-                            .map(stop -> row(stop, leader, columns.size(), options.format()))
-                            .toList());
+            List<List<Object>> rows = new ArrayList<>();
+            for (Stop stop : stops) {
+                List<Object> row = new ArrayList<>(row(stop, leader, columns.size(), options.format()));
+                row.addAll(formats(cluster, stop));
+                rows.add(row);
+            }
+            columns.addAll(FORMAT_COLUMNS);
+            Table table = new Table(columns, rows);
             if (watch && options.format() == OutputFormat.TABLE) {
                 options.theme().clearScreen().ifPresent(System.out::print);
             }
             options.printer().print(table);
             return leader.isPresent();
+        }
+    }
+
+    private static List<Object> formats(ClusterClient cluster, Stop stop) {
+        List<Object> unknown = List.of(Table.NOT_KNOWN, Table.NOT_KNOWN);
+        if (stop.info().isEmpty()) {
+            return unknown;
+        }
+        try {
+            LogFormats formats = cluster.logFormats(stop.address());
+            return List.of(formats.inForce(), formats.supported());
+        } catch (PeerLinkException stoppedMeanwhile) {
+            return unknown;
         }
     }
 

@@ -24,6 +24,9 @@ import java.util.function.Function;
 
 /** Asks routers how they are; any router answers about itself, leader or not. Thread-safe; calls block. */
 public final class ClusterClient implements AutoCloseable {
+    /** The log format of a router that reports none. */
+    private static final int UNREPORTED_FORMAT = 10;
+
     private final Duration timeout;
     private final Channels channels;
     private final Optional<Identity> operator;
@@ -83,14 +86,26 @@ public final class ClusterClient implements AutoCloseable {
         return ask(hostPort, GetRouterRequest.newBuilder().setWithDigest(true).build());
     }
 
+    /** The log formats of this router. Fails as {@link #router} does. */
+    public LogFormats logFormats(String hostPort) {
+        GetRouterResponse answer = getRouter(hostPort, GetRouterRequest.getDefaultInstance());
+        return new LogFormats(
+                Math.max(UNREPORTED_FORMAT, answer.getClusterFormat()),
+                Math.max(UNREPORTED_FORMAT, answer.getSupportedFormat()));
+    }
+
     private RouterInfo ask(String hostPort, GetRouterRequest request) {
-        return describe(ask(hostPort, channel -> {
+        return describe(getRouter(hostPort, request));
+    }
+
+    private GetRouterResponse getRouter(String hostPort, GetRouterRequest request) {
+        return ask(hostPort, channel -> {
             ClusterBlockingStub stub = stub(channel);
             return (operator.isPresent()
                             ? stub.withInterceptors(OperatorProofs.challenged(operator.get(), channel, timeout))
                             : stub)
                     .getRouter(request);
-        }));
+        });
     }
 
     private <T> T ask(String hostPort, Function<ManagedChannel, T> question) {

@@ -110,7 +110,7 @@ final class AdministrationService extends AdministrationGrpc.AdministrationImplB
         asOperator(
                         AdministrationGrpc.getChangeMembersMethod(),
                         request,
-                        operator -> requireLeader(() -> change(request)))
+                        operator -> requireLeader(() -> context.format().whileMembersChange(() -> change(request))))
                 .whenComplete((answer, failure) -> Answer.send(response, answer, failure));
     }
 
@@ -149,6 +149,7 @@ final class AdministrationService extends AdministrationGrpc.AdministrationImplB
                 .thenComposeAsync(
                         answer -> {
                             checkIdentity(router, answer);
+                            checkFormat(router, answer);
                             return cluster.membership()
                                     .change(change.apply(new Member(
                                             router.getRouterId(), router.getClientAddress(), router.getRaftAddress())));
@@ -193,6 +194,18 @@ final class AdministrationService extends AdministrationGrpc.AdministrationImplB
                 .anyMatch(now -> now.id().equals(other.getRouterId()));
         if (!member && !other.getOrigin().equals("joined")) {
             throw badRouter(router.getRouterId() + " was not started with --join: it has data of its own");
+        }
+    }
+
+    private void checkFormat(RouterAddress router, IntroduceResponse answer) {
+        int supported = Introductions.supportedFormat(answer);
+        int required = context.format().requiredToJoin();
+        if (supported < required) {
+            throw ErrorMapper.exception(ErrorMapper.error(
+                    ErrorCode.CHANGE_REFUSED,
+                    router.getRouterId() + " supports log format " + supported + ", but the cluster uses format "
+                            + required,
+                    "upgrade " + router.getRouterId() + " first"));
         }
     }
 

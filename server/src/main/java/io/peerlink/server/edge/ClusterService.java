@@ -17,6 +17,7 @@ import io.peerlink.protocol.v1.RouterRole;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateView;
 import java.io.File;
@@ -120,7 +121,9 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .setUptimeMs((System.nanoTime() - startedAtNanos) / 1_000_000)
                 .setDiskFreeBytes(disk.getUsableSpace())
                 .setDiskTotalBytes(disk.getTotalSpace())
-                .setClockMs(System.currentTimeMillis());
+                .setClockMs(System.currentTimeMillis())
+                .setClusterFormat(context.format().inForce())
+                .setSupportedFormat(Formats.NEWEST);
         now.members().forEach(member -> answer.addRouters(address(member)));
         if (request.getWithLoad()) {
             answer.setLoad(load(cluster.load().get()));
@@ -171,6 +174,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .setMember(member)
                 .setHasEntries(now.commitIndex() >= 0)
                 .setClockMs(System.currentTimeMillis())
+                .setSupportedFormat(Formats.NEWEST)
                 .build();
     }
 

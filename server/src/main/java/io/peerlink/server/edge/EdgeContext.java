@@ -2,6 +2,7 @@ package io.peerlink.server.edge;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.submit.CommandBatcher;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -24,6 +25,7 @@ public record EdgeContext(
         CommandBatcher batcher,
         Dispatcher dispatcher,
         Leadership leadership,
+        ClusterFormat format,
         Supplier<List<String>> members,
         SessionRegistry sessions,
         ClientLimits limits,

@@ -7,10 +7,12 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.MembershipOutcome;
 import io.peerlink.server.raft.NotLeaderException;
 import io.peerlink.statemachine.Rejection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -146,6 +148,16 @@ final class ErrorMapper {
                 .build();
     }
 
+    /** The refusal of a request that needs a log format which is not in force yet. */
+    static Error upgradePending(int needed, ClusterFormat format) {
+        List<String> routers = format.pendingRouters();
+        return error(
+                ErrorCode.UPGRADE_PENDING,
+                "the request needs log format " + needed + ", but the cluster uses format " + format.inForce()
+                        + (routers.isEmpty() ? "" : "; routers to upgrade or start: " + String.join(", ", routers)),
+                "retry when every router runs the new version");
+    }
+
     static Error notLeader(Optional<String> leaderAddress) {
         return error(
                         ErrorCode.NOT_LEADER,
@@ -193,6 +205,7 @@ final class ErrorMapper {
                     SHUTTING_DOWN,
                     OUTCOME_UNKNOWN,
                     STORAGE_LOW,
+                    UPGRADE_PENDING,
                     SEQUENCE_GAP,
                     RATE_LIMITED,
                     FANOUT_LIMITED,

@@ -10,6 +10,7 @@ import io.peerlink.server.identity.DataDirectory.Owner;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
+import io.peerlink.statemachine.Formats;
 import java.net.UnknownHostException;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -124,17 +126,35 @@ public final class Introductions {
         }
         return now.members().stream()
                 .filter(member -> !member.id().equals(config.routerId()))
-                .map(member -> calls.introduce(member.clientAddress(), self(config, data.owner()))
-                        .thenApply(response -> clock(member, response)))
+                .map(member -> ask(member).thenApply(response -> clock(member, response)))
                 .toList();
     }
 
-    private long clock(Member member, IntroduceResponse response) {
-        RouterIdentity other = response.getSelf();
-        if (!other.getClusterId().equals(config.clusterId())
-                || !other.getRouterId().equals(member.id())) {
-            throw new IllegalStateException("a stranger at " + member.clientAddress());
-        }
+    /** Asks the other members for the highest log format that they support, by router id. Does not block. */
+    public Map<String, CompletableFuture<Integer>> supportedFormats(RouterStatus now) {
+        return now.members().stream()
+                .filter(member -> !member.id().equals(config.routerId()))
+                .collect(Collectors.toMap(Member::id, member -> ask(member).thenApply(Introductions::supportedFormat)));
+    }
+
+    static int supportedFormat(IntroduceResponse response) {
+        return Math.max(Formats.BASELINE, response.getSupportedFormat());
+    }
+
+    /** Fails if another router than this member answers at its address. */
+    private CompletableFuture<IntroduceResponse> ask(Member member) {
+        return calls.introduce(member.clientAddress(), self(config, data.owner()))
+                .thenApply(response -> {
+                    RouterIdentity other = response.getSelf();
+                    if (!other.getClusterId().equals(config.clusterId())
+                            || !other.getRouterId().equals(member.id())) {
+                        throw new IllegalStateException("another router answers at " + member.clientAddress());
+                    }
+                    return response;
+                });
+    }
+
+    private static long clock(Member member, IntroduceResponse response) {
         if (response.getClockMs() == 0) {
             throw new IllegalStateException(member.id() + " is of a version that does not tell the time");
         }

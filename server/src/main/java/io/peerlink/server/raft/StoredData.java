@@ -3,6 +3,7 @@ package io.peerlink.server.raft;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
@@ -191,11 +192,11 @@ public final class StoredData {
     void refuseOtherFormat() {
         Optional<Checkpoint> newest = Checkpoint.list(checkpoints()).stream().findFirst();
         try {
-            newest.filter(checkpoint -> checkpoint.format() != StateMachine.FORMAT)
+            newest.filter(checkpoint -> !Formats.readsTables(checkpoint.format()))
                     .ifPresent(checkpoint -> {
                         throw new StartRefusedException(
                                 checkpoint.directory() + " is of format " + checkpoint.format()
-                                        + ", this version reads format " + StateMachine.FORMAT,
+                                        + ", this version reads " + Formats.readableTables(),
                                 "start the version that wrote it: nothing converts it");
                     });
         } catch (CheckpointException e) {

@@ -7,6 +7,7 @@ import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.submit.FairQueue.Pending;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -41,9 +42,6 @@ import org.slf4j.LoggerFactory;
  * as long as callers read more input only through {@link #whenRoom}.
  */
 public final class CommandBatcher implements AutoCloseable {
-    /** Written into each entry; a router that does not know it halts. */
-    public static final int BATCH_FORMAT = 10;
-
     /** The source of what the router itself proposes. */
     public static final String ROUTER = "";
 
@@ -289,7 +287,7 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     private void append(List<Pending> pending) {
-        Batch.Builder batch = Batch.newBuilder().setFormat(BATCH_FORMAT).setTimeMs(clock.millis());
+        Batch.Builder batch = Batch.newBuilder().setFormat(Formats.NEWEST).setTimeMs(clock.millis());
         pending.forEach(each -> batch.addCommands(each.submission().command()));
         long left = System.nanoTime();
         log.append(batch.build()).thenAccept(result -> {

@@ -19,6 +19,7 @@ import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.metrics.EdgeMeters;
 import io.peerlink.server.raft.CommandLog;
@@ -28,6 +29,7 @@ import io.peerlink.server.raft.MembershipStandIn;
 import io.peerlink.server.raft.NotLeaderException;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.StateView;
@@ -211,6 +213,7 @@ final class AdministrationServiceTest {
                 new CommandBatcher(log, config.raft(), InstantSource.system(), threads),
                 new Dispatcher(proof, threads),
                 leadership,
+                new ClusterFormat(() -> Formats.NEWEST),
                 List::of,
                 new SessionRegistry(config.limits(), new Random(1)),
                 ClientLimits.of(config, proof),

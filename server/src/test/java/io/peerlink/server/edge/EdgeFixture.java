@@ -11,10 +11,12 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.metrics.EdgeMeters;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.PeerKeysView;
@@ -30,6 +32,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -64,11 +67,14 @@ abstract class EdgeFixture {
     final Leadership leadership = new Leadership(otherLeader::get, () -> 0L);
     final RecordedCall<RouterFrame> client = new RecordedCall<>();
     final FrameMapper mapper = new FrameMapper(config, () -> false);
+    final AtomicInteger appliedFormat = new AtomicInteger(Formats.BASELINE);
+    final ClusterFormat format = new ClusterFormat(appliedFormat::get);
     final EdgeContext context = new EdgeContext(
             config,
             batcher,
             noDeliveries(),
             leadership,
+            format,
             () -> List.of("n4:7401"),
             new SessionRegistry(config.limits(), new Random(1)),
             new ClientLimits(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.peerlink.server.identity.StartRefusedException;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import java.io.IOException;
@@ -81,7 +82,7 @@ final class StoredDataTest {
         stored.refuseOtherFormat();
         Path manifest = group.resolve("sm/1_5/MANIFEST.peerlink");
         ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(manifest));
-        assertThat(content.get(FORMAT_AT)).isEqualTo((byte) StateMachine.FORMAT);
+        assertThat(content.get(FORMAT_AT)).isEqualTo((byte) Formats.tables(Formats.BASELINE));
         content.put(FORMAT_AT, (byte) 1);
         CRC32C crc = new CRC32C();
         crc.update(content.array(), Integer.BYTES, content.capacity() - Integer.BYTES);

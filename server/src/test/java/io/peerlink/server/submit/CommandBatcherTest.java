@@ -11,6 +11,7 @@ import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.submit.CommandBatcher.Submission;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ final class CommandBatcherTest {
 
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1));
         assertThat(log.batches.peek().getTimeMs()).isEqualTo(NOW.toEpochMilli());
-        assertThat(log.batches.peek().getFormat()).isEqualTo(CommandBatcher.BATCH_FORMAT);
+        assertThat(log.batches.peek().getFormat()).isEqualTo(Formats.NEWEST);
     }
 
     @Test

@@ -45,6 +45,8 @@ public final class CommandApplier {
             case CREATE_INVITE -> access.invite(command.getCreateInvite());
             case REVOKE_INVITE -> access.revoke(command.getRevokeInvite());
             case LOCK_PEER -> access.lock(command.getLockPeer());
+            // The format of the entry that carries the command is what raises the cluster format.
+            case RAISE_FORMAT -> new Outcome.FormatRaised();
             case KIND_NOT_SET -> throw new IllegalStateException("unknown command in the log");
         };
     }

@@ -15,17 +15,17 @@ import java.util.function.Function;
 /** Makes checkpoints of the open database, which have no name until everything is on disk. */
 public final class CheckpointWriter {
     private final RocksStore store;
-    private final int format;
-    private final Function<Path, LogPosition> positions;
+    private final Function<Path, Content> contents;
+
+    /** The last entry that a database holds, and its table format. */
+    public record Content(LogPosition position, int format) {}
 
     /**
-     * @param format layout of the tables
-     * @param positions tells of a database that is not open which entry it ends with
+     * @param contents reads what a database holds that is not open
      */
-    public CheckpointWriter(RocksStore store, int format, Function<Path, LogPosition> positions) {
+    public CheckpointWriter(RocksStore store, Function<Path, Content> contents) {
         this.store = store;
-        this.format = format;
-        this.positions = positions;
+        this.contents = contents;
     }
 
     /**
@@ -38,13 +38,15 @@ public final class CheckpointWriter {
     public Checkpoint prepare(Path parent, Path place) {
         CheckpointFiles.delete(place);
         store.copyTo(place);
-        Checkpoint checkpoint = new Checkpoint(place, positions.apply(place));
-        complete(checkpoint, parent);
+        Content content = contents.apply(place);
+        Checkpoint checkpoint = new Checkpoint(place, content.position());
+        complete(checkpoint, content.format(), parent);
         return checkpoint;
     }
 
     /** Makes {@code parent/<term>_<index>}, unless it is there already. Apply thread, which stands still meanwhile. */
-    public Checkpoint write(Path parent, LogPosition position) {
+    public Checkpoint write(Path parent, Content content) {
+        LogPosition position = content.position();
         Checkpoint checkpoint = Checkpoint.at(parent, position);
         if (Files.isRegularFile(checkpoint.directory().resolve(Manifest.FILE_NAME))) {
             return checkpoint;
@@ -54,12 +56,12 @@ public final class CheckpointWriter {
         CheckpointFiles.delete(temporary);
         store.copyTo(temporary);
         Checkpoint unnamed = new Checkpoint(temporary, position);
-        complete(unnamed, parent);
+        complete(unnamed, content.format(), parent);
         return unnamed.moveTo(parent);
     }
 
     /** Adds the manifest, and has all of it on disk. */
-    private void complete(Checkpoint checkpoint, Path parent) {
+    private void complete(Checkpoint checkpoint, int format, Path parent) {
         Path directory = checkpoint.directory();
         Map<String, CheckpointFile> known = knownTables(parent, directory);
         CheckpointManifest.Builder manifest = CheckpointManifest.newBuilder()

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.state;
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.Effect;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
@@ -14,9 +15,6 @@ import java.util.List;
  * {@link #commit}. Apply thread only; thrown away after the entry.
  */
 public final class EntryState {
-    /** Layout of the tables and of the running hash over them. 1 had no running hash, 2 hashed each row with SHA-256. */
-    public static final int FORMAT = 3;
-
     /**
      * What confirmations, read marks and sessions that settle may look at in one entry, together. Each has a bound of its own, but a
      * thousand may come together: members of busy groups after a weekend.
@@ -41,8 +39,9 @@ public final class EntryState {
      *
      * @param format of the batch
      * @param epoch which history of the cluster it belongs to
+     * @param clusterFormat the highest format applied, this entry included
      */
-    public record Entry(LogPosition position, int format, long epoch) {
+    public record Entry(LogPosition position, int format, long epoch, int clusterFormat) {
         /**
          * Whether it is of this format at least. What a format brought is not done for entries of before: the same log must give
          * the same rows on every router, whichever version applies it.
@@ -148,7 +147,8 @@ public final class EntryState {
                 changes -> AppliedRecord.newBuilder()
                         .setTerm(entry.position().term())
                         .setIndex(entry.position().index())
-                        .setFormat(FORMAT)
+                        .setFormat(Formats.tables(entry.clusterFormat()))
+                        .setClusterFormat(entry.clusterFormat() > Formats.BASELINE ? entry.clusterFormat() : 0)
                         .setClockMs(clockMs)
                         .setEpoch(entry.epoch())
                         .setChain(hashes.extend(entry.position(), changes))

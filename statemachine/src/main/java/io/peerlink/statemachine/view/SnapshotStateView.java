@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateView;
@@ -25,7 +26,7 @@ public final class SnapshotStateView implements StateView {
     private volatile @Nullable Rows newest;
 
     /** What the last applied entry left. */
-    public record Applied(LogPosition position, long clockMs, long epoch) {}
+    public record Applied(LogPosition position, long clockMs, long epoch, int clusterFormat) {}
 
     /**
      * @param hashes told the stored state's hash
@@ -36,11 +37,15 @@ public final class SnapshotStateView implements StateView {
         this.applied = ask(rows -> {
             var record = rows.get(Tables.APPLIED, Tables.appliedKey());
             if (record == null) {
-                return new Applied(LogPosition.NONE, 0, 0);
+                return new Applied(LogPosition.NONE, 0, 0, Formats.BASELINE);
             }
             LogPosition position = new LogPosition(record.getTerm(), record.getIndex());
             hashes.restore(position, record.getChain());
-            return new Applied(position, record.getClockMs(), record.getEpoch());
+            return new Applied(
+                    position,
+                    record.getClockMs(),
+                    record.getEpoch(),
+                    Math.max(Formats.BASELINE, record.getClusterFormat()));
         });
     }
 
@@ -67,6 +72,11 @@ public final class SnapshotStateView implements StateView {
     @Override
     public long epoch() {
         return applied.epoch();
+    }
+
+    @Override
+    public int clusterFormat() {
+        return applied.clusterFormat();
     }
 
     @Override

@@ -16,8 +16,8 @@ import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SessionRequests;
 import io.peerlink.log.v1.Tick;
-import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.ApplyResult;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateMachine;
@@ -72,7 +72,7 @@ public final class TwoReplicas implements AutoCloseable {
 
     /** An entry's head: this version's format, and the leader's clock. */
     public static Batch.Builder batch() {
-        return Batch.newBuilder().setFormat(CommandBatcher.BATCH_FORMAT).setTimeMs(TIME_MS);
+        return Batch.newBuilder().setFormat(Formats.NEWEST).setTimeMs(TIME_MS);
     }
 
     private static Command.Builder requests(String peer, Request.Builder... requests) {

@@ -1,10 +1,10 @@
 package io.peerlink.integration.simulation;
 
 import io.peerlink.state.v1.AppliedRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
-import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -118,7 +118,7 @@ public final class Databases implements AutoCloseable {
 
     private static void clear(RocksStore store) {
         AppliedRecord nothing = AppliedRecord.newBuilder()
-                .setFormat(EntryState.FORMAT)
+                .setFormat(Formats.tables(Formats.BASELINE))
                 .setTerm(LogPosition.NONE.term())
                 .setIndex(LogPosition.NONE.index())
                 .build();

@@ -11,8 +11,10 @@ import io.peerlink.server.edge.FreeSpace;
 import io.peerlink.server.edge.Leadership;
 import io.peerlink.server.edge.PeerServices;
 import io.peerlink.server.edge.SessionRegistry;
+import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.metrics.EdgeMeters;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.Formats;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -50,6 +52,7 @@ final class VirtualRouter {
                 batcher,
                 dispatcher,
                 leadership,
+                new ClusterFormat(() -> Formats.NEWEST),
                 () -> config.routers().stream()
                         .map(router -> router.client().toString())
                         .toList(),

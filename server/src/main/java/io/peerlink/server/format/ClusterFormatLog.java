@@ -1,0 +1,29 @@
+package io.peerlink.server.format;
+
+import io.peerlink.log.v1.Batch;
+import io.peerlink.log.v1.Command;
+import io.peerlink.server.raft.CommandLog;
+import java.util.concurrent.CompletableFuture;
+
+/** A log that writes each entry in the cluster format, so that every member can apply it. Submit thread only. */
+public final class ClusterFormatLog implements CommandLog {
+    private final CommandLog log;
+    private final ClusterFormat format;
+
+    public ClusterFormatLog(CommandLog log, ClusterFormat format) {
+        this.log = log;
+        this.format = format;
+    }
+
+    @Override
+    public CompletableFuture<AppendResult> append(Batch batch) {
+        int written = format.inForce();
+        if (written == batch.getFormat()) {
+            return log.append(batch);
+        }
+        for (Command command : batch.getCommandsList()) {
+            written = Math.max(written, command.getRaiseFormat().getFormat());
+        }
+        return log.append(batch.toBuilder().setFormat(written).build());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.peerlink.server.format;
+
+import org.jspecify.annotations.NullMarked;

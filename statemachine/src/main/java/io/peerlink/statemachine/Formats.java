@@ -1,0 +1,38 @@
+package io.peerlink.statemachine;
+
+/**
+ * The log and table formats that this version supports.
+ *
+ * <p>The <i>cluster format</i> is the log format that the leader writes. It starts at {@link #BASELINE} and rises only when every member
+ * supports the next one. The table format follows from it, so a router writes nothing that an older member cannot read.
+ */
+public final class Formats {
+    /** The first released log format. A router that reports no format supports this one. */
+    public static final int BASELINE = 10;
+
+    /** Adds the expiry of deliveries by their recipient, and keeps confirmed inbox entries for a peer's slower sessions. */
+    public static final int SESSION_DELIVERY = 11;
+
+    /** The highest log format that this version reads and writes. */
+    public static final int NEWEST = SESSION_DELIVERY;
+
+    private static final int BASELINE_TABLES = 3;
+    private static final int SESSION_DELIVERY_TABLES = 4;
+
+    private Formats() {}
+
+    /** The table format of a state in this cluster format. */
+    public static int tables(int clusterFormat) {
+        return clusterFormat >= SESSION_DELIVERY ? SESSION_DELIVERY_TABLES : BASELINE_TABLES;
+    }
+
+    /** Whether this version opens tables of this format. */
+    public static boolean readsTables(int tableFormat) {
+        return tableFormat >= BASELINE_TABLES && tableFormat <= tables(NEWEST);
+    }
+
+    /** The table formats that this version opens, for error messages. */
+    public static String readableTables() {
+        return "formats " + BASELINE_TABLES + " to " + tables(NEWEST);
+    }
+}
