@@ -22,9 +22,10 @@ import java.util.List;
 public final class CliLogging extends ContextAwareBase implements Configurator {
     private static final String WANTED = "peerlink.log.command";
 
-    /** That a router is trusted at first sight, that a key is not published, that a list begins anew. */
+    /** That a router is trusted at first sight, that a key is not published, that a list begins anew, that deliveries were missed. */
     private static final List<String> NOTED = List.of(
             "io.peerlink.client.session.SeenBefore",
+            "io.peerlink.client.DeliveryGap",
             "io.peerlink.cli.KeyPublication",
             "io.peerlink.client.identity.LineFile");
 

@@ -94,6 +94,11 @@ final class Callbacks implements SessionListener {
         }
 
         @Override
+        public void deliveryGap(DeliveryGap gap) {
+            LoggerFactory.getLogger(DeliveryGap.class).warn("{}", gap.message());
+        }
+
+        @Override
         public void failed(PeerLinkException error) {
             LOGGER.warn("{}", error.getMessage(), error);
         }

@@ -35,6 +35,7 @@ public final class ClientBuilder {
     private long maxBufferedBytes = 8L << 20;
     private OverflowPolicy onFull = OverflowPolicy.BLOCK;
     private int credit = 1_000;
+    private long prefetchBytes = 8L << 20;
     private @Nullable Executor callbackExecutor;
     private @Nullable ConnectionListener connectionListener;
     private @Nullable ErrorListener errorListener;
@@ -148,6 +149,15 @@ public final class ClientBuilder {
     }
 
     /**
+     * How many body bytes may be in flight or waiting for the handler; the last message may exceed it. Default 8 MiB. A message stops
+     * counting when the handler returns, so with {@link AckMode#MANUAL} only {@link #credit} limits what the program itself holds.
+     */
+    public ClientBuilder maxPrefetchBytes(long bytes) {
+        prefetchBytes = positive(bytes);
+        return this;
+    }
+
+    /**
      * Where handlers, listeners and futures run; at most three tasks of a client at a time, each in order, and beside them one for
      * each answer to a question. The program owns it; it must have threads of its own, since the one that hands over serves the
      * network of several clients, and one to spare if callbacks wait for answers. Default: daemon threads that all clients of the
@@ -239,6 +249,7 @@ public final class ClientBuilder {
                 new InboxSettings(
                         who.name(),
                         credit,
+                        prefetchBytes,
                         Optional.ofNullable(cursorStore),
                         callbacks.errors(),
                         sealed.map(SealedSends::opener).orElseGet(Opener::none)),

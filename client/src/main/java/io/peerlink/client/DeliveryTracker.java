@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
- * What this client object has heard about one sent message. It knows receipts that arrived while this client was
- * subscribed (of older ones only the most recent few), and none that another session of this peer confirmed meanwhile; for the full truth
- * ask {@link PeerLinkClient#status}.
+ * Follows one sent message. Receipts update it while the client is subscribed. While one of its futures is open, the client also polls the
+ * message's status, so the future completes without a subscription or after another session took the receipt. {@link #states} and
+ * {@link #onChange} alone cause no polling; for the full truth ask {@link PeerLinkClient#status}.
  * Thread-safe. Callbacks run on the callback executor.
  */
 public interface DeliveryTracker {
@@ -19,7 +19,8 @@ public interface DeliveryTracker {
     Map<String, Receipt.Kind> states();
 
     /**
-     * When {@code peer} confirmed the message. Fails with RECIPIENT_LEFT or MESSAGE_EXPIRED if it never will, with CLIENT_CLOSED
+     * When {@code peer} confirmed the message. Fails with RECIPIENT_LEFT or MESSAGE_EXPIRED if it never will, with UNKNOWN_NAME
+     * if the peer is not a recipient, with UNKNOWN_MESSAGE if the routers do not have the message, with CLIENT_CLOSED
      * at close, and with the refusal if the routers refuse this client for good.
      */
     CompletableFuture<Instant> delivered(String peer);

@@ -149,7 +149,7 @@ public enum ErrorCode {
     CLIENT_CLOSED,
     /** As many sends as allowed are under way. Nothing was sent. */
     WINDOW_FULL,
-    /** The servers now belong to another cluster than when this client started. */
+    /** The servers belong to another cluster than when this client started, or they returned to an earlier state. */
     CLUSTER_CHANGED,
     /** The recipient left the group before delivery. */
     RECIPIENT_LEFT,

@@ -21,6 +21,15 @@ public interface IncomingMessage {
     /** When it was accepted, by the leader's clock. */
     Instant sentAt();
 
+    /**
+     * When its time to live ends, by the leader's clock; {@link Instant#MAX} if that is unknown. The client does not start the handler on a
+     * message after this time. If the time passes while the handler runs, or before the confirmation is committed, the sender may see
+     * EXPIRED although the message was handled.
+     */
+    default Instant expiresAt() {
+        return Instant.MAX;
+    }
+
     /** A copy of the body; of a sealed message that cannot be read, the bytes as they came. */
     byte[] body();
 

@@ -9,8 +9,11 @@ public interface MessageHandler {
      * handler to return.
      *
      * <p>If it throws: the {@link ErrorListener} is told, the message stays unconfirmed, nothing later is delivered, and
-     * the same message comes again after a pause (0.1 s doubling to 5 s), without limit. A program that wants to give
+     * the same message comes again after a pause (0.1 s doubling to 5 s), until it expires. A program that wants to give
      * up on a message catches its exceptions itself.
+     *
+     * <p>The client skips a prefetched message that has expired, or whose group this peer has left. It learns of a leave from the router, so
+     * the handler may still get the message while that report is in flight or the client is disconnected.
      */
     void onMessage(IncomingMessage message) throws Exception;
 }

@@ -126,7 +126,7 @@ public interface PeerLinkClient extends AutoCloseable {
     void onReceipt(ReceiptListener listener);
 
     /**
-     * Follows one sent message. Receipts flow while subscribed. The last 100,000 trackers are kept; older ones hear no more
+     * Follows one sent message, with or without a subscription. The last 100,000 trackers are kept; older ones hear no more
      * and their open futures fail with OUTCOME_UNKNOWN.
      */
     DeliveryTracker track(MessageId id);
@@ -145,7 +145,9 @@ public interface PeerLinkClient extends AutoCloseable {
      * Receives: first what waited, then live. One subscription per client; it survives reconnects. Repeats are dropped.
      *
      * <p>Clients with one peer's name share its inbox, not the work: each gets all that comes while it is subscribed, and what one
-     * confirms waits for none of them. A message on which the handler always throws holds up those behind it.
+     * confirms waits for none of them. A client may lag 24 hours behind the fastest one, or {@code retention.history} if that is shorter;
+     * beyond that it gets {@link ErrorListener#deliveryGap}. A message on which the handler always throws holds up those behind it until it
+     * expires.
      *
      * @throws IllegalStateException if this client has subscribed before
      */
@@ -201,8 +203,9 @@ public interface PeerLinkClient extends AutoCloseable {
     int unsettled();
 
     /**
-     * Waits until everything sent so far has an outcome and everything handled so far is confirmed to the router. Sends stay
-     * possible meanwhile, and are not waited for. Ends when the session is refused for good: then everything without an outcome has failed.
+     * Waits for the running handler call, unless that call is the caller. Then waits until everything sent so far has an outcome and
+     * everything handled so far is confirmed to the router. To shut down, close the subscription, drain, then close the client. Later sends
+     * stay possible, and are not waited for. Ends when the session is refused for good: then everything without an outcome has failed.
      *
      * @return false if {@code limit} passed first
      */
@@ -213,7 +216,7 @@ public interface PeerLinkClient extends AutoCloseable {
 
     /**
      * Ends the session: confirms what was handled, tells the router, and fails whatever has no outcome (OUTCOME_UNKNOWN if it
-     * was sent, CLIENT_CLOSED if not). Does not wait for outcomes; call {@link #drain} first. Idempotent.
+     * was sent, CLIENT_CLOSED if not). Does not wait for outcomes or a running handler; call {@link #drain} first. Idempotent.
      */
     @Override
     void close();

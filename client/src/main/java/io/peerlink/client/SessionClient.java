@@ -5,6 +5,7 @@ import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.inbox.Inbox;
 import io.peerlink.client.inbox.ReceiptBook;
+import io.peerlink.client.inbox.TrackerPoller;
 import io.peerlink.client.outbox.Outbox;
 import io.peerlink.client.outbox.PendingRequest;
 import io.peerlink.client.session.Session;
@@ -62,6 +63,12 @@ final class SessionClient implements PeerLinkClient {
         this.reads = new Reads(
                 parts.session().queries(),
                 parts.sealed().map(SealedSends::opener).orElseGet(Opener::none));
+        parts.receipts()
+                .pollWith(new TrackerPoller(
+                        parts.inbox(),
+                        parts.session(),
+                        id -> reads.status(id, false),
+                        parts.callbacks().answers()));
     }
 
     @Override
@@ -353,7 +360,10 @@ final class SessionClient implements PeerLinkClient {
             return unsettled() == 0;
         }
         try {
-            parts.session().drained().get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            parts.inbox()
+                    .idle()
+                    .thenCompose(idle -> parts.session().drained())
+                    .get(limit.toNanos(), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException | ExecutionException e) {
             return false;

@@ -19,6 +19,9 @@ public sealed interface Effect {
      */
     record CursorMoved(String peer, long cursor) implements Effect {}
 
+    /** Unconfirmed messages in the peer's inbox became EXPIRED or LEFT. */
+    record MessagesEnded(String peer) implements Effect {}
+
     /**
      * The leader's running hash after an earlier entry arrived for comparison. The only effect that differs between routers.
      *

@@ -42,6 +42,23 @@ public interface StateView {
     InboxPage readInbox(String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax);
 
     /**
+     * As {@link #readInbox}, but starts right after {@code afterSequence} even if the cursor is higher. Confirmed entries that are no longer
+     * stored appear as a {@link InboxEntry.GapEntry}.
+     */
+    InboxPage continueInbox(String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax);
+
+    /** The stored messages with inbox sequences in {@code first..last} that are EXPIRED or LEFT, ascending. Keep the range short. */
+    List<InboxRange> endedInInbox(String peer, long first, long last);
+
+    /**
+     * Whether the inbox proves that an entry which a client received belongs to another history: the sequence does not exist, or its entry
+     * has another time. An entry that is no longer stored proves nothing.
+     *
+     * @param atMs when the message was sent, or the time of the receipt; 0 if unknown
+     */
+    boolean contradictsInboxEntry(String peer, long inboxSequence, long atMs);
+
+    /**
      * States of a message per recipient, by recipient name.
      *
      * @param viewer sees it only as its sender or one of its recipients
@@ -149,20 +166,51 @@ public interface StateView {
             }
             return deliveries;
         }
+
+        /** The size of its message bodies. */
+        public long bodyBytes() {
+            long bytes = 0;
+            for (InboxEntry entry : entries) {
+                if (entry instanceof InboxEntry.MessagesEntry run) {
+                    bytes += run.messages().bodyBytes();
+                }
+            }
+            return bytes;
+        }
+
+        public InboxPage withoutGaps() {
+            return new InboxPage(
+                    entries.stream()
+                            .filter(entry -> !(entry instanceof InboxEntry.GapEntry))
+                            .toList(),
+                    upToSequence,
+                    more);
+        }
     }
+
+    /** Consecutive inbox sequences, both ends included. */
+    record InboxRange(long first, long last) {}
 
     /** What stands in an inbox from one sequence on. */
     sealed interface InboxEntry {
         /** Inbox sequence of the first. */
         long inboxSequence();
 
-        /** How many inbox sequences it takes. */
+        /** How many deliveries it counts as. */
         int length();
 
         record MessagesEntry(long inboxSequence, MessagesView messages) implements InboxEntry {
             @Override
             public int length() {
                 return messages.bodies().size();
+            }
+        }
+
+        /** Confirmed entries that are no longer stored. */
+        record GapEntry(long inboxSequence, long lastSequence) implements InboxEntry {
+            @Override
+            public int length() {
+                return 1;
             }
         }
 

@@ -9,6 +9,8 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.CompareState;
 import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.log.v1.CreateInvite;
+import io.peerlink.log.v1.ExpireDeliveries;
+import io.peerlink.log.v1.InboxRange;
 import io.peerlink.log.v1.JoinGroup;
 import io.peerlink.log.v1.LeaveGroup;
 import io.peerlink.log.v1.LockPeer;
@@ -280,6 +282,14 @@ final class Commands {
     static Request markRead(String conversation, long upTo) {
         return checked(Request.newBuilder()
                 .setMarkRead(MarkRead.newBuilder().setConversation(conversation).setUpToSequence(upTo)));
+    }
+
+    static Request expire(long firstInboxSequence, long lastInboxSequence) {
+        return checked(Request.newBuilder()
+                .setExpireDeliveries(ExpireDeliveries.newBuilder()
+                        .addRanges(InboxRange.newBuilder()
+                                .setFirst(firstInboxSequence)
+                                .setLast(lastInboxSequence))));
     }
 
     static Request publishKeys(String encryptionKey, String signature) {

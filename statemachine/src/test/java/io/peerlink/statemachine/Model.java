@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,9 @@ final class Model {
         ModelMessage.@Nullable Run openRun;
     }
 
+    /** Peers for whom a message ended in the entry being applied. */
+    final Set<String> withEnded = new TreeSet<>();
+
     ApplyResult apply(Batch batch) {
         clockMs = Math.max(clockMs, batch.getTimeMs());
         entries++;
@@ -134,6 +138,8 @@ final class Model {
                 effects.add(new Effect.CursorMoved(name, peer.confirmed));
             }
         });
+        withEnded.forEach(name -> effects.add(new Effect.MessagesEnded(name)));
+        withEnded.clear();
         return new ApplyResult(outcomes, effects);
     }
 
@@ -239,6 +245,7 @@ final class Model {
                 peer(peer).published = request.getPublishKeys();
                 yield peer;
             }
+            case EXPIRE_DELIVERIES -> throw new IllegalArgumentException("not generated; see ExpireDeliveriesTest");
             case REFUSED -> Rejection.of(request.getRefused().getRejection()).orElseThrow();
             case KIND_NOT_SET -> Rejection.BAD_REQUEST;
         };

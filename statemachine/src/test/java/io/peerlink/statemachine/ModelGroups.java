@@ -96,6 +96,7 @@ final class ModelGroups {
             ModelMessage.Recipient recipient = message.recipients.get(peer);
             if (recipient != null && recipient.state == RecipientState.SENT) {
                 recipient.become(RecipientState.LEFT, model.clockMs);
+                model.withEnded.add(peer);
                 owed.add(message);
             }
         }

@@ -77,6 +77,7 @@ final class ModelTick {
             List<List<ModelMessage>> ofSender = ranges.computeIfAbsent(message.sender, any -> new ArrayList<>());
             if (recipient.state == RecipientState.SENT && message.expiresAtMs <= model.clockMs) {
                 recipient.become(RecipientState.EXPIRED, model.clockMs);
+                model.withEnded.add(peer);
                 if (ofSender.isEmpty()) {
                     ofSender.add(new ArrayList<>());
                 }

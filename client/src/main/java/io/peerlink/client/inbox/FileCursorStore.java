@@ -8,18 +8,21 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One cursor in one file, as one text line {@code sequence crc cluster peer} that is overwritten in place. No fsync: a
- * process crash loses nothing that was written, and after a power cut a torn line is recognised and counts as 0. Guarded by
- * itself.
+ * One cursor in one file, which is overwritten in place.
+ *
+ * <p>The first line is {@code sequence crc cluster peer}. The second line, {@code time crc cluster peer}, is absent if the entry's time is
+ * unknown. There is no fsync: a process crash loses nothing that was written, and after a power cut a torn file fails its checksums and
+ * counts as 0. The file is open only during a call. Guarded by itself.
  */
 public final class FileCursorStore implements CursorStore {
+    private static final Position NONE = new Position(0, 0);
+
     private final Path file;
-    /** No channel: a write on an interrupted thread would close it for good. */
-    private @Nullable RandomAccessFile opened;
 
     /** Opens nothing yet. */
     public FileCursorStore(Path file) {
@@ -27,47 +30,61 @@ public final class FileCursorStore implements CursorStore {
     }
 
     @Override
-    public synchronized long load(String clusterId, String peer) {
+    public long load(String clusterId, String peer) {
+        return loadPosition(clusterId, peer).inboxSequence();
+    }
+
+    @Override
+    public void save(String clusterId, String peer, long inboxSequence) {
+        savePosition(clusterId, peer, new Position(inboxSequence, 0));
+    }
+
+    @Override
+    public synchronized Position loadPosition(String clusterId, String peer) {
         try {
             if (!Files.exists(file)) {
-                return 0;
+                return NONE;
             }
             String text = Files.readString(file, StandardCharsets.UTF_8);
-            int space = text.indexOf(' ');
-            if (space < 1) {
-                return 0;
+            List<Long> numbers = text.lines()
+                    .map(line -> Long.parseLong(line.split(" ", 2)[0]))
+                    .toList();
+            if (numbers.isEmpty()) {
+                return NONE;
             }
-            long sequence = Long.parseLong(text.substring(0, space));
-            return text.equals(line(clusterId, peer, sequence)) ? sequence : 0;
+            Position position = new Position(numbers.get(0), numbers.size() > 1 ? numbers.get(1) : 0);
+            return text.equals(text(clusterId, peer, position)) ? position : NONE;
         } catch (NumberFormatException e) {
-            return 0;
+            return NONE;
         } catch (IOException e) {
             throw failed("read", e);
         }
     }
 
     @Override
-    public synchronized void save(String clusterId, String peer, long inboxSequence) {
-        try {
-            RandomAccessFile open = opened;
-            if (open == null) {
-                open = new RandomAccessFile(file.toFile(), "rw");
-                // What an earlier cluster or peer with a longer name left behind.
-                open.setLength(0);
-                opened = open;
+    public synchronized void savePosition(String clusterId, String peer, Position position) {
+        byte[] bytes = text(clusterId, peer, position).getBytes(StandardCharsets.UTF_8);
+        // Not a channel, which fails on an interrupted thread.
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.write(bytes);
+            if (open.length() > bytes.length) {
+                open.setLength(bytes.length);
             }
-            open.seek(0);
-            open.write(line(clusterId, peer, inboxSequence).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw failed("write", e);
         }
     }
 
-    private static String line(String clusterId, String peer, long sequence) {
-        String rest = clusterId + " " + peer;
+    private static String text(String clusterId, String peer, Position position) {
+        String owner = clusterId + " " + peer;
+        String cursor = line(position.inboxSequence(), owner);
+        return position.atMs() == 0 ? cursor : cursor + line(position.atMs(), owner);
+    }
+
+    private static String line(long number, String owner) {
         CRC32C crc = new CRC32C();
-        crc.update((sequence + " " + rest).getBytes(StandardCharsets.UTF_8));
-        return String.format("%020d %08x %s%n", sequence, crc.getValue(), rest);
+        crc.update((number + " " + owner).getBytes(StandardCharsets.UTF_8));
+        return String.format(Locale.ROOT, "%020d %08x %s%n", number, crc.getValue(), owner);
     }
 
     private PeerLinkException failed(String what, IOException e) {

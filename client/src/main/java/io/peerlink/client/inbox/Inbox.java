@@ -1,6 +1,7 @@
 package io.peerlink.client.inbox;
 
 import io.peerlink.client.AckMode;
+import io.peerlink.client.CursorStore.Position;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.ErrorListener;
 import io.peerlink.client.MessageHandler;
@@ -8,13 +9,16 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.SubscribeOptions;
 import io.peerlink.client.callback.SerialLane;
+import io.peerlink.protocol.v1.Credit;
 import io.peerlink.protocol.v1.Deliveries;
 import io.peerlink.protocol.v1.Delivery;
+import io.peerlink.protocol.v1.InboxRange;
 import io.peerlink.protocol.v1.Subscribe;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * <p>An entry is first <i>to handle</i>, and from its arrival until its confirmation also <i>unconfirmed</i>. The cursor is
  * what lies before the oldest unconfirmed entry, so it never passes a message that the program is still busy with, in
  * whatever order the program confirms. Both lists are bounded by the credit: it is granted again on confirmation only.
+ * {@link PrefetchCredit} also bounds the bytes to handle.
+ *
+ * <p>A message that ends before its turn is skipped: the router reports it, or {@link ExpiredDeliveries} finds it overdue.
  *
  * <p>Threads: the session thread puts in; one task at a time on the callback lane takes out and calls the handler without
  * the lock; confirmations come from any thread. Guarded by itself.
@@ -35,12 +42,15 @@ public final class Inbox {
     private static final Logger LOGGER = LoggerFactory.getLogger(Inbox.class);
     private static final long RETRY_MILLIS_MIN = 100;
     private static final long RETRY_MILLIS_MAX = 5_000;
+    private static final Position NO_POSITION = new Position(0, 0);
 
     private final InboxSettings settings;
     private final SerialLane lane;
     private final InboxHost host;
     private final ReceiptBook receipts;
     private final StoredCursor stored;
+    private final PrefetchCredit credit;
+    private final ExpiredDeliveries expired;
 
     private final ArrayDeque<InboxEntry> toHandle = new ArrayDeque<>();
     private final ArrayDeque<InboxEntry> unconfirmed = new ArrayDeque<>();
@@ -50,7 +60,15 @@ public final class Inbox {
     private boolean handling;
     private long received;
     private long confirmed;
-    private int creditToGrant;
+    /** The newest entry received, or else the stored cursor. The router verifies it on each new stream. */
+    private Position newest = NO_POSITION;
+
+    private boolean newestIsStored;
+    private boolean subscribedBefore;
+    /** The thread that is giving an entry to the program. */
+    private @Nullable Thread delivering;
+
+    private @Nullable CompletableFuture<Void> deliveryEnded;
     private int failures;
     private boolean ackScheduled;
 
@@ -61,6 +79,8 @@ public final class Inbox {
         this.host = host;
         this.receipts = receipts;
         this.stored = new StoredCursor(settings, lane, this::report);
+        this.credit = new PrefetchCredit(settings.credit(), settings.prefetchBytes());
+        this.expired = new ExpiredDeliveries(host, this::confirm);
     }
 
     /** Starts receiving into {@code messages}. Once. */
@@ -105,19 +125,72 @@ public final class Inbox {
     /**
      * What to say on a new stream: go on behind what was received here, with the credit that is free. Session thread.
      *
+     * @param cursor the peer's confirmed sequence at the router
      * @param head the newest sequence in the router's inbox
      */
-    public synchronized Subscribe subscribeFrame(long head) {
-        long handledBefore = stored.take(head);
-        received = Math.max(received, handledBefore);
-        confirmed = Math.max(confirmed, handledBefore);
-        creditToGrant = 0;
+    public synchronized Subscribe subscribeFrame(long cursor, long head) {
+        if (subscribedBefore) {
+            // The router verifies entries only. What it skipped behind the newest one may be messages after a rollback.
+            retreatTo(Math.max(newest.inboxSequence(), cursor));
+        } else {
+            newest = stored.take(head);
+            newestIsStored = true;
+            confirmed = newest.inboxSequence();
+            received = confirmed;
+        }
         int free = stopped ? 0 : settings.credit() - unconfirmed.size();
-        return Subscribe.newBuilder()
+        Subscribe.Builder frame = Subscribe.newBuilder()
                 .setCredit(Math.max(1, free))
+                .setCreditBytes(credit.restart())
                 .setAfterInboxSequence(received)
                 .setReceiptsOnly(options.receiptsOnly())
-                .build();
+                .setResume(subscribedBefore)
+                .setReportGaps(true);
+        if (newest.inboxSequence() > 0) {
+            frame.getLastReceivedBuilder()
+                    .setInboxSequence(newest.inboxSequence())
+                    .setAtMs(newest.atMs());
+        }
+        if (!subscribedBefore) {
+            // The subscription starts behind the router's cursor, also if this stream breaks before its first frame.
+            received = Math.max(received, cursor);
+            subscribedBefore = true;
+        }
+        if (mayConfirmMessages()) {
+            InboxEntry oldest = unconfirmed.peek();
+            frame.setReportEndedAfter(oldest == null ? received : oldest.sequence() - 1);
+        }
+        return frame.build();
+    }
+
+    private void retreatTo(long sequence) {
+        received = Math.min(received, sequence);
+        confirmed = Math.min(confirmed, sequence);
+        InboxEntry last = unconfirmed.peekLast();
+        if (last != null) {
+            last.coverAtMost(sequence);
+        }
+    }
+
+    /** The sequence of the newest entry that this client knows to exist. Any thread. */
+    public synchronized long newestSequence() {
+        return newest.inboxSequence();
+    }
+
+    /**
+     * Starts again without the stored cursor, which belongs to another history of the cluster. Session thread.
+     *
+     * @return false if this client has received entries itself; then nothing changes
+     */
+    public synchronized boolean discardStoredCursor() {
+        if (!newestIsStored) {
+            return false;
+        }
+        newest = NO_POSITION;
+        received = 0;
+        confirmed = 0;
+        subscribedBefore = false;
+        return true;
     }
 
     /**
@@ -133,7 +206,9 @@ public final class Inbox {
             if (handler == null || stopped) {
                 return true;
             }
+            expired.noteClock(frame.getClockMs());
             take(frame.getDeliveriesList());
+            markEnded(frame.getEndedList());
             received = Math.max(received, frame.getUpToInboxSequence());
             InboxEntry last = unconfirmed.peekLast();
             if (last != null) {
@@ -168,11 +243,15 @@ public final class Inbox {
         List<InboxEntry> fresh = new ArrayList<>();
         long last = received;
         int repeats = 0;
+        long bytes = 0;
+        long repeatedBytes = 0;
         for (Delivery delivery : deliveries) {
             for (int place = 0; place < InboxEntry.length(delivery); place++) {
                 InboxEntry entry = new InboxEntry(delivery, place);
+                bytes += entry.bodyBytes();
                 if (entry.sequence() <= last) {
                     repeats++;
+                    repeatedBytes += entry.bodyBytes();
                 } else {
                     last = entry.sequence();
                     fresh.add(entry);
@@ -190,7 +269,29 @@ public final class Inbox {
             throw e;
         }
         received = last;
-        creditToGrant += repeats;
+        credit.received(bytes);
+        credit.handled(repeatedBytes);
+        credit.confirmed(repeats);
+        if (!fresh.isEmpty()) {
+            newest = new Position(last, fresh.get(fresh.size() - 1).atMs());
+            newestIsStored = false;
+        }
+    }
+
+    /** Both the ranges and the entries are ascending. */
+    private void markEnded(List<InboxRange> ranges) {
+        int next = 0;
+        for (InboxEntry entry : toHandle) {
+            while (next < ranges.size() && ranges.get(next).getLast() < entry.sequence()) {
+                next++;
+            }
+            if (next == ranges.size()) {
+                return;
+            }
+            if (entry.isMessage() && ranges.get(next).getFirst() <= entry.sequence()) {
+                entry.end();
+            }
+        }
     }
 
     private void handleAll() {
@@ -198,16 +299,25 @@ public final class Inbox {
             while (true) {
                 InboxEntry entry;
                 MessageHandler messages;
+                boolean skip;
                 synchronized (this) {
+                    endDelivery();
                     entry = toHandle.peek();
                     messages = handler;
                     if (entry == null || messages == null || stopped) {
                         handling = false;
                         return;
                     }
-                    entry.countAttempt();
+                    delivering = Thread.currentThread();
+                    skip = entry.hasEnded() || expired.isOverdue(entry);
+                    if (!skip) {
+                        entry.countAttempt();
+                    }
                 }
-                if (!handle(entry, messages)) {
+                if (skip) {
+                    skip(entry);
+                } else if (!handle(entry, messages)) {
+                    endDelivery();
                     host.after(retryDelay(), () -> lane.execute(this::handleAll));
                     return;
                 }
@@ -220,6 +330,60 @@ public final class Inbox {
 
     private synchronized void handlingFailed() {
         handling = false;
+        endDelivery();
+    }
+
+    private synchronized void endDelivery() {
+        delivering = null;
+        CompletableFuture<Void> awaited = deliveryEnded;
+        if (awaited != null) {
+            deliveryEnded = null;
+            awaited.complete(null);
+        }
+    }
+
+    /**
+     * Completes when the running handler call has returned, and what was handled or skipped until then counts as confirmed here. Inside that
+     * call it is complete at once. Dependent stages must not block. Any thread.
+     */
+    @SuppressWarnings("ReferenceEquality") // Threads are compared by identity.
+    public synchronized CompletableFuture<Void> idle() {
+        if (delivering == Thread.currentThread()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (delivering == null) {
+            return expired.settled();
+        }
+        if (deliveryEnded == null) {
+            deliveryEnded = new CompletableFuture<>();
+        }
+        return deliveryEnded.thenCompose(ended -> expired.settled());
+    }
+
+    private void skip(InboxEntry entry) {
+        boolean endedAtRouter;
+        synchronized (this) {
+            endedAtRouter = entry.hasEnded();
+        }
+        dequeue(entry);
+        if (endedAtRouter || !mayConfirmMessages()) {
+            confirm(entry);
+        } else {
+            expired.skip(entry);
+        }
+    }
+
+    private void dequeue(InboxEntry entry) {
+        boolean grant;
+        synchronized (this) {
+            toHandle.poll();
+            failures = 0;
+            credit.handled(entry.bodyBytes());
+            grant = credit.isDue();
+        }
+        if (grant) {
+            host.wake();
+        }
     }
 
     private boolean handle(InboxEntry entry, MessageHandler messages) {
@@ -240,16 +404,15 @@ public final class Inbox {
             }
         } else {
             entry.receipt().ifPresent(receipt -> receipts.record(receipt, this::report));
+            entry.gap().ifPresent(gap -> tell(errors -> errors.deliveryGap(gap)));
         }
         // What is never confirmed to the router is done with here all the same.
         boolean auto = options().ackMode() != AckMode.MANUAL;
-        if (auto) {
-            save(entry.sequence());
+        // A stored cursor is confirmed after a restart, so it must not pass a skipped message that has not ended yet.
+        if (auto && expired.isEmpty()) {
+            save(entry);
         }
-        synchronized (this) {
-            toHandle.poll();
-            failures = 0;
-        }
+        dequeue(entry);
         if (auto || !isMessage) {
             confirm(entry);
         }
@@ -264,36 +427,32 @@ public final class Inbox {
     }
 
     private void confirm(InboxEntry entry) {
-        long cursor;
+        InboxEntry last = null;
         boolean wake;
         synchronized (this) {
             entry.confirm();
-            boolean moved = false;
             for (InboxEntry first = unconfirmed.peek();
                     first != null && first.confirmed();
                     first = unconfirmed.peek()) {
                 confirmed = Math.max(confirmed, first.confirmTo());
                 unconfirmed.remove();
-                creditToGrant++;
-                moved = true;
+                credit.confirmed(1);
+                last = first;
             }
-            if (!moved) {
+            if (last == null) {
                 return;
             }
-            cursor = confirmed;
-            wake = !ackScheduled || creditToGrant >= grantThreshold();
+            wake = !ackScheduled || credit.isDue();
         }
-        if (options().ackMode() == AckMode.MANUAL) {
-            save(cursor);
-        }
+        save(last);
         if (wake) {
             host.wake();
         }
     }
 
-    private void save(long cursor) {
-        if (mayConfirmMessages()) {
-            stored.save(cursor);
+    private void save(InboxEntry entry) {
+        if (settings.cursorStore().isPresent() && mayConfirmMessages()) {
+            stored.save(entry.sequence(), entry.atMs());
         }
     }
 
@@ -307,18 +466,9 @@ public final class Inbox {
         return toHandle.size();
     }
 
-    /** Takes the credit to grant, if it is enough to be worth a frame; else 0. Session thread. */
-    public synchronized int takeCredit() {
-        int credit = creditToGrant;
-        if (credit < grantThreshold()) {
-            return 0;
-        }
-        creditToGrant = 0;
-        return credit;
-    }
-
-    private int grantThreshold() {
-        return Math.max(1, settings.credit() / 4);
+    /** Takes the credit to grant, if it is enough to be worth a frame. Session thread. */
+    public synchronized Optional<Credit> takeCredit() {
+        return credit.take();
     }
 
     /** Whether the session thread will look here soon by itself, so that it need not be woken for each message. */

@@ -1,5 +1,6 @@
 package io.peerlink.client.inbox;
 
+import io.peerlink.client.DeliveryGap;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.encryption.Opened;
 import io.peerlink.client.encryption.Opener;
@@ -8,7 +9,7 @@ import io.peerlink.protocol.v1.Messages;
 import java.time.Instant;
 import java.util.Optional;
 
-/** One message or receipt on its way through the inbox. Mutable fields are guarded by the inbox. */
+/** One message, receipt or gap on its way through the inbox. Mutable fields are guarded by the inbox. */
 final class InboxEntry {
     private final Delivery delivery;
     /** Among the messages of the delivery, from 0. */
@@ -18,6 +19,7 @@ final class InboxEntry {
     private long confirmTo;
 
     private boolean confirmed;
+    private boolean ended;
     private int attempts;
 
     InboxEntry(Delivery delivery, int place) {
@@ -50,6 +52,31 @@ final class InboxEntry {
         return messages().getFirstSequence() + place;
     }
 
+    int bodyBytes() {
+        return isMessage() ? messages().getBodies(place).size() : 0;
+    }
+
+    /** When the message was sent, or the time of the receipt; 0 for a gap. */
+    long atMs() {
+        return isMessage() ? messages().getSentAtMs() : delivery.getReceipt().getAtMs();
+    }
+
+    /** Whether the router reported the message as EXPIRED or LEFT. */
+    boolean hasEnded() {
+        return ended;
+    }
+
+    void end() {
+        ended = true;
+    }
+
+    Optional<DeliveryGap> gap() {
+        return delivery.hasGap()
+                ? Optional.of(new DeliveryGap(
+                        delivery.getGap().getFirst(), delivery.getGap().getLast()))
+                : Optional.empty();
+    }
+
     Opened opened(Opener opener) {
         return opener.open(messages(), place, Opener.Source.DELIVERY);
     }
@@ -65,6 +92,10 @@ final class InboxEntry {
 
     void coverUpTo(long inboxSequence) {
         confirmTo = Math.max(confirmTo, inboxSequence);
+    }
+
+    void coverAtMost(long inboxSequence) {
+        confirmTo = Math.min(confirmTo, inboxSequence);
     }
 
     boolean confirmed() {

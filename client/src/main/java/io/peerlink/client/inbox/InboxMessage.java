@@ -53,6 +53,11 @@ final class InboxMessage implements IncomingMessage {
     }
 
     @Override
+    public Instant expiresAt() {
+        return run.getExpiresAtMs() == 0 ? Instant.MAX : Instant.ofEpochMilli(run.getExpiresAtMs());
+    }
+
+    @Override
     public byte[] body() {
         return opened.body().toByteArray();
     }

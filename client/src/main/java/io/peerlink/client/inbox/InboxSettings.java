@@ -10,9 +10,15 @@ import java.util.Optional;
  *
  * @param peer whose inbox it is
  * @param credit how many deliveries may be on the way or waiting here
+ * @param prefetchBytes how many body bytes may be in flight or waiting for the handler
  * @param cursorStore remembers what was handled across restarts
  * @param errors who hears of failures
  * @param opener opens sealed messages
  */
 public record InboxSettings(
-        String peer, int credit, Optional<CursorStore> cursorStore, ErrorListener errors, Opener opener) {}
+        String peer,
+        int credit,
+        long prefetchBytes,
+        Optional<CursorStore> cursorStore,
+        ErrorListener errors,
+        Opener opener) {}

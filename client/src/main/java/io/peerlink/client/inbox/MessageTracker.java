@@ -3,17 +3,23 @@ package io.peerlink.client.inbox;
 import io.peerlink.client.DeliveryTracker;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.Receipt;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What was heard about one message. States only rise; LEFT and EXPIRED are final. Guarded by itself. */
@@ -25,7 +31,15 @@ final class MessageTracker implements DeliveryTracker {
     private final List<BiConsumer<String, Receipt.Kind>> listeners = new ArrayList<>();
     private @Nullable PeerLinkException ended;
 
-    MessageTracker(MessageId id) {
+    private final Consumer<MessageTracker> watch;
+    /** Held while futures and listeners run, so that receipts and polls reach them in order. */
+    private final Object applying = new Object();
+
+    private boolean watched;
+
+    /** {@code watch} is called, and must not block, when the tracker gets an open future and is not being watched. */
+    MessageTracker(MessageId id, Consumer<MessageTracker> watch) {
+        this.watch = watch;
         this.id = id;
     }
 
@@ -74,10 +88,65 @@ final class MessageTracker implements DeliveryTracker {
             future.completeExceptionally(ended);
         }
         futures.put(peer, future);
+        if (!future.isDone() && !watched) {
+            watched = true;
+            watch.accept(this);
+        }
         return future;
     }
 
+    /** Whether a future is open. After false, the next open future asks to be watched again. */
+    synchronized boolean keepWatching() {
+        watched = !openFutures(peer -> true).isEmpty();
+        return watched;
+    }
+
+    private synchronized List<CompletableFuture<Instant>> openFutures(Predicate<String> ofPeer) {
+        return Stream.concat(delivered.entrySet().stream(), read.entrySet().stream())
+                .filter(waiting -> !waiting.getValue().isDone() && ofPeer.test(waiting.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Whether a future would stay open after {@link #apply(MessageStatus)}. */
+    synchronized boolean isOpenAfter(MessageStatus status) {
+        return status.recipients().stream().anyMatch(recipient -> switch (recipient.state()) {
+            case SENT -> delivered.containsKey(recipient.peer()) || read.containsKey(recipient.peer());
+            case DELIVERED -> read.containsKey(recipient.peer());
+            case READ, LEFT, EXPIRED -> false;
+        });
+    }
+
+    /** Takes the answer of a status query as if its receipts had come, and fails the futures of peers that are not recipients. */
+    void apply(MessageStatus status) {
+        Set<String> recipients = new HashSet<>();
+        for (MessageStatus.RecipientStatus recipient : status.recipients()) {
+            recipients.add(recipient.peer());
+            recipient.deliveredAt().ifPresent(at -> apply(Receipt.Kind.DELIVERED, recipient.peer(), at));
+            if (recipient.state() != MessageStatus.State.SENT) {
+                apply(Receipt.Kind.valueOf(recipient.state().name()), recipient.peer(), recipient.at());
+            }
+        }
+        openFutures(peer -> !recipients.contains(peer))
+                .forEach(future -> future.completeExceptionally(new PeerLinkException(
+                        ErrorCode.UNKNOWN_NAME, "the peer is not a recipient of " + id, "", false)));
+    }
+
+    void failOpen(PeerLinkException error) {
+        openFutures(peer -> true).forEach(future -> future.completeExceptionally(error));
+    }
+
+    private void apply(Receipt.Kind kind, String peer, Instant at) {
+        apply(new Receipt(kind, peer, id.conversation(), id.sequence(), id.sequence(), at));
+    }
+
     void apply(Receipt receipt) {
+        synchronized (applying) {
+            applyInOrder(receipt);
+        }
+    }
+
+    private void applyInOrder(Receipt receipt) {
         List<BiConsumer<String, Receipt.Kind>> told;
         CompletableFuture<Instant> deliveredFuture;
         CompletableFuture<Instant> readFuture;
@@ -128,12 +197,9 @@ final class MessageTracker implements DeliveryTracker {
     }
 
     void end(PeerLinkException error) {
-        List<CompletableFuture<Instant>> open;
         synchronized (this) {
             ended = error;
-            open = new ArrayList<>(delivered.values());
-            open.addAll(read.values());
         }
-        open.forEach(future -> future.completeExceptionally(error));
+        failOpen(error);
     }
 }

@@ -16,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,13 @@ public final class ReceiptBook {
     private final Map<String, NavigableMap<Long, MessageTracker>> byConversation = new LinkedHashMap<>();
     private @Nullable PeerLinkException ended;
 
+    private Consumer<MessageTracker> watch = tracker -> {};
+
+    /** Lets {@code poller} complete the futures of trackers created from now on. */
+    public synchronized void pollWith(TrackerPoller poller) {
+        watch = poller::watch;
+    }
+
     /** Hears every receipt from now on. */
     public void addListener(ReceiptListener listener) {
         listeners.add(listener);
@@ -50,7 +58,7 @@ public final class ReceiptBook {
             if (known != null) {
                 return known;
             }
-            tracker = new MessageTracker(id);
+            tracker = new MessageTracker(id, watch);
             trackers.put(id, tracker);
             byConversation
                     .computeIfAbsent(id.conversation(), conversation -> new TreeMap<>())

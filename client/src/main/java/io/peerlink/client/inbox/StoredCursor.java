@@ -1,6 +1,7 @@
 package io.peerlink.client.inbox;
 
 import io.peerlink.client.CursorStore;
+import io.peerlink.client.CursorStore.Position;
 import io.peerlink.client.callback.SerialLane;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -19,6 +20,8 @@ final class StoredCursor {
     private boolean known;
     /** What the store said, until it is used. */
     private long found;
+
+    private long foundAtMs;
 
     /** Held while the store works: programs confirm on several threads. */
     private final Object saving = new Object();
@@ -49,40 +52,44 @@ final class StoredCursor {
     }
 
     private void load(CursorStore from, String cluster, Runnable then) {
-        long cursor = 0;
+        Position cursor = new Position(0, 0);
         try {
-            cursor = from.load(cluster, peer);
+            cursor = from.loadPosition(cluster, peer);
         } catch (Throwable e) {
             failed.accept("the stored cursor cannot be read", e);
         }
         synchronized (this) {
-            found = cursor;
+            found = cursor.inboxSequence();
+            foundAtMs = cursor.atMs();
             known = true;
         }
         then.run();
     }
 
     /** What was found, once; else 0. One beyond the head belongs to an earlier life of the cluster. */
-    synchronized long take(long head) {
-        long cursor = found <= head ? found : 0;
+    synchronized Position take(long head) {
+        Position cursor = new Position(found <= head ? found : 0, foundAtMs);
         found = 0;
         return cursor;
     }
 
     /** Remembers it, unless a higher one is. */
-    void save(long cursor) {
+    void save(long cursor, long atMs) {
+        if (store.isEmpty()) {
+            return;
+        }
         String cluster;
         synchronized (this) {
             cluster = clusterId;
         }
-        if (store.isEmpty() || cluster == null) {
+        if (cluster == null) {
             return;
         }
         try {
             synchronized (saving) {
                 if (cursor > saved) {
                     saved = cursor;
-                    store.get().save(cluster, peer, cursor);
+                    store.get().savePosition(cluster, peer, new Position(cursor, atMs));
                 }
             }
         } catch (Throwable e) {

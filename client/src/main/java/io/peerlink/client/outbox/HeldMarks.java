@@ -39,6 +39,10 @@ final class HeldMarks {
         });
     }
 
+    void forgetConfirmations() {
+        confirmedInbox = -1;
+    }
+
     void moveOverdue(long nowNanos, List<PendingRequest> to) {
         marks.removeIf(mark -> nowNanos - mark.request().deadlineNanos() >= 0 && to.add(mark.request()));
     }

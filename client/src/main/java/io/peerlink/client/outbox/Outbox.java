@@ -137,6 +137,21 @@ public final class Outbox {
         }
     }
 
+    /** Holds mark-reads again until {@link #releaseUpTo}, because the inbox starts over. Session thread. */
+    public void forgetConfirmations() {
+        lock.lock();
+        try {
+            held.forgetConfirmations();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The highest sequence of this incarnation that has an outcome; 0 for none. Session thread. */
+    public long lastSettledSequence() {
+        return lowest - 1;
+    }
+
     /**
      * The next frame for the stream, of what is to be resent or else of what waits; empty if there is nothing or
      * {@code unsettledMax} requests are on the stream. Session thread.

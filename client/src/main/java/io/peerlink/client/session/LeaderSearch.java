@@ -42,6 +42,9 @@ final class LeaderSearch implements Connection.Events {
         /** The incarnation to go on with; 0 for a new one. */
         long incarnation();
 
+        /** What the next attach must not fall behind. */
+        ClusterHistory.Progress progress();
+
         /** The router does not know that incarnation. */
         void onIncarnationForgotten();
 
@@ -75,8 +78,7 @@ final class LeaderSearch implements Connection.Events {
     private long startedNanos;
     private String clusterId = "";
     private String lostLeader = "";
-    private long termSeen;
-    private long epoch;
+    private final ClusterHistory history = new ClusterHistory();
 
     LeaderSearch(SessionSettings settings, SessionThread thread, Owner owner, Platform platform) {
         this.settings = settings;
@@ -321,22 +323,18 @@ final class LeaderSearch implements Connection.Events {
             drop(candidate);
             return;
         }
-        if (epoch != 0 && attached.getEpoch() != 0 && attached.getEpoch() != epoch) {
-            refuse(new PeerLinkException(
-                    ErrorCode.CLUSTER_CHANGED,
-                    "the cluster was restored from a backup, or set up anew, since this client began",
-                    "Start the client again: what it remembers of its inbox means something else now.",
-                    false));
+        Optional<PeerLinkException> contradiction = history.contradiction(attached, owner.progress());
+        if (contradiction.isPresent()) {
+            refuse(contradiction.get());
             return;
         }
-        if (attached.getTerm() < termSeen) {
+        if (history.isDeposedLeader(attached)) {
             setbacks.note(candidate.connection.address(), "is a leader of the past");
             drop(candidate);
             reserve().ifPresent(this::attach);
             return;
         }
-        termSeen = attached.getTerm();
-        epoch = attached.getEpoch();
+        history.attached(attached);
         clusterId = challenge.getClusterId();
         endpoints.learn(attached.getRouterAddressesList());
         candidates.remove(candidate.connection.address());

@@ -7,7 +7,6 @@ import io.peerlink.client.inbox.Inbox;
 import io.peerlink.client.outbox.Outbox;
 import io.peerlink.protocol.v1.Attached;
 import io.peerlink.protocol.v1.ClientFrame;
-import io.peerlink.protocol.v1.Credit;
 import io.peerlink.protocol.v1.CursorAck;
 import io.peerlink.protocol.v1.Detach;
 import io.peerlink.protocol.v1.OutcomeRun;
@@ -114,7 +113,7 @@ final class LiveStream implements Connection.Events {
     private void subscribe() {
         if (!subscribed && (inbox.isSubscribed() || !isConfirmed(inbox.confirmed())) && inbox.knowsCursor(history())) {
             subscribed = true;
-            send(ClientFrame.newBuilder().setSubscribe(inbox.subscribeFrame(attached.getHead())));
+            send(ClientFrame.newBuilder().setSubscribe(inbox.subscribeFrame(attached.getCursor(), attached.getHead())));
         }
     }
 
@@ -146,9 +145,8 @@ final class LiveStream implements Connection.Events {
             // be confirmed.
             return;
         }
-        int credit = subscribed ? inbox.takeCredit() : 0;
-        if (credit > 0 && !force) {
-            send(ClientFrame.newBuilder().setCredit(Credit.newBuilder().setDeliveries(credit)));
+        if (subscribed && !force) {
+            inbox.takeCredit().ifPresent(credit -> send(ClientFrame.newBuilder().setCredit(credit)));
         }
         if (!subscribed || !inbox.mayConfirm()) {
             outbox.releaseUpTo(0);
@@ -173,7 +171,7 @@ final class LiveStream implements Connection.Events {
 
     /** Whether the router was told that everything up to this inbox sequence is handled, if it is to be. */
     boolean isConfirmed(long handled) {
-        return !inbox.mayConfirm() || !acker.isBehind(handled);
+        return !inbox.mayConfirm() || !acker.isBehind(Math.min(handled, inbox.confirmed()));
     }
 
     /** Says goodbye; the router answers what is outstanding and ends the stream. */
@@ -241,6 +239,8 @@ final class LiveStream implements Connection.Events {
                 PeerLinkException error = ErrorMapper.of(frame.getError());
                 if (error.code() == ErrorCode.CURSOR_BEYOND_HEAD || error.code() == ErrorCode.NOT_SUBSCRIBED) {
                     owner.onRouterError(error);
+                } else if (error.code() == ErrorCode.CLUSTER_CHANGED) {
+                    onOtherHistory();
                 } else {
                     lose(error, frame.getError().getLeaderAddress());
                 }
@@ -256,6 +256,22 @@ final class LiveStream implements Connection.Events {
                         frame.getGoingAway().getLeaderAddress());
             case PONG -> {}
             case CHALLENGE, ATTACHED, KIND_NOT_SET -> LOGGER.debug("unexpected frame {}", frame.getKindCase());
+        }
+    }
+
+    /** The router contradicts the inbox position. As after a restore, a stored one is dropped and a running client ends. */
+    private void onOtherHistory() {
+        if (inbox.discardStoredCursor()) {
+            outbox.forgetConfirmations();
+            lose(
+                    new PeerLinkException(
+                            ErrorCode.UNAVAILABLE,
+                            "the stored cursor belongs to another history of the cluster",
+                            "",
+                            true),
+                    connection.address());
+        } else {
+            lose(ClusterHistory.rolledBack(), "");
         }
     }
 

@@ -11,10 +11,13 @@ import io.peerlink.client.inbox.InboxHost;
 import io.peerlink.client.outbox.Outbox;
 import io.peerlink.client.outbox.PendingRequest;
 import io.peerlink.protocol.v1.Attached;
+import io.peerlink.protocol.v1.ExpireDeliveries;
+import io.peerlink.protocol.v1.InboxRange;
 import io.peerlink.protocol.v1.MarkRead;
 import io.peerlink.protocol.v1.Request;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -133,6 +136,25 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     }
 
     @Override
+    public long nanoTime() {
+        return now();
+    }
+
+    @Override
+    public CompletableFuture<Void> expire(List<InboxRange> ranges) {
+        PendingRequest.Doing<Void> expiring = new PendingRequest.Doing<>(
+                Request.newBuilder()
+                        .setExpireDeliveries(ExpireDeliveries.newBuilder().addAllRanges(ranges))
+                        .build(),
+                requestDeadline(),
+                (peer, at) -> null);
+        // It does not queue for room in the window, so the deliveries lane never blocks on it.
+        outbox.addAfter(expiring, 0);
+        wake();
+        return expiring.future();
+    }
+
+    @Override
     public CompletableFuture<ReadMark> markRead(String conversation, long upToSequence, long inboxSequence) {
         PendingRequest.Doing<ReadMark> marking = new PendingRequest.Doing<>(
                 Request.newBuilder()
@@ -152,6 +174,9 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
      * thread.
      */
     public CompletableFuture<Void> drained() {
+        if (state instanceof SessionState.Closed over) {
+            return CompletableFuture.failedFuture(over.error());
+        }
         long lastRequest = outbox.last();
         CompletableFuture<Void> done = new CompletableFuture<>();
         thread.execute(() -> {
@@ -248,6 +273,11 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     }
 
     @Override
+    public ClusterHistory.Progress progress() {
+        return new ClusterHistory.Progress(outbox.lastSettledSequence(), inbox == null ? 0 : inbox.newestSequence());
+    }
+
+    @Override
     public void onIncarnationForgotten() {
         LOGGER.warn("{}: its incarnation {} was forgotten", settings.identity().name(), incarnation);
         incarnation = 0;
@@ -293,7 +323,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
             finishClose();
             return;
         }
-        if (why.code() == ErrorCode.SESSION_REPLACED) {
+        if (why.code() == ErrorCode.SESSION_REPLACED || why.code() == ErrorCode.CLUSTER_CHANGED) {
             onRefused(why);
             return;
         }

@@ -3,6 +3,7 @@ package io.peerlink.client.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.client.CursorStore;
 import io.peerlink.client.ErrorListener;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.PeerLinkException;
@@ -12,12 +13,16 @@ import io.peerlink.client.callback.SerialLane;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.protocol.v1.Deliveries;
 import io.peerlink.protocol.v1.Delivery;
+import io.peerlink.protocol.v1.InboxRange;
 import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.Subscribe;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** An inbox alone, on one thread, with a session that the test plays. */
@@ -25,17 +30,26 @@ class InboxTest {
     private final List<String> handled = new ArrayList<>();
     private final List<PeerLinkException> errors = new ArrayList<>();
     private final List<Runnable> later = new ArrayList<>();
+    private final List<List<InboxRange>> expiries = new ArrayList<>();
+    private CompletableFuture<Void> expiry = new CompletableFuture<>();
+    private long nanoTime;
+    private long stored;
     private boolean cannotOpen;
     private boolean cannotWait;
 
     private final Inbox inbox = new Inbox(
-            new InboxSettings("alice", 10, Optional.empty(), new Errors(), (run, place, source) -> {
+            new InboxSettings("alice", 10, 8, Optional.of(new Store()), new Errors(), (run, place, source) -> {
                 requireMemory(cannotOpen);
                 return Opener.none().open(run, place, source);
             }),
             new SerialLane(Runnable::run),
             new Host(),
             new ReceiptBook());
+
+    @BeforeEach
+    void loadCursor() {
+        inbox.knowsCursor("cluster");
+    }
 
     private static void requireMemory(boolean none) {
         if (none) {
@@ -100,6 +114,108 @@ class InboxTest {
         assertThat(handled).containsExactly("m1");
     }
 
+    @Test
+    void anOverdueMessageIsSkippedButNotConfirmedBeforeTheRouterEndedIt() {
+        List<Instant> expiryTimes = new ArrayList<>();
+        inbox.subscribe(SubscribeOptions.auto(), message -> {
+            handled.add(message.text());
+            expiryTimes.add(message.expiresAt());
+            nanoTime += Duration.ofSeconds(6).toNanos();
+        });
+
+        inbox.receive(expiringAt(60_000, 3_000, 60_000).setClockMs(1_000).build());
+
+        assertThat(handled).containsExactly("m1", "m3");
+        assertThat(expiryTimes).containsOnly(Instant.ofEpochMilli(60_000));
+        assertThat(expiries)
+                .containsExactly(
+                        List.of(InboxRange.newBuilder().setFirst(2).setLast(2).build()));
+        CompletableFuture<Void> idle = inbox.idle();
+        CompletableFuture<Void> failed = expiry;
+        expiry = new CompletableFuture<>();
+        failed.completeExceptionally(new IllegalStateException("no leader"));
+        assertThat(List.of(inbox.confirmed(), stored)).containsOnly(1L);
+        assertThat(idle).isNotDone();
+
+        later.remove(0).run();
+        expiry.complete(null);
+
+        assertThat(List.of(inbox.confirmed(), stored)).containsOnly(3L);
+        assertThat(idle).isCompleted();
+    }
+
+    @Test
+    void withoutTheRoutersClockOnlyItsReportsCount() {
+        inbox.subscribe(SubscribeOptions.auto(), message -> handled.add(message.text()));
+
+        inbox.receive(expiringAt(1, 1, 1)
+                .addEnded(InboxRange.newBuilder().setFirst(2).setLast(2))
+                .build());
+
+        assertThat(handled).containsExactly("m1", "m3");
+        assertThat(expiries).isEmpty();
+        assertThat(inbox.confirmed()).isEqualTo(3);
+    }
+
+    @Test
+    void aNewStreamNamesTheNewestEntryAndConfirmsNothingBehindIt() {
+        inbox.subscribe(SubscribeOptions.auto(), message -> {});
+        assertThat(inbox.subscribeFrame(0, 0).getResume()).isFalse();
+        inbox.receive(expiringAt(0, 0).setUpToInboxSequence(5).build());
+        assertThat(inbox.confirmed()).isEqualTo(5);
+
+        Subscribe again = inbox.subscribeFrame(0, 9);
+
+        assertThat(again.getResume()).isTrue();
+        assertThat(again.getLastReceived().getInboxSequence()).isEqualTo(2);
+        assertThat(again.getLastReceived().getAtMs()).isEqualTo(500);
+        assertThat(List.of(again.getAfterInboxSequence(), inbox.confirmed())).containsOnly(2L);
+        assertThat(inbox.discardStoredCursor()).isFalse();
+    }
+
+    @Test
+    void reconnectsDoNotRaiseTheByteLimit() {
+        inbox.subscribe(SubscribeOptions.auto(), message -> {});
+        assertThat(inbox.subscribeFrame(0, 0).getCreditBytes()).isEqualTo(8);
+        cannotOpen = true;
+        inbox.receive(expiringAt(0, 0, 0, 0, 0).build());
+
+        assertThat(inbox.subscribeFrame(0, 5).getCreditBytes()).isZero();
+
+        cannotOpen = false;
+        later.remove(0).run();
+        assertThat(inbox.takeCredit().orElseThrow().getBytes()).isEqualTo(8);
+    }
+
+    /** Messages m1, m2, ... with these expiry times. */
+    private static Deliveries.Builder expiringAt(long... timesMs) {
+        Deliveries.Builder frame = Deliveries.newBuilder().setUpToInboxSequence(timesMs.length);
+        for (int sequence = 1; sequence <= timesMs.length; sequence++) {
+            frame.addDeliveriesBuilder()
+                    .setInboxSequence(sequence)
+                    .getMessagesBuilder()
+                    .setConversation("alice~bob")
+                    .setSender("bob")
+                    .setFirstSequence(sequence)
+                    .setSentAtMs(500)
+                    .setExpiresAtMs(timesMs[sequence - 1])
+                    .addBodies(ByteString.copyFromUtf8("m" + sequence));
+        }
+        return frame;
+    }
+
+    private final class Store implements CursorStore {
+        @Override
+        public long load(String clusterId, String peer) {
+            return stored;
+        }
+
+        @Override
+        public void save(String clusterId, String peer, long inboxSequence) {
+            stored = inboxSequence;
+        }
+    }
+
     private final class Errors implements ErrorListener {
         @Override
         public void handlerFailed(IncomingMessage message, Throwable error) {
@@ -120,6 +236,17 @@ class InboxTest {
         public void after(Duration delay, Runnable task) {
             requireMemory(cannotWait);
             later.add(task);
+        }
+
+        @Override
+        public long nanoTime() {
+            return nanoTime;
+        }
+
+        @Override
+        public CompletableFuture<Void> expire(List<InboxRange> ranges) {
+            expiries.add(ranges);
+            return expiry;
         }
 
         @Override

@@ -72,6 +72,8 @@ public final class Dispatcher implements AutoCloseable {
     private void wake(Effect effect) {
         if (effect instanceof Effect.InboxAppended appended) {
             online.getOrDefault(appended.peer(), Set.of()).forEach(pump -> pump.headMoved(appended.head()));
+        } else if (effect instanceof Effect.MessagesEnded ended) {
+            online.getOrDefault(ended.peer(), Set.of()).forEach(InboxPump::messagesEnded);
         }
     }
 

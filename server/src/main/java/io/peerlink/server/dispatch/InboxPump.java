@@ -3,10 +3,16 @@ package io.peerlink.server.dispatch;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.InboxPage;
+import io.peerlink.statemachine.StateView.InboxRange;
+import io.peerlink.statemachine.StateView.InboxState;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,12 +35,43 @@ public final class InboxPump {
     /** Pages per turn, so that one long backlog does not keep the others waiting. */
     private static final int PAGES_PER_TURN = 4;
 
+    /** Far above any real grant, and far below an overflow. */
+    private static final long CREDIT_BYTES_MAX = 1L << 50;
+
     /**
      * What to pump.
      *
-     * @param afterSequence start behind this inbox sequence, or behind the peer's cursor if that is higher
+     * @param afterSequence start behind this inbox sequence
+     * @param resume false: start behind the peer's cursor if that is higher
+     * @param creditBytes the body bytes granted at first; empty for no limit
+     * @param lastReceived an entry to verify first
+     * @param reportEndedAfter present if the session wants to hear of pushed messages above this sequence that end
      */
-    public record Subscription(String peer, long afterSequence, InboxFilter filter) {}
+    public record Subscription(
+            String peer,
+            long afterSequence,
+            InboxFilter filter,
+            boolean resume,
+            OptionalLong creditBytes,
+            Optional<Position> lastReceived,
+            boolean reportGaps,
+            OptionalLong reportEndedAfter) {
+        /** A new subscription without options. */
+        public Subscription(String peer, long afterSequence, InboxFilter filter) {
+            this(
+                    peer,
+                    afterSequence,
+                    filter,
+                    false,
+                    OptionalLong.empty(),
+                    Optional.empty(),
+                    false,
+                    OptionalLong.empty());
+        }
+    }
+
+    /** An inbox entry and its time. */
+    public record Position(long inboxSequence, long atMs) {}
 
     private final Subscription subscription;
     private final DeliverySink sink;
@@ -47,7 +84,12 @@ public final class InboxPump {
     private final AtomicInteger wakeUps = new AtomicInteger();
     private final AtomicLong credit = new AtomicLong();
     private final AtomicLong lastAppended = new AtomicLong();
+    private final AtomicLong creditBytes;
+    private final @Nullable EndedReports ended;
+    private @Nullable Position unverified;
     private long position;
+    /** Whether the start is fixed. From then on another session's confirmations do not move the position. */
+    private boolean started;
     /** Once the end was reached, only an append can bring news: its head is told, and no read is needed without one. */
     private boolean reachedEnd;
 
@@ -65,6 +107,12 @@ public final class InboxPump {
         this.executor = executor;
         this.stalledPumps = stalledPumps;
         this.position = subscription.afterSequence();
+        this.started = subscription.resume();
+        this.unverified = subscription.lastReceived().orElse(null);
+        this.creditBytes =
+                new AtomicLong(Math.min(subscription.creditBytes().orElse(CREDIT_BYTES_MAX), CREDIT_BYTES_MAX));
+        OptionalLong endedAfter = subscription.reportEndedAfter();
+        this.ended = endedAfter.isPresent() ? new EndedReports(endedAfter.getAsLong()) : null;
     }
 
     String peer() {
@@ -75,6 +123,26 @@ public final class InboxPump {
     public void addCredit(long deliveries) {
         credit.addAndGet(deliveries);
         wake();
+    }
+
+    /** Grants more body bytes; {@link #addCredit} must follow. */
+    public void addCreditBytes(long bytes) {
+        creditBytes.updateAndGet(left -> Math.min(left + Math.min(bytes, CREDIT_BYTES_MAX), CREDIT_BYTES_MAX));
+    }
+
+    /** The session confirmed up to this sequence, so it needs no reports about that part. */
+    public void confirmed(long inboxSequence) {
+        if (ended != null) {
+            ended.confirmed(inboxSequence);
+        }
+    }
+
+    /** Some of the peer's messages became EXPIRED or LEFT. */
+    void messagesEnded() {
+        if (ended != null) {
+            ended.request();
+            wake();
+        }
     }
 
     /** The inbox grew up to this sequence. */
@@ -94,6 +162,7 @@ public final class InboxPump {
         int seen = wakeUps.get();
         boolean more;
         try {
+            verifyOnce();
             more = pump();
         } catch (RuntimeException e) {
             close();
@@ -107,12 +176,26 @@ public final class InboxPump {
         }
     }
 
+    private void verifyOnce() {
+        Position last = unverified;
+        if (last == null) {
+            return;
+        }
+        unverified = null;
+        boolean contradicted =
+                reads.read(view -> view.contradictsInboxEntry(peer(), last.inboxSequence(), last.atMs()));
+        if (contradicted) {
+            close();
+        }
+        sink.verified(!contradicted);
+    }
+
     /** Returns true if the turn ended only because it took its share. */
     private boolean pump() {
         for (int pages = 0; pages < PAGES_PER_TURN; pages++) {
-            long allowed = credit.get();
+            boolean reportDue = ended != null && ended.isDue();
             boolean news = !reachedEnd || position < lastAppended.get();
-            if (closed || allowed <= 0 || !news) {
+            if (closed || !(reportDue || (news && credit.get() > 0 && creditBytes.get() > 0))) {
                 return false;
             }
             boolean ready = sink.isReady();
@@ -120,21 +203,44 @@ public final class InboxPump {
             if (!ready) {
                 return false;
             }
-            int deliveriesMax = (int) Math.min(allowed, PAGE_DELIVERIES_MAX);
-            InboxPage page = reads.read(view -> view.readInbox(
-                    subscription.peer(), position, subscription.filter(), deliveriesMax, pageBytesMax()));
-            boolean progressed = page.upToSequence() > position;
-            if (progressed) {
-                position = page.upToSequence();
-                credit.addAndGet(-page.deliveries());
-                sink.push(page);
-            }
-            if (!page.more() || !progressed) {
+            if (ended != null && reportDue) {
+                // The client names the position, so it may lie far beyond the head.
+                long head = reads.read(view -> view.inboxState(peer()))
+                        .map(InboxState::head)
+                        .orElse(0L);
+                ended.nextPortion(Math.min(position, head)).ifPresent(this::reportEnded);
+            } else if (!pushPage()) {
                 reachedEnd = true;
                 return false;
             }
         }
         return true;
+    }
+
+    private void reportEnded(InboxRange portion) {
+        List<InboxRange> ranges = reads.read(view -> view.endedInInbox(peer(), portion.first(), portion.last()));
+        if (!ranges.isEmpty()) {
+            sink.pushEnded(ranges);
+        }
+    }
+
+    /** Returns whether the inbox has more. */
+    private boolean pushPage() {
+        int deliveriesMax = (int) Math.min(credit.get(), PAGE_DELIVERIES_MAX);
+        long bytesMax = Math.min(creditBytes.get(), pageBytesMax());
+        InboxPage page = reads.read(view -> started
+                ? view.continueInbox(peer(), position, subscription.filter(), deliveriesMax, bytesMax)
+                : view.readInbox(peer(), position, subscription.filter(), deliveriesMax, bytesMax));
+        started = true;
+        if (page.upToSequence() <= position) {
+            return false;
+        }
+        InboxPage pushed = subscription.reportGaps() ? page : page.withoutGaps();
+        position = pushed.upToSequence();
+        credit.addAndGet(-pushed.deliveries());
+        creditBytes.addAndGet(-pushed.bodyBytes());
+        sink.push(pushed);
+        return pushed.more();
     }
 
     private long pageBytesMax() {

@@ -2,6 +2,7 @@ package io.peerlink.server.edge;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.ClientFrame;
+import io.peerlink.protocol.v1.Credit;
 import io.peerlink.protocol.v1.CursorAck;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
@@ -10,22 +11,25 @@ import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
-import io.peerlink.protocol.v1.Subscribe;
 import io.peerlink.server.dispatch.DeliverySink;
 import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.server.edge.SessionRegistry.SessionKey;
 import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.InboxPage;
+import io.peerlink.statemachine.StateView.InboxRange;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,8 +96,16 @@ final class AttachedSession implements DeliverySink {
                 onRequests(frame.getRequests());
                 return;
             }
-            case SUBSCRIBE -> onSubscribe(frame.getSubscribe());
-            case CREDIT -> onCredit(frame.getCredit().getDeliveries());
+            case SUBSCRIBE -> {
+                InboxPump.Subscription wanted = FrameMapper.subscription(key.peer(), frame.getSubscribe());
+                onSubscribe(wanted, frame.getSubscribe().getCredit());
+                if (wanted.lastReceived().isPresent()) {
+                    // The next frame may be a confirmation, so it is read only after the pump has verified the
+                    // position.
+                    return;
+                }
+            }
+            case CREDIT -> onCredit(frame.getCredit());
             case CURSOR_ACK -> onCursorAck(frame.getCursorAck());
             case DETACH -> detach(frame.getDetach().getForgetIncarnation());
             case PING -> writer.pong(frame.getPing());
@@ -169,11 +181,44 @@ final class AttachedSession implements DeliverySink {
                 .asked(
                         (overdrawn.isPresent() ? 0 : asked.sends()) + asked.kibTooLarge(),
                         asked.requests() - asked.sends());
-        for (Command command : mapper.requests(key.peer(), key.incarnation(), frame, overdrawn)) {
-            int requests = CommandWriter.sequences(command.getSessionRequests());
-            context.batcher().submit(key.peer(), command, new RequestsOutcome(requests));
+        if (frame.getRequestsList().stream().anyMatch(this::isTooNew)) {
+            submitOneByOne(frame, overdrawn);
+        } else {
+            submit(frame, overdrawn);
         }
         readOnAfter(allowance().pauseNanos());
+    }
+
+    private boolean isTooNew(Request request) {
+        int needed = RequestForm.formatOf(request);
+        return needed > Formats.BASELINE && needed > context.format().inForce();
+    }
+
+    private void submit(Requests frame, Optional<Rejection> overdrawn) {
+        for (Command command : mapper.requests(key.peer(), key.incarnation(), frame, overdrawn)) {
+            int requests = CommandWriter.sequences(command.getSessionRequests());
+            context.batcher().submit(key.peer(), command, new RequestsOutcome(requests, mapper::outcomes));
+        }
+    }
+
+    /** Refuses the requests that need a newer cluster format, and submits the others. */
+    private void submitOneByOne(Requests frame, Optional<Rejection> overdrawn) {
+        long sequence = frame.getFirstSequence();
+        for (Request request : frame.getRequestsList()) {
+            Requests single = Requests.newBuilder()
+                    .setFirstSequence(sequence)
+                    .setLowestUnsettled(frame.getLowestUnsettled())
+                    .addRequests(request)
+                    .build();
+            if (isTooNew(request)) {
+                Error error = ErrorMapper.upgradePending(RequestForm.formatOf(request), context.format());
+                RequestsOutcome outcome = new RequestsOutcome(1, runs -> mapper.tooNewOutcome(runs, error));
+                context.batcher().submit(key.peer(), mapper.tooNew(key.peer(), key.incarnation(), single), outcome);
+            } else {
+                submit(single, overdrawn);
+            }
+            sequence += RequestForm.sequences(request);
+        }
     }
 
     /** All on the connection's event loop, so that they are told in the order of the log. */
@@ -186,15 +231,17 @@ final class AttachedSession implements DeliverySink {
 
     private final class RequestsOutcome extends SessionOutcome {
         private final int count;
+        private final Function<List<RequestRun>, RouterFrame> reply;
 
-        private RequestsOutcome(int count) {
+        private RequestsOutcome(int count, Function<List<RequestRun>, RouterFrame> reply) {
+            this.reply = reply;
             this.count = count;
         }
 
         @Override
         public void onOutcome(Outcome outcome) {
             if (outcome instanceof Outcome.Settled settled) {
-                writer.write(mapper.outcomes(settled.runs()));
+                writer.write(reply.apply(settled.runs()));
                 Outcome.Settled done = settled.after(carriedOutBefore);
                 allowance().delivers(done.runs());
                 done.runs().forEach(AttachedSession.this::observe);
@@ -225,36 +272,33 @@ final class AttachedSession implements DeliverySink {
         }
     }
 
-    private void onSubscribe(Subscribe subscribe) {
+    private void onSubscribe(InboxPump.Subscription wanted, int credit) {
         if (pump != null) {
             refuse(ErrorCode.PROTOCOL_VIOLATION, "subscribed already");
             return;
         }
-        if (subscribe.getCredit() == 0) {
+        if (credit == 0) {
             refuse(ErrorCode.PROTOCOL_VIOLATION, "the credit must be at least 1");
             return;
         }
-        receiptsOnly = subscribe.getReceiptsOnly();
+        receiptsOnly = wanted.filter() == InboxFilter.RECEIPTS;
         pages = context.observer().subscribed();
-        InboxPump.Subscription wanted = new InboxPump.Subscription(
-                key.peer(),
-                unsigned(subscribe.getAfterInboxSequence()),
-                receiptsOnly ? InboxFilter.RECEIPTS : InboxFilter.ALL);
         InboxPump started = context.dispatcher().subscribe(wanted, this);
         pump = started;
         if (closed) {
             // It ended on another thread, which saw no pump yet.
             context.dispatcher().unsubscribe(started);
         }
-        started.addCredit(credit(subscribe.getCredit()));
+        started.addCredit(credit(credit));
     }
 
-    private void onCredit(int deliveries) {
+    private void onCredit(Credit granted) {
         InboxPump current = pump;
         if (current == null) {
             notSubscribed();
         } else {
-            current.addCredit(credit(deliveries));
+            current.addCreditBytes(FrameMapper.unsigned(granted.getBytes()));
+            current.addCredit(credit(granted.getDeliveries()));
         }
     }
 
@@ -263,16 +307,13 @@ final class AttachedSession implements DeliverySink {
         return Math.min(Integer.toUnsignedLong(deliveries), CREDIT_MAX);
     }
 
-    /** Java's long holds the wire's uint64; nothing real comes near the upper half. */
-    private static long unsigned(long sequence) {
-        return sequence < 0 ? Long.MAX_VALUE : sequence;
-    }
-
     private void onCursorAck(CursorAck ack) {
-        long sequence = unsigned(ack.getInboxSequence());
-        if (pump == null) {
+        long sequence = FrameMapper.unsigned(ack.getInboxSequence());
+        InboxPump current = pump;
+        if (current == null) {
             notSubscribed();
         } else {
+            current.confirmed(sequence);
             acks.add(sequence, sequence <= pushedUpTo);
         }
     }
@@ -363,8 +404,26 @@ final class AttachedSession implements DeliverySink {
     @Override
     public void push(InboxPage page) {
         pushedUpTo = page.upToSequence();
-        writer.write(mapper.deliveries(page));
+        boolean acceptsExpiry = context.format().inForce() >= Formats.SESSION_DELIVERY;
+        writer.write(mapper.deliveries(page, acceptsExpiry ? context.batcher().clockMs() : 0));
         pages.accept(page);
+    }
+
+    @Override
+    public void pushEnded(List<InboxRange> ranges) {
+        writer.write(mapper.ended(ranges, pushedUpTo));
+    }
+
+    @Override
+    public void verified(boolean sameHistory) {
+        if (sameHistory) {
+            readOnAfter(allowance().otherFrame());
+        } else {
+            endWith(ErrorMapper.error(
+                    ErrorCode.CLUSTER_CHANGED,
+                    "the inbox does not hold the entry that this client received last: the routers returned to an earlier copy of their data",
+                    "forget the inbox position and subscribe again"));
+        }
     }
 
     @Override

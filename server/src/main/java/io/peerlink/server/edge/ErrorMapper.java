@@ -49,7 +49,7 @@ final class ErrorMapper {
             case BODY_TOO_LARGE -> "the body is larger than this cluster allows";
             case BAD_CONTENT_TYPE -> "the content type is too long or not plain ASCII";
             case BAD_TTL -> "the time to live is below 1 s or above the cluster's maximum";
-            case BAD_REQUEST -> "the request is empty or of an unknown kind";
+            case BAD_REQUEST -> "the request is empty, malformed or of an unknown kind";
             case STORAGE_LOW -> "too little room is left on the router's disk for new messages";
             case RATE_LIMITED -> "you send faster than a peer may here";
             case FANOUT_LIMITED -> "too many deliveries: yours, or those that all who send to groups cause at once";

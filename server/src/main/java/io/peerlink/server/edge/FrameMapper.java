@@ -12,6 +12,9 @@ import io.peerlink.protocol.v1.Attach;
 import io.peerlink.protocol.v1.Deliveries;
 import io.peerlink.protocol.v1.Delivery;
 import io.peerlink.protocol.v1.Done;
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.InboxPosition;
 import io.peerlink.protocol.v1.Messages;
 import io.peerlink.protocol.v1.OutcomeRun;
 import io.peerlink.protocol.v1.Outcomes;
@@ -19,18 +22,23 @@ import io.peerlink.protocol.v1.Receipt;
 import io.peerlink.protocol.v1.ReceiptKind;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.protocol.v1.Subscribe;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView.InboxEntry;
+import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.InboxPage;
+import io.peerlink.statemachine.StateView.InboxRange;
 import io.peerlink.statemachine.StateView.MessagesView;
 import io.peerlink.statemachine.StateView.ReceiptView;
 import io.peerlink.statemachine.StateView.RecipientState;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -98,14 +106,41 @@ final class FrameMapper {
      * @param overdrawn why its sends are refused, if the peer sends too fast
      */
     List<Command> requests(String peer, long incarnation, Requests frame, Optional<Rejection> overdrawn) {
-        CommandWriter writer = new CommandWriter(SessionRequests.newBuilder()
+        CommandWriter writer = writer(peer, incarnation, frame);
+        frame.getRequestsList().forEach(request -> form.write(request, writer, overdrawn));
+        return writer.finish();
+    }
+
+    /**
+     * Refuses a request that the cluster format cannot carry yet. The log gets a retryable rejection that every member knows, so the sequence
+     * is used up alike on all of them.
+     *
+     * @param single a frame with one request
+     */
+    Command tooNew(String peer, long incarnation, Requests single) {
+        CommandWriter writer = writer(peer, incarnation, single);
+        writer.refuse(Rejection.RATE_LIMITED, RequestForm.checksum(single.getRequests(0)));
+        return writer.finish().get(0);
+    }
+
+    /** The outcome of {@link #tooNew}, with {@code error} in place of the logged rejection. */
+    RouterFrame tooNewOutcome(List<RequestRun> runs, Error error) {
+        RouterFrame.Builder frame = outcomes(runs).toBuilder();
+        for (OutcomeRun.Builder run : frame.getOutcomesBuilder().getRunsBuilderList()) {
+            if (run.getRefused().getCode() == ErrorCode.RATE_LIMITED) {
+                run.setRefused(error);
+            }
+        }
+        return frame.build();
+    }
+
+    private static CommandWriter writer(String peer, long incarnation, Requests frame) {
+        return new CommandWriter(SessionRequests.newBuilder()
                 .setPeer(peer)
                 .setIncarnation(incarnation)
                 .setFirstSequence(frame.getFirstSequence())
                 .setLowestUnsettled(frame.getLowestUnsettled())
                 .build());
-        frame.getRequestsList().forEach(request -> form.write(request, writer, overdrawn));
-        return writer.finish();
     }
 
     RouterFrame outcomes(List<RequestRun> runs) {
@@ -131,8 +166,42 @@ final class FrameMapper {
         return outcome.build();
     }
 
-    RouterFrame deliveries(InboxPage page) {
-        Deliveries.Builder deliveries = Deliveries.newBuilder().setUpToInboxSequence(page.upToSequence());
+    static InboxPump.Subscription subscription(String peer, Subscribe subscribe) {
+        InboxPosition last = subscribe.getLastReceived();
+        return new InboxPump.Subscription(
+                peer,
+                unsigned(subscribe.getAfterInboxSequence()),
+                subscribe.getReceiptsOnly() ? InboxFilter.RECEIPTS : InboxFilter.ALL,
+                subscribe.getResume(),
+                subscribe.hasCreditBytes()
+                        ? OptionalLong.of(unsigned(subscribe.getCreditBytes()))
+                        : OptionalLong.empty(),
+                last.getInboxSequence() == 0
+                        ? Optional.empty()
+                        : Optional.of(new InboxPump.Position(unsigned(last.getInboxSequence()), last.getAtMs())),
+                subscribe.getReportGaps(),
+                subscribe.hasReportEndedAfter()
+                        ? OptionalLong.of(unsigned(subscribe.getReportEndedAfter()))
+                        : OptionalLong.empty());
+    }
+
+    /** Java's long holds the wire's uint64; nothing real comes near the upper half. */
+    static long unsigned(long value) {
+        return value < 0 ? Long.MAX_VALUE : value;
+    }
+
+    RouterFrame ended(List<InboxRange> ranges, long pushedUpTo) {
+        Deliveries.Builder deliveries = Deliveries.newBuilder().setUpToInboxSequence(pushedUpTo);
+        ranges.forEach(
+                range -> deliveries.addEndedBuilder().setFirst(range.first()).setLast(range.last()));
+        return RouterFrame.newBuilder().setDeliveries(deliveries).build();
+    }
+
+    /** {@code clockMs}: see {@code Deliveries.clock_ms}. */
+    RouterFrame deliveries(InboxPage page, long clockMs) {
+        Deliveries.Builder deliveries = Deliveries.newBuilder()
+                .setUpToInboxSequence(page.upToSequence())
+                .setClockMs(clockMs);
         page.entries().forEach(entry -> deliveries.addDeliveries(delivery(entry)));
         return RouterFrame.newBuilder().setDeliveries(deliveries).build();
     }
@@ -143,6 +212,11 @@ final class FrameMapper {
             delivery.setMessages(messages(messages.messages()));
         } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
             delivery.setReceipt(receipt(receipt.receipt()));
+        } else if (entry instanceof InboxEntry.GapEntry gap) {
+            delivery.setInboxSequence(gap.lastSequence())
+                    .getGapBuilder()
+                    .setFirst(gap.inboxSequence())
+                    .setLast(gap.lastSequence());
         }
         return delivery.build();
     }

@@ -3,6 +3,8 @@ package io.peerlink.server.edge;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.CreateGroup;
+import io.peerlink.log.v1.ExpireDeliveries;
+import io.peerlink.log.v1.InboxRange;
 import io.peerlink.log.v1.JoinGroup;
 import io.peerlink.log.v1.LeaveGroup;
 import io.peerlink.log.v1.MarkRead;
@@ -13,6 +15,7 @@ import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +31,7 @@ final class RequestForm {
     private static final int CONTENT_TYPE_LENGTH_MAX = 127;
     private static final long TTL_MIN_MS = 1_000;
     private static final int PUBLISHED_LENGTH_MAX = 1_024;
+    private static final int EXPIRED_ENTRIES_MAX = 1_000;
 
     private final Limits limits;
     private final BooleanSupplier storageLow;
@@ -74,6 +78,7 @@ final class RequestForm {
                                 .setLeaveGroup(LeaveGroup.newBuilder().setGroup(group)));
             case MARK_READ -> markRead(request, to);
             case PUBLISH_KEYS -> publishKeys(request, to);
+            case EXPIRE_DELIVERIES -> expireDeliveries(request, to);
             case CHANGE_GROUP -> GroupChangeForm.write(request, to, limits);
             case SET_BLOCKED ->
                 named(
@@ -87,6 +92,11 @@ final class RequestForm {
                                         .setBlockedMax(limits.blockedPerPeer())));
             case KIND_NOT_SET -> to.refuse(Rejection.BAD_REQUEST, checksum(request));
         }
+    }
+
+    /** The lowest log format that can carry a request. */
+    static int formatOf(io.peerlink.protocol.v1.Request request) {
+        return request.hasExpireDeliveries() ? Formats.SESSION_DELIVERY : Formats.BASELINE;
     }
 
     /** How many sequences a public request takes. */
@@ -166,6 +176,26 @@ final class RequestForm {
             to.other(Request.newBuilder().setPublishKeys(command), checksum(request));
         } else {
             to.refuse(Rejection.BAD_ENCRYPTION_KEY, checksum(request));
+        }
+    }
+
+    private static void expireDeliveries(io.peerlink.protocol.v1.Request request, CommandWriter to) {
+        ExpireDeliveries.Builder command = ExpireDeliveries.newBuilder();
+        long entriesLeft = EXPIRED_ENTRIES_MAX;
+        for (var range : request.getExpireDeliveries().getRangesList()) {
+            if (range.getFirst() < 1
+                    || range.getLast() < range.getFirst()
+                    || range.getLast() - range.getFirst() >= entriesLeft) {
+                to.refuse(Rejection.BAD_REQUEST, checksum(request));
+                return;
+            }
+            entriesLeft -= range.getLast() - range.getFirst() + 1;
+            command.addRanges(InboxRange.newBuilder().setFirst(range.getFirst()).setLast(range.getLast()));
+        }
+        if (command.getRangesCount() == 0) {
+            to.refuse(Rejection.BAD_REQUEST, checksum(request));
+        } else {
+            to.other(Request.newBuilder().setExpireDeliveries(command), checksum(request));
         }
     }
 

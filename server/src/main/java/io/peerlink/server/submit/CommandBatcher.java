@@ -168,6 +168,11 @@ public final class CommandBatcher implements AutoCloseable {
         }
     }
 
+    /** The time that an entry would get now, in ms since 1970. Any thread. */
+    public long clockMs() {
+        return clock.millis();
+    }
+
     /** How things stand now. Any thread. */
     public Load load() {
         lock.lock();

@@ -8,6 +8,7 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.InboxEntry;
 import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.InboxPage;
+import io.peerlink.statemachine.StateView.InboxRange;
 import io.peerlink.statemachine.StateView.ReceiptView;
 import io.peerlink.statemachine.StateView.RecipientState;
 import java.lang.reflect.Proxy;
@@ -197,7 +198,7 @@ final class InboxPumpTest {
             reads++;
             StateView view = (StateView) Proxy.newProxyInstance(
                     StateView.class.getClassLoader(), new Class<?>[] {StateView.class}, (proxy, method, arguments) -> {
-                        assertThat(method.getName()).isEqualTo("readInbox");
+                        assertThat(method.getName()).isIn("readInbox", "continueInbox");
                         bytesMax = (long) arguments[4];
                         return page((long) arguments[1], (int) arguments[3]);
                     });
@@ -230,6 +231,16 @@ final class InboxPumpTest {
         @Override
         public void push(InboxPage page) {
             page.entries().forEach(entry -> sequences.add(entry.inboxSequence()));
+        }
+
+        @Override
+        public void pushEnded(List<InboxRange> ranges) {
+            throw new AssertionError("not asked for");
+        }
+
+        @Override
+        public void verified(boolean sameHistory) {
+            throw new AssertionError("not asked for");
         }
 
         @Override

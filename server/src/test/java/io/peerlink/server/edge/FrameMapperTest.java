@@ -283,13 +283,17 @@ final class FrameMapperTest {
     @Test
     void deliveriesCarryMessagesAndReceipts() {
         List<ByteString> bodies = List.of(ByteString.copyFromUtf8("x"), ByteString.copyFromUtf8("y"));
-        Deliveries deliveries = mapper.deliveries(new InboxPage(
-                        List.of(
-                                new InboxEntry.MessagesEntry(4, new MessagesView("team", 2, "bob", 5, 6, "", bodies)),
-                                new InboxEntry.ReceiptEntry(
-                                        6, new ReceiptView(RecipientState.EXPIRED, "bob", "alice~bob", 1, 3, 9))),
-                        8,
-                        false))
+        Deliveries deliveries = mapper.deliveries(
+                        new InboxPage(
+                                List.of(
+                                        new InboxEntry.MessagesEntry(
+                                                4, new MessagesView("team", 2, "bob", 5, 6, "", bodies)),
+                                        new InboxEntry.ReceiptEntry(
+                                                6,
+                                                new ReceiptView(RecipientState.EXPIRED, "bob", "alice~bob", 1, 3, 9))),
+                                8,
+                                false),
+                        0)
                 .getDeliveries();
 
         assertThat(deliveries.getUpToInboxSequence()).isEqualTo(8);

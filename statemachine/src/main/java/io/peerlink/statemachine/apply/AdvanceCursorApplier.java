@@ -45,12 +45,18 @@ final class AdvanceCursorApplier {
         }
         state.looked(upTo - inbox.confirmed());
         PassedMessages passed = new PassedMessages(state, peer);
-        inbox.confirm(state.transaction(), upTo, span -> {
-            // Receipts need no receipt.
-            if (span.hasMessages()) {
-                passed.add(span.getMessages());
-            }
-        });
+        ConfirmedInboxRows rows = new ConfirmedInboxRows(state, peer);
+        inbox.confirm(
+                state.transaction(),
+                upTo,
+                span -> {
+                    // Receipts need no receipt.
+                    if (span.hasMessages()) {
+                        passed.add(span.getMessages());
+                    }
+                },
+                rows::add);
+        rows.finish();
         passed.withoutEnded();
         passed.passEndings();
         passed.markDelivered();

@@ -89,6 +89,9 @@ final class MessageExpiry {
         for (Interval range : ended.ranges()) {
             Endings.put(state.transaction(), conversation, peer, range, ReceiptKind.EXPIRED, state.clockMs());
         }
+        if (!ended.ranges().isEmpty()) {
+            state.inboxes().messagesEnded(peer);
+        }
         ended.told()
                 .forEach((sender, told) -> told.ranges()
                         .forEach(range -> state.inboxes()

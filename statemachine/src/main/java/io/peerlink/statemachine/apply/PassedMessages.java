@@ -167,6 +167,7 @@ final class PassedMessages {
             for (Interval range : passed.ranges) {
                 Endings.put(transaction, conversation, peer, range, kind, state.clockMs());
             }
+            state.inboxes().messagesEnded(peer);
         });
     }
 

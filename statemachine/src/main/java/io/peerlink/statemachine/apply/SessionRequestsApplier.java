@@ -34,6 +34,7 @@ final class SessionRequestsApplier {
     private final PublishKeysApplier publishKeys;
     private final ChangeGroupApplier changeGroup;
     private final SetBlockedApplier setBlocked;
+    private final ExpireDeliveriesApplier expireDeliveries;
 
     SessionRequestsApplier(EntryState state) {
         this.state = state;
@@ -45,6 +46,7 @@ final class SessionRequestsApplier {
         publishKeys = new PublishKeysApplier(state);
         changeGroup = new ChangeGroupApplier(state, leaveGroup);
         setBlocked = new SetBlockedApplier(state);
+        expireDeliveries = new ExpireDeliveriesApplier(state);
     }
 
     Outcome apply(SessionRequests command) {
@@ -137,6 +139,7 @@ final class SessionRequestsApplier {
             case PUBLISH_KEYS -> publishKeys.apply(peer, request.getPublishKeys());
             case CHANGE_GROUP -> changeGroup.apply(peer, request.getChangeGroup());
             case SET_BLOCKED -> setBlocked.apply(peer, request.getSetBlocked());
+            case EXPIRE_DELIVERIES -> expireDeliveries.apply(peer, request.getExpireDeliveries());
             // A number from a later version still refuses; which words it had does not matter here.
             case REFUSED ->
                 new RequestResult.Refused(

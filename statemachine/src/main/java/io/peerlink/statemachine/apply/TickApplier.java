@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.apply;
 
 import io.peerlink.log.v1.Tick;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.state.Due;
 import io.peerlink.statemachine.state.EntryState;
@@ -33,6 +34,13 @@ final class TickApplier {
         work(Due.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(kept), expiry::expire);
         long retainedMs = state.clockMs() - Math.max(0, command.getHistoryRetentionMs());
         work(Due.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
+        if (state.entry().isOf(Formats.SESSION_DELIVERY)) {
+            work(
+                    Due.Type.CONFIRMED_INBOX,
+                    Math.max(retainedMs, state.clockMs() - ConfirmedInboxRows.RETENTION_MS_MAX),
+                    due -> budget.take(),
+                    due -> ConfirmedInboxRows.delete(state.transaction(), due, budget));
+        }
         long rememberedMs = state.clockMs() - Math.max(0, command.getIncarnationRetentionMs());
         work(Due.Type.INCARNATION, rememberedMs, due -> budget.take(), due -> forget(due, budget));
         // Last: whoever leaves again and again must not keep the rest from being done.

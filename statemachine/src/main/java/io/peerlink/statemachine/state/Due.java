@@ -34,7 +34,9 @@ public record Due(Type type, long timeMs, String name, long number, long upTo, S
         /** What else is owed to a peer of a group that it left ends. */
         LEAVING(4),
         /** Senders are told what else a peer has read. */
-        READING(5);
+        READING(5),
+        /** The confirmed inbox rows of peer {@code name} with keys from {@code number} to {@code upTo} are deleted. */
+        CONFIRMED_INBOX(6);
 
         private final byte number;
 

@@ -52,9 +52,10 @@ public final class EntryState {
     }
 
     /** What lives longer than an entry. */
-    public record Memory(MemberCache members, DueProgress dueProgress, RunningHash hashes) {
+    public record Memory(
+            MemberCache members, DueProgress dueProgress, SharedInboxCache sharedInboxes, RunningHash hashes) {
         public Memory() {
-            this(new MemberCache(), new DueProgress(), new RunningHash());
+            this(new MemberCache(), new DueProgress(), new SharedInboxCache(), new RunningHash());
         }
     }
 
@@ -70,7 +71,7 @@ public final class EntryState {
         this.dueWork = new DueWork(transaction, memory.dueProgress(), entry);
         this.messages =
                 new Messages(transaction, entry.isOf(4) ? entry.position() : LogPosition.NONE, clockMs, dueWork);
-        this.sessions = new Sessions(transaction, dueWork, entry.isOf(5));
+        this.sessions = new Sessions(transaction, dueWork, memory.sharedInboxes(), entry.isOf(5));
         this.groups = new Groups(transaction, memory.members(), inboxes, entry, clockMs);
         this.peers = new Peers(transaction, clockMs);
         this.invites = new Invites(transaction, clockMs);

@@ -46,6 +46,21 @@ public final class InboxRows {
         walkRows(rows, peer, first, last, (rowFirst, row) -> walkSpans(rowFirst, row, first, last, visitor));
     }
 
+    /** As {@link #walk}, but {@code first} may lie below the confirmed cursor, where rows may be missing. */
+    public static void walkStored(Rows rows, String peer, long first, long last, SpanVisitor visitor) {
+        if (first > last) {
+            return;
+        }
+        byte[] prefix = KeyCodec.prefix(peer);
+        byte[] wanted = KeyCodec.append(prefix, first);
+        byte[] start = rows.floorKey(Tables.INBOX, prefix, wanted);
+        rows.scan(
+                Tables.INBOX,
+                start == null ? wanted : start,
+                KeyCodec.append(prefix, last + 1),
+                row -> walkSpans(row.lastNumber(), row.value(), first, last, visitor));
+    }
+
     /** Visits the spans of one row that hold {@code first..last}; false if the visitor wanted no more. */
     public static boolean walkSpans(long rowFirst, InboxRun row, long first, long last, SpanVisitor visitor) {
         long at = rowFirst;

@@ -6,12 +6,14 @@ import io.peerlink.statemachine.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The inboxes that the entry being applied touches. Apply thread only. */
 public final class Inboxes {
     private final Transaction transaction;
     private final TreeMap<String, OpenInbox> open = new TreeMap<>();
+    private final TreeSet<String> withEnded = new TreeSet<>();
 
     Inboxes(Transaction transaction) {
         this.transaction = transaction;
@@ -45,6 +47,11 @@ public final class Inboxes {
         inbox.seal(transaction);
     }
 
+    /** Notes that messages in the peer's inbox ended without delivery. */
+    public void messagesEnded(String peer) {
+        withEnded.add(peer);
+    }
+
     void store() {
         open.values().forEach(inbox -> inbox.store(transaction));
     }
@@ -59,6 +66,7 @@ public final class Inboxes {
                 effects.add(new Effect.CursorMoved(inbox.peer(), inbox.confirmed()));
             }
         }
+        withEnded.forEach(peer -> effects.add(new Effect.MessagesEnded(peer)));
         return List.copyOf(effects);
     }
 }

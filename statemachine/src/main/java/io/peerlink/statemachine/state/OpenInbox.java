@@ -8,6 +8,7 @@ import io.peerlink.state.v1.ReceiptEntry;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,11 +112,12 @@ public final class OpenInbox {
     }
 
     /**
-     * Moves the confirmed cursor and deletes rows that lie wholly below it. The run must be sealed.
+     * Moves the confirmed cursor. The run must be sealed.
      *
      * @param passed is given each span that the cursor passes, cut to what it passes
+     * @param passedRows is given the first inbox sequence of each row that now lies wholly below the cursor, ascending
      */
-    public void confirm(Transaction transaction, long upTo, Consumer<InboxSpan> passed) {
+    public void confirm(Transaction transaction, long upTo, Consumer<InboxSpan> passed, LongConsumer passedRows) {
         long from = confirmed + 1;
         InboxRows.walkRows(transaction, peer, from, upTo, (rowFirst, row) -> {
             InboxRows.walkSpans(rowFirst, row, from, upTo, (first, span) -> {
@@ -124,7 +126,7 @@ public final class OpenInbox {
                 return true;
             });
             if (rowFirst + InboxRows.length(row) - 1 <= upTo) {
-                transaction.delete(Tables.INBOX, KeyCodec.numbered(peer, rowFirst));
+                passedRows.accept(rowFirst);
             }
             return true;
         });

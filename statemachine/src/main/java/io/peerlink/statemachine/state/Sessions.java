@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
 public final class Sessions {
     private final Transaction transaction;
     private final DueWork dueWork;
+    private final SharedInboxCache sharedInboxes;
     private final boolean keepsNewest;
     private final TreeMap<String, TreeMap<Long, SessionLedger>> open = new TreeMap<>();
 
     /**
      * @param keepsNewest whether the newest outcomes stay in the incarnation's row, while they are few
      */
-    Sessions(Transaction transaction, DueWork dueWork, boolean keepsNewest) {
+    Sessions(Transaction transaction, DueWork dueWork, SharedInboxCache sharedInboxes, boolean keepsNewest) {
+        this.sharedInboxes = sharedInboxes;
         this.transaction = transaction;
         this.dueWork = dueWork;
         this.keepsNewest = keepsNewest;
@@ -45,6 +47,7 @@ public final class Sessions {
                 .setUsedAtMs(clockMs)
                 .build();
         transaction.put(Tables.INCARNATIONS, KeyCodec.numbered(peer, incarnation), fresh);
+        sharedInboxes.invalidate(peer);
         dueWork.put(new Due(Due.Type.INCARNATION, clockMs, peer, incarnation));
         SessionLedger ledger = new SessionLedger(transaction, peer, incarnation, fresh, keepsNewest);
         open.computeIfAbsent(peer, any -> new TreeMap<>()).put(incarnation, ledger);
@@ -58,7 +61,20 @@ public final class Sessions {
             return 0;
         }
         open.computeIfAbsent(peer, any -> new TreeMap<>()).remove(incarnation);
+        sharedInboxes.invalidate(peer);
         return ledger.forget(dueWork);
+    }
+
+    /** Whether the peer has more than one incarnation, so that one session may confirm what another has yet to read. */
+    public boolean sharesInbox(String peer) {
+        return sharedInboxes.isShared(peer, this::hasSeveralIncarnations);
+    }
+
+    private boolean hasSeveralIncarnations(String peer) {
+        byte[] prefix = KeyCodec.prefix(peer);
+        int[] found = {0};
+        transaction.scan(Tables.INCARNATIONS, prefix, KeyCodec.endOf(prefix), row -> ++found[0] < 2);
+        return found[0] > 1;
     }
 
     void store() {

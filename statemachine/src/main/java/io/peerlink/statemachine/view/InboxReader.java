@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.view;
 
+import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.ReceiptEntry;
 import io.peerlink.statemachine.StateView.InboxEntry;
@@ -30,6 +31,7 @@ final class InboxReader {
     private long bytes;
     private long skipped;
     private long upTo;
+    private long confirmed;
 
     InboxReader(Rows rows, MessageReader messages, String peer) {
         this.rows = rows;
@@ -38,28 +40,44 @@ final class InboxReader {
         this.peer = peer;
     }
 
+    /**
+     * Where a page starts.
+     *
+     * @param skipsConfirmed whether the confirmed cursor counts if it is above {@code afterSequence}
+     */
+    record Start(long afterSequence, boolean skipsConfirmed) {
+        long after(CursorRecord cursor) {
+            return skipsConfirmed ? Math.max(afterSequence, cursor.getConfirmed()) : afterSequence;
+        }
+    }
+
     /** Whether one entry brought all that the inbox has behind a sequence, by what it changed. */
-    static boolean isAllIn(Rows changed, String peer, long afterSequence) {
+    static boolean isAllIn(Rows changed, String peer, Start start) {
         var cursor = changed.get(Tables.CURSORS, KeyCodec.name(peer));
         if (cursor == null) {
             return false;
         }
-        long next = Math.max(afterSequence, cursor.getConfirmed()) + 1;
+        long next = start.after(cursor) + 1;
         byte[] prefix = KeyCodec.prefix(peer);
         // An entry's rows of an inbox follow one another, up to its head.
         return next > cursor.getHead() || changed.floorKey(Tables.INBOX, prefix, KeyCodec.append(prefix, next)) != null;
     }
 
-    InboxPage read(long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax) {
+    InboxPage read(Start start, InboxFilter filter, int deliveriesMax, long bytesMax) {
         var cursor = rows.get(Tables.CURSORS, KeyCodec.name(peer));
         if (cursor == null) {
             return new InboxPage(List.of(), 0, false);
         }
-        upTo = Math.max(afterSequence, cursor.getConfirmed());
+        confirmed = cursor.getConfirmed();
+        upTo = start.after(cursor);
         if (upTo >= cursor.getHead()) {
             return new InboxPage(List.of(), cursor.getHead(), false);
         }
-        InboxRows.walk(rows, peer, upTo + 1, cursor.getHead(), (first, span) -> {
+        InboxRows.SpanVisitor visitor = (first, span) -> {
+            addGapUpTo(first - 1);
+            if (isFull(deliveriesMax, bytesMax)) {
+                return false;
+            }
             if (!span.hasMessages()) {
                 entries.add(new InboxEntry.ReceiptEntry(first, receipt(span.getReceipt())));
                 deliveries++;
@@ -71,8 +89,35 @@ final class InboxReader {
                 upTo = first + InboxRows.length(span) - 1;
             }
             return !isFull(deliveriesMax, bytesMax);
-        });
+        };
+        if (upTo >= confirmed) {
+            InboxRows.walk(rows, peer, upTo + 1, cursor.getHead(), visitor);
+        } else {
+            InboxRows.walkStored(rows, peer, upTo + 1, cursor.getHead(), visitor);
+            if (!isFull(deliveriesMax, bytesMax)) {
+                addGapUpTo(confirmed);
+            }
+        }
         return new InboxPage(List.copyOf(entries), upTo, upTo < cursor.getHead());
+    }
+
+    /** Reports the entries between the page's end and {@code last}, if there are any, as missing. */
+    private void addGapUpTo(long last) {
+        if (last <= upTo) {
+            return;
+        }
+        if (last > confirmed) {
+            throw new IllegalStateException("inbox of " + peer + " lacks unconfirmed entry " + last);
+        }
+        int newest = entries.size() - 1;
+        if (newest >= 0 && entries.get(newest) instanceof InboxEntry.GapEntry gap && gap.lastSequence() == upTo) {
+            entries.set(newest, new InboxEntry.GapEntry(gap.inboxSequence(), last));
+            skipped++;
+        } else {
+            entries.add(new InboxEntry.GapEntry(upTo + 1, last));
+            deliveries++;
+        }
+        upTo = last;
     }
 
     private boolean isFull(int deliveriesMax, long bytesMax) {
@@ -95,8 +140,14 @@ final class InboxReader {
                     return;
                 }
                 long messagesMax = Math.min(owed.last() - sequence + 1, deliveriesMax - deliveries);
-                MessagesView alike =
-                        found(span.getConversation(), sequence).view(sequence, messagesMax, bytesMax - bytes);
+                var found = messages.find(span.getConversation(), sequence);
+                if (found == null) {
+                    // History trimming deleted it, which it does only to confirmed messages.
+                    addGapUpTo(firstInbox + (sequence - first));
+                    sequence++;
+                    continue;
+                }
+                MessagesView alike = found.view(sequence, messagesMax, bytesMax - bytes);
                 entries.add(new InboxEntry.MessagesEntry(firstInbox + (sequence - first), alike));
                 deliveries += alike.bodies().size();
                 bytes += alike.bodyBytes();
@@ -106,14 +157,6 @@ final class InboxReader {
         }
         skipped += last + 1 - next;
         upTo = firstInbox + (last - first);
-    }
-
-    private MessageReader.Found found(String conversation, long sequence) {
-        var found = messages.find(conversation, sequence);
-        if (found == null) {
-            throw new IllegalStateException("inbox of " + peer + " points to missing " + conversation + "/" + sequence);
-        }
-        return found;
     }
 
     static ReceiptView receipt(ReceiptEntry receipt) {

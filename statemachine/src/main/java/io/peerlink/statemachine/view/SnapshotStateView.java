@@ -87,12 +87,32 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public InboxPage readInbox(String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax) {
-        Function<Rows, InboxPage> page = rows -> new InboxReader(rows, new MessageReader(rows, runs), peer)
-                .read(afterSequence, filter, deliveriesMax, bytesMax);
+        return readInbox(peer, new InboxReader.Start(afterSequence, true), filter, deliveriesMax, bytesMax);
+    }
+
+    @Override
+    public InboxPage continueInbox(
+            String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax) {
+        return readInbox(peer, new InboxReader.Start(afterSequence, false), filter, deliveriesMax, bytesMax);
+    }
+
+    private InboxPage readInbox(
+            String peer, InboxReader.Start start, InboxFilter filter, int deliveriesMax, long bytesMax) {
+        Function<Rows, InboxPage> page = rows ->
+                new InboxReader(rows, new MessageReader(rows, runs), peer).read(start, filter, deliveriesMax, bytesMax);
         Rows changed = newest;
-        return changed != null && InboxReader.isAllIn(changed, peer, afterSequence)
-                ? page.apply(changed)
-                : ask(page::apply);
+        return changed != null && InboxReader.isAllIn(changed, peer, start) ? page.apply(changed) : ask(page::apply);
+    }
+
+    @Override
+    public List<InboxRange> endedInInbox(String peer, long first, long last) {
+        return ask(rows -> new PushedEntriesReader(rows, new MessageReader(rows, runs), peer).ended(first, last));
+    }
+
+    @Override
+    public boolean contradictsInboxEntry(String peer, long inboxSequence, long atMs) {
+        return ask(rows ->
+                new PushedEntriesReader(rows, new MessageReader(rows, runs), peer).contradicts(inboxSequence, atMs));
     }
 
     @Override

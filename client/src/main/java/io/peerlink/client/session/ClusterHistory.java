@@ -1,0 +1,63 @@
+package io.peerlink.client.session;
+
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.PeerLinkException;
+import io.peerlink.protocol.v1.Attached;
+import java.util.Optional;
+
+/**
+ * Checks that each attach continues the history of the cluster that this client has seen.
+ *
+ * <p>A restore from a backup changes the epoch. A return to a copy of the data directory does not, but it lowers numbers that otherwise only
+ * rise. Session thread only.
+ */
+final class ClusterHistory {
+    private Attached last = Attached.getDefaultInstance();
+
+    /**
+     * What the session has learned since its last attach.
+     *
+     * @param settledSequence the highest request sequence with an outcome
+     * @param inboxSequence the newest inbox entry received
+     */
+    record Progress(long settledSequence, long inboxSequence) {}
+
+    static PeerLinkException rolledBack() {
+        return changed("the routers returned to an earlier copy of their data since this client began");
+    }
+
+    private static PeerLinkException changed(String message) {
+        return new PeerLinkException(
+                ErrorCode.CLUSTER_CHANGED,
+                message,
+                "Start the client again: what it remembers of its inbox means something else now.",
+                false);
+    }
+
+    /** Why the client must end, if it must. */
+    Optional<PeerLinkException> contradiction(Attached now, Progress progress) {
+        if (last.getEpoch() != 0 && now.getEpoch() != 0 && now.getEpoch() != last.getEpoch()) {
+            return Optional.of(
+                    changed("the cluster was restored from a backup, or set up again, since this client began"));
+        }
+        boolean regressed;
+        if (isDeposedLeader(now)) {
+            // Another router may be a deposed leader, but the term of one router never falls. A term of 0 is unknown.
+            regressed = now.getTerm() != 0 && now.getRouterId().equals(last.getRouterId());
+        } else {
+            regressed = now.getIncarnation() < last.getIncarnation()
+                    || (now.getIncarnation() == last.getIncarnation()
+                            && now.getLastSequence() < progress.settledSequence())
+                    || now.getHead() < progress.inboxSequence();
+        }
+        return regressed ? Optional.of(rolledBack()) : Optional.empty();
+    }
+
+    boolean isDeposedLeader(Attached now) {
+        return now.getTerm() < last.getTerm();
+    }
+
+    void attached(Attached now) {
+        last = now;
+    }
+}

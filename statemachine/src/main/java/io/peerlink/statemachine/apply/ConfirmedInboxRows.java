@@ -1,0 +1,64 @@
+package io.peerlink.statemachine.apply;
+
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.state.Due;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Transaction;
+import java.time.Duration;
+
+/**
+ * The inbox rows that one confirmation leaves below the cursor.
+ *
+ * <p>They are deleted at once if the peer has one incarnation. With several, a slower session may still need them, so a later tick deletes
+ * them. Apply thread only.
+ */
+final class ConfirmedInboxRows {
+    /** How long rows are kept at most. Part of the log format. */
+    static final long RETENTION_MS_MAX = Duration.ofHours(24).toMillis();
+
+    private final EntryState state;
+    private final String peer;
+    private final boolean kept;
+    private long firstKey;
+    private long lastKey;
+
+    ConfirmedInboxRows(EntryState state, String peer) {
+        this.state = state;
+        this.peer = peer;
+        this.kept =
+                state.entry().isOf(Formats.SESSION_DELIVERY) && state.sessions().sharesInbox(peer);
+    }
+
+    /** Takes the row that starts at this inbox sequence. Rows come in ascending order. */
+    void add(long rowKey) {
+        if (kept) {
+            firstKey = firstKey == 0 ? rowKey : firstKey;
+            lastKey = rowKey;
+        } else {
+            state.transaction().delete(Tables.INBOX, KeyCodec.numbered(peer, rowKey));
+        }
+    }
+
+    /** Schedules the deletion of the rows that are kept. */
+    void finish() {
+        if (firstKey != 0) {
+            state.dueWork().put(new Due(Due.Type.CONFIRMED_INBOX, state.clockMs(), peer, firstKey, lastKey, ""));
+        }
+    }
+
+    /** Deletes the rows that {@link #finish} scheduled. */
+    static void delete(Transaction transaction, Due due, RowBudget budget) {
+        byte[] first = KeyCodec.numbered(due.name(), due.number());
+        if (due.number() == due.upTo()) {
+            transaction.delete(Tables.INBOX, first);
+            return;
+        }
+        transaction.scan(Tables.INBOX, first, KeyCodec.numbered(due.name(), due.upTo() + 1), row -> {
+            transaction.delete(Tables.INBOX, row.key());
+            budget.chargeFor(row.value());
+            return true;
+        });
+    }
+}
