@@ -22,6 +22,7 @@ import io.peerlink.client.inbox.ReceiptBook;
 import io.peerlink.client.outbox.Outbox;
 import io.peerlink.client.outbox.PendingRequest;
 import io.peerlink.protocol.v1.Attached;
+import io.peerlink.protocol.v1.InboxRange;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.Send;
@@ -109,7 +110,7 @@ final class RouterFrameFuzzTest {
         ReceiptBook receipts = new ReceiptBook();
         receipts.addListener(receipt -> assertThat(receipt.toString()).isNotEmpty());
         Inbox inbox = new Inbox(
-                new InboxSettings("alice", CREDIT, Optional.empty(), new Failures(), Opener.none()),
+                new InboxSettings("alice", CREDIT, 1 << 20, Optional.empty(), new Failures(), Opener.none()),
                 lane,
                 new NoHost(),
                 receipts);
@@ -148,6 +149,16 @@ final class RouterFrameFuzzTest {
     }
 
     private static final class NoHost implements InboxHost {
+        @Override
+        public long nanoTime() {
+            return 0;
+        }
+
+        @Override
+        public CompletableFuture<Void> expire(List<InboxRange> ranges) {
+            return CompletableFuture.completedFuture(null);
+        }
+
         @Override
         public void wake() {}
 

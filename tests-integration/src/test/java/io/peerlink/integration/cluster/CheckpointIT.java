@@ -147,8 +147,8 @@ final class CheckpointIT {
     }
 
     /** Where a router's log on disk begins. Lists names only: files come and go meanwhile. */
-    private static long firstLogIndex(LocalRouter router) throws IOException {
-        Path groups = CLUSTER.directory().resolve(router.id()).resolve("raft");
+    static long firstLogIndex(LocalRouter router) throws IOException {
+        Path groups = router.data().resolve("raft");
         long first = Long.MAX_VALUE;
         try (DirectoryStream<Path> logs = Files.newDirectoryStream(groups)) {
             for (Path group : logs) {
