@@ -38,7 +38,7 @@ final class LittleRoomIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne().with("disk-free-min = " + FLOOR + " B");
 
-    private static long usable() {
+    static long usable() {
         try {
             return Files.getFileStore(Files.createDirectories(Distribution.scratch()))
                     .getUsableSpace();
