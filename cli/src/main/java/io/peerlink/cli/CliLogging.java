@@ -22,7 +22,7 @@ import java.util.List;
 public final class CliLogging extends ContextAwareBase implements Configurator {
     private static final String WANTED = "peerlink.log.command";
 
-    /** That a router is trusted at first sight, that a key is not published, that a list begins anew, that deliveries were missed. */
+    /** Loggers whose warnings users see: trust on first use, an unpublished key, a reset list file, a delivery gap. */
     private static final List<String> NOTED = List.of(
             "io.peerlink.client.session.SeenBefore",
             "io.peerlink.client.DeliveryGap",
