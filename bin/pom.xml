@@ -67,7 +67,7 @@
                 <arg value="-XX:ArchiveClassesAtExit=${project.build.directory}/dist/lib/peerlink.jsa"/>
                 <arg value="-Dpeerlink.log.command=true"/>
                 <arg value="-cp"/><arg value="${project.build.directory}/dist/lib/*:${project.build.directory}/dist/lib/cli/*"/>
-                <arg value="io.peerlink.cli.Rehearsal"/>
+                <arg value="io.peerlink.cli.CdsTrainingRun"/>
                 <arg value="${project.build.directory}/dist"/>
                 <arg value="${project.build.directory}/dist/lib/peerlink-server.jsa"/>
               </exec>

@@ -8,6 +8,8 @@
 
   <properties>
     <jmh.version>1.37</jmh.version>
+    <!-- A JUnit tag expression that selects the integration tests. -->
+    <suite>!long</suite>
   </properties>
 
   <dependencies>
@@ -22,9 +24,9 @@
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
     <!-- Plants bugs into routers and clients, so that the torture harness is tested too. -->
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><version>4.0.27</version><scope>test</scope></dependency>
-    <!-- What single stations cost; tests-integration/micro runs it. -->
+    <!-- For benchmarks/micro. -->
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
-    <!-- What others do on the same machine; tests-integration/beside-nats runs it. Its BouncyCastle is for keys that it is not given. -->
+    <!-- For benchmarks/beside-nats, which uses no NATS keys and so needs no Bouncy Castle. -->
     <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><version>2.25.1</version><scope>test</scope>
       <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
@@ -52,20 +54,20 @@
           <environmentVariables><PEERLINK_JAVA_OPTS>${short.life}</PEERLINK_JAVA_OPTS></environmentVariables>
         </configuration>
         <executions>
-          <execution><id>default</id><configuration><excludedGroups>company,torture</excludedGroups></configuration></execution>
-          <!-- The planted bugs beside the mix of faults, two trials at a time: neither needs a quick answer. -->
+          <execution><id>default</id><configuration><groups>(${suite}) &amp; !parallel &amp; !torture</groups></configuration></execution>
+          <!-- Torture runs and planted bugs, two trials at a time. -->
           <execution><id>torture</id><goals><goal>integration-test</goal></goals>
             <configuration>
-              <groups>torture</groups>
+              <groups>(${suite}) &amp; torture</groups>
               <properties><configurationParameters>
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
               </configurationParameters></properties>
             </configuration>
           </execution>
-          <!-- Classes that do not mind others beside them: two at a time, since each waits for a good part of its time. -->
-          <execution><id>company</id><goals><goal>integration-test</goal></goals>
+          <!-- Classes that are not sensitive to timing run two at a time, because they mostly wait. -->
+          <execution><id>parallel</id><goals><goal>integration-test</goal></goals>
             <configuration>
-              <groups>company</groups>
+              <groups>(${suite}) &amp; parallel</groups>
               <properties><configurationParameters>
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
               </configurationParameters></properties>
@@ -85,6 +87,12 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- Adds the tests tagged "long": long fault runs and the planted bugs. A test named with -Dit.test always runs. -->
+      <id>long</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><suite>any() | none()</suite></properties>
+    </profile>
     <profile>
       <!-- Also tests with a real Prometheus, which must be on the PATH (Debian: apt-get install prometheus). -->
       <id>prometheus</id>

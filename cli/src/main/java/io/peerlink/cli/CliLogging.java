@@ -24,7 +24,7 @@ public final class CliLogging extends ContextAwareBase implements Configurator {
 
     /** Loggers whose warnings users see: trust on first use, an unpublished key, a reset list file, a delivery gap. */
     private static final List<String> NOTED = List.of(
-            "io.peerlink.client.session.SeenBefore",
+            "io.peerlink.client.session.TofuTrustManager",
             "io.peerlink.client.DeliveryGap",
             "io.peerlink.cli.KeyPublication",
             "io.peerlink.client.identity.LineFile");

@@ -1,27 +1,27 @@
 package io.peerlink.cli;
 
 import io.peerlink.cli.bench.BenchCommand;
-import io.peerlink.cli.command.AdminCommand;
-import io.peerlink.cli.command.BlockCommand;
-import io.peerlink.cli.command.ClusterCommand;
-import io.peerlink.cli.command.ConfigCommand;
-import io.peerlink.cli.command.DoctorCommand;
-import io.peerlink.cli.command.GroupCommand;
-import io.peerlink.cli.command.HistoryCommand;
-import io.peerlink.cli.command.KeysCommand;
-import io.peerlink.cli.command.ListenCommand;
-import io.peerlink.cli.command.OperatorCommand;
-import io.peerlink.cli.command.PendingCommand;
-import io.peerlink.cli.command.ReadCommand;
-import io.peerlink.cli.command.RegisterCommand;
-import io.peerlink.cli.command.RotateKeyCommand;
-import io.peerlink.cli.command.SendCommand;
-import io.peerlink.cli.command.StatusCommand;
-import io.peerlink.cli.command.TlsCommand;
-import io.peerlink.cli.command.TopCommand;
-import io.peerlink.cli.command.TraceCommand;
+import io.peerlink.cli.command.admin.AdminCommand;
+import io.peerlink.cli.command.admin.OperatorCommand;
+import io.peerlink.cli.command.admin.TlsCommand;
+import io.peerlink.cli.command.cluster.ClusterCommand;
+import io.peerlink.cli.command.cluster.ConfigCommand;
+import io.peerlink.cli.command.cluster.DoctorCommand;
+import io.peerlink.cli.command.cluster.TopCommand;
+import io.peerlink.cli.command.peer.BlockCommand;
+import io.peerlink.cli.command.peer.GroupCommand;
+import io.peerlink.cli.command.peer.HistoryCommand;
+import io.peerlink.cli.command.peer.KeysCommand;
+import io.peerlink.cli.command.peer.ListenCommand;
+import io.peerlink.cli.command.peer.PendingCommand;
+import io.peerlink.cli.command.peer.ReadCommand;
+import io.peerlink.cli.command.peer.RegisterCommand;
+import io.peerlink.cli.command.peer.RotateKeyCommand;
+import io.peerlink.cli.command.peer.SendCommand;
+import io.peerlink.cli.command.peer.StatusCommand;
+import io.peerlink.cli.command.peer.TraceCommand;
 import io.peerlink.cli.demo.DemoCommand;
-import io.peerlink.cli.output.Happening;
+import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.TerminalText;
@@ -227,7 +227,8 @@ public final class PeerLinkCli {
     private static void tell(Failure failure, OutputFormat format, CommonOptions options) {
         if (format == OutputFormat.JSON) {
             PrintStream errors = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-            new Printer(OutputFormat.JSON, true, options.theme(), errors::println).print(new Happening.Failed(failure));
+            new Printer(OutputFormat.JSON, true, options.theme(), errors::println)
+                    .print(new OutputEvent.Failed(failure));
             return;
         }
         System.err.println("error: " + failure.code() + " " + TerminalText.neutralise(failure.message()));

@@ -1,7 +1,7 @@
 package io.peerlink.client;
 
 import io.peerlink.client.callback.CallbackThreads;
-import io.peerlink.client.callback.SerialLane;
+import io.peerlink.client.callback.SerialExecutor;
 import io.peerlink.client.inbox.ReceiptBook;
 import io.peerlink.client.session.SessionListener;
 import java.util.concurrent.Executor;
@@ -20,9 +20,9 @@ final class Callbacks implements SessionListener {
     private static final Executor SHARED = new CallbackThreads();
 
     private final Executor executor;
-    private final SerialLane completions;
-    private final SerialLane deliveries;
-    private final SerialLane notices;
+    private final SerialExecutor completions;
+    private final SerialExecutor deliveries;
+    private final SerialExecutor notices;
     private final ConnectionListener connections;
     private final ErrorListener errors;
     private final ReceiptBook receipts;
@@ -33,29 +33,29 @@ final class Callbacks implements SessionListener {
             @Nullable ErrorListener errorListener,
             ReceiptBook receipts) {
         this.executor = executor != null ? executor : SHARED;
-        completions = new SerialLane(this.executor);
-        deliveries = new SerialLane(this.executor);
-        notices = new SerialLane(this.executor);
+        completions = new SerialExecutor(this.executor);
+        deliveries = new SerialExecutor(this.executor);
+        notices = new SerialExecutor(this.executor);
         connections = connectionListener != null ? connectionListener : Callbacks::log;
         errors = errorListener != null ? errorListener : new LoggedErrors();
         this.receipts = receipts;
     }
 
-    SerialLane completions() {
+    SerialExecutor completions() {
         return completions;
     }
 
-    SerialLane deliveries() {
+    SerialExecutor deliveries() {
         return deliveries;
     }
 
-    SerialLane notices() {
+    SerialExecutor notices() {
         return notices;
     }
 
     /** Where questions are answered: each on a lane of its own, as code on any other may wait for it. */
     Executor answers() {
-        return task -> new SerialLane(executor).execute(task);
+        return task -> new SerialExecutor(executor).execute(task);
     }
 
     ErrorListener errors() {

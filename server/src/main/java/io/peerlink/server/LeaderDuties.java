@@ -1,8 +1,8 @@
 package io.peerlink.server;
 
 import io.peerlink.server.dispatch.Dispatcher;
-import io.peerlink.server.edge.Leadership;
-import io.peerlink.server.edge.SessionRegistry;
+import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.raft.RaftListener;
 import io.peerlink.statemachine.Effect;
 import java.util.List;
@@ -31,7 +31,7 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
      * @param servingTerm the term in which the log says that this router leads and may serve
      */
     public record Duties(
-            Leadership leadership,
+            LeaderGate leadership,
             Dispatcher dispatcher,
             Consumer<Effect.StateCompared> compared,
             List<Consumer<Boolean>> whileLeading,

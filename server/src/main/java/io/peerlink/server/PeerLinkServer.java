@@ -4,31 +4,31 @@ import io.peerlink.server.agreement.AgreedClock;
 import io.peerlink.server.agreement.ReplicaAgreement;
 import io.peerlink.server.audit.AuditLog;
 import io.peerlink.server.backup.PinnedCheckpoint;
+import io.peerlink.server.cluster.RouterClient;
+import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
-import io.peerlink.server.edge.ClientLimits;
-import io.peerlink.server.edge.ClusterAccess;
-import io.peerlink.server.edge.EdgeContext;
-import io.peerlink.server.edge.EdgeServer;
-import io.peerlink.server.edge.FreeSpace;
-import io.peerlink.server.edge.Introductions;
-import io.peerlink.server.edge.Leadership;
-import io.peerlink.server.edge.RouterCalls;
-import io.peerlink.server.edge.SessionRegistry;
+import io.peerlink.server.edge.admin.ClusterAccess;
+import io.peerlink.server.edge.grpc.EdgeServer;
+import io.peerlink.server.edge.limits.ClientLimits;
+import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.format.ClusterFormatLog;
 import io.peerlink.server.format.FormatRaiser;
-import io.peerlink.server.health.Readiness;
-import io.peerlink.server.http.OperatorHttp;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.metrics.RouterMeters;
+import io.peerlink.server.monitoring.MonitoringServer;
+import io.peerlink.server.monitoring.Readiness;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.EpochLog;
 import io.peerlink.server.raft.FatalFault;
-import io.peerlink.server.raft.RaftNode;
+import io.peerlink.server.raft.node.RaftNode;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.server.tls.RouterTls;
 import io.peerlink.statemachine.StateView;
@@ -74,19 +74,19 @@ public final class PeerLinkServer implements AutoCloseable {
     private final Deque<Part> started = new ArrayDeque<>();
     private final SessionRegistry sessions;
     private final Optional<RouterTls> tls;
-    private final RouterCalls others;
+    private final RouterClient others;
     private final RaftNode raft;
     private final DataDirectory data;
-    private final Introductions introductions;
+    private final RouterIdentityVerifier introductions;
 
     private record Part(String name, AutoCloseable closeable) {}
 
     private PeerLinkServer(ServerConfig config, boolean join) throws IOException {
         this.sessions = new SessionRegistry(config.limits(), random);
         this.tls = RouterTls.of(config);
-        this.others = new RouterCalls(tls);
+        this.others = new RouterClient(tls);
         this.data = DataDirectory.open(config.dataDir(), config.clusterId(), config.routerId(), join);
-        this.introductions = new Introductions(config, data, others);
+        this.introductions = new RouterIdentityVerifier(config, data, others);
         if (data.isFresh()) {
             introductions.requireWelcome();
         }
@@ -117,7 +117,7 @@ public final class PeerLinkServer implements AutoCloseable {
     }
 
     private void assemble(ServerConfig config, LeaderDuties duties) throws IOException {
-        Optional<OperatorHttp> http = http(config);
+        Optional<MonitoringServer> http = http(config);
         ThreadPoolExecutor work = workThreads("work", WORK_THREADS);
         part("work", work::shutdownNow);
         ThreadPoolExecutor queries = workThreads("query", QUERY_THREADS);
@@ -137,7 +137,7 @@ public final class PeerLinkServer implements AutoCloseable {
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
         Ticker ticker = part("tick", new Ticker(batcher, config));
         ReplicaAgreement agreement = part("agreement", agreement(config, batcher));
-        Leadership leadership = new Leadership(raft::otherLeaderAddress, System::nanoTime);
+        LeaderGate leadership = new LeaderGate(raft::otherLeaderAddress, System::nanoTime);
         FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);
         EdgeContext context = new EdgeContext(
                 config,
@@ -177,7 +177,7 @@ public final class PeerLinkServer implements AutoCloseable {
         each(timer, CHECK_MS, () -> edge.setReady(readiness.look().ready()));
         each(timer, CHECK_MS, duties::check);
         each(timer, MEET_MS, raiser::poll);
-        each(timer, QuietCollection.PERIOD_MS, QuietCollection.of(raft.counts()::commands));
+        each(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
         each(timer, MEET_MS, () -> meetOthers(work));
         followFiles(timer, operators);
     }
@@ -254,12 +254,12 @@ public final class PeerLinkServer implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    private Optional<OperatorHttp> http(ServerConfig config) throws IOException {
+    private Optional<MonitoringServer> http(ServerConfig config) throws IOException {
         ServerConfig.Http http = config.http();
         InetSocketAddress address = new InetSocketAddress(http.bind(), http.port());
         return http.port() == 0
                 ? Optional.empty()
-                : Optional.of(part("http", new OperatorHttp(config.routerId(), address)));
+                : Optional.of(part("http", new MonitoringServer(config.routerId(), address)));
     }
 
     private static void tellWhereItListens(ServerConfig config) {

@@ -10,7 +10,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.StoreException;
-import io.peerlink.statemachine.store.StoreUse;
+import io.peerlink.statemachine.store.StoreUsage;
 import io.peerlink.statemachine.store.Transaction;
 import io.peerlink.statemachine.view.SnapshotStateView;
 import java.nio.file.Path;
@@ -107,7 +107,7 @@ public final class StateMachine implements AutoCloseable {
     }
 
     /** What the tables take. Any thread. */
-    public StoreUse storeUse() {
+    public StoreUsage storeUse() {
         return store.use();
     }
 

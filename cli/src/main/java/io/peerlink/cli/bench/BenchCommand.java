@@ -1,5 +1,11 @@
 package io.peerlink.cli.bench;
 
+import io.peerlink.cli.bench.fault.FailoverCommand;
+import io.peerlink.cli.bench.fault.RecoveryCommand;
+import io.peerlink.cli.bench.load.DeliverCommand;
+import io.peerlink.cli.bench.load.FanoutCommand;
+import io.peerlink.cli.bench.load.LatencyCommand;
+import io.peerlink.cli.bench.load.SendLoadCommand;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -12,7 +18,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         header = "Measures a cluster.",
         subcommands = {
-            SendCommand.class,
+            SendLoadCommand.class,
             LatencyCommand.class,
             DeliverCommand.class,
             FanoutCommand.class,

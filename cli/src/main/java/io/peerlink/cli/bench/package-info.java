@@ -1,4 +1,4 @@
-/** Measuring a cluster: {@code peerlink bench}. */
+/** The {@code peerlink bench} command group. */
 @NullMarked
 package io.peerlink.cli.bench;
 

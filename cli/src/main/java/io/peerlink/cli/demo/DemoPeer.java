@@ -1,6 +1,6 @@
 package io.peerlink.cli.demo;
 
-import io.peerlink.cli.local.Waiting;
+import io.peerlink.cli.local.Polling;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Receipt;
@@ -68,7 +68,7 @@ final class DemoPeer implements AutoCloseable {
 
     /** Returns once it is true, which it must be soon. */
     static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        Waiting.until(what, PATIENCE, condition);
+        Polling.until(what, PATIENCE, condition);
     }
 
     @Override

@@ -48,7 +48,7 @@ public final class CheckoutCluster {
 
     private static boolean isOf(int base, String server) {
         for (int i = 1; i <= ROUTERS; i++) {
-            if (server.equals(RouterPlace.LOOPBACK.host() + ":" + (base + i))) {
+            if (server.equals(RouterPlacement.LOOPBACK.host() + ":" + (base + i))) {
                 return true;
             }
         }

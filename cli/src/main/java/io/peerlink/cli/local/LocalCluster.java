@@ -64,11 +64,11 @@ public final class LocalCluster implements AutoCloseable {
      * @param extraConfig HOCON lines for each router, under {@code peerlink}
      */
     public static LocalCluster prepare(Path home, Path directory, int size, String extraConfig) {
-        return prepare(home, directory, RouterPlace.loopback(size), extraConfig);
+        return prepare(home, directory, RouterPlacement.loopback(size), extraConfig);
     }
 
     /** As {@link #prepare(Path, Path, int, String)}, with one router at each place. */
-    public static LocalCluster prepare(Path home, Path directory, List<RouterPlace> places, String extraConfig) {
+    public static LocalCluster prepare(Path home, Path directory, List<RouterPlacement> places, String extraConfig) {
         LocalCluster cluster = new LocalCluster(home, directory, extraConfig);
         cluster.prepareRouters(
                 IntStream.rangeClosed(1, places.size())
@@ -83,11 +83,11 @@ public final class LocalCluster implements AutoCloseable {
      * not know of it.
      */
     public LocalRouter prepareRouter(String id) {
-        return prepareRouter(id, RouterPlace.LOOPBACK);
+        return prepareRouter(id, RouterPlacement.LOOPBACK);
     }
 
     /** As {@link #prepareRouter(String)}, at a place. */
-    public LocalRouter prepareRouter(String id, RouterPlace place) {
+    public LocalRouter prepareRouter(String id, RouterPlacement place) {
         prepareRouters(List.of(id), List.of(place));
         return router(id);
     }
@@ -116,7 +116,7 @@ public final class LocalCluster implements AutoCloseable {
         return this;
     }
 
-    private void prepareRouters(List<String> ids, List<RouterPlace> places) {
+    private void prepareRouters(List<String> ids, List<RouterPlacement> places) {
         try {
             Files.createDirectories(directory);
             List<Integer> ports = freePorts(PORTS * ids.size());
@@ -145,7 +145,7 @@ public final class LocalCluster implements AutoCloseable {
             "  limits { sends-per-second = 0, deliveries-per-second = 0, registrations-per-second = 0,"
                     + " sessions-per-second = 0, sessions = 1000000, inbox-messages = 0, inbox-bytes = 0 }\n";
 
-    private LocalRouter prepare(String id, LocalRouter.Addresses listening, RouterPlace place) throws IOException {
+    private LocalRouter prepare(String id, LocalRouter.Addresses listening, RouterPlacement place) throws IOException {
         LocalRouter router = new LocalRouter(id, listening, directory, home.resolve("bin/peerlink-server"), place);
         int httpPort =
                 Integer.parseInt(listening.http().substring(listening.http().lastIndexOf(':') + 1));
@@ -290,7 +290,7 @@ public final class LocalCluster implements AutoCloseable {
     public LocalRouter awaitLeader(Duration limit) {
         AtomicReference<@Nullable LocalRouter> leader = new AtomicReference<>();
         try {
-            boolean unused = Waiting.atMost(limit, () -> {
+            boolean unused = Polling.atMost(limit, () -> {
                 leader.set(leader().orElse(null));
                 return leader.get() != null || routers.stream().noneMatch(LocalRouter::isRunning);
             });

@@ -21,13 +21,13 @@ public final class LocalRouter {
     private final Path config;
     private final Path log;
     private final Path startScript;
-    private final RouterPlace place;
+    private final RouterPlacement place;
     private @Nullable Process process;
 
     /** Where it listens: host:port for clients, for routers and for HTTP. */
     record Addresses(String client, String raft, String http) {}
 
-    LocalRouter(String id, Addresses addresses, Path directory, Path startScript, RouterPlace place) {
+    LocalRouter(String id, Addresses addresses, Path directory, Path startScript, RouterPlacement place) {
         this.id = id;
         this.addresses = addresses;
         this.data = directory.resolve(id).toAbsolutePath();
@@ -46,7 +46,7 @@ public final class LocalRouter {
     }
 
     /** Where and how it runs. */
-    public RouterPlace place() {
+    public RouterPlacement place() {
         return place;
     }
 

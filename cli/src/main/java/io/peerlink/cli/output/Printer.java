@@ -4,17 +4,17 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import io.peerlink.cli.Failure;
-import io.peerlink.cli.output.Happening.Changed;
-import io.peerlink.cli.output.Happening.Failed;
-import io.peerlink.cli.output.Happening.GroupCreated;
-import io.peerlink.cli.output.Happening.Joined;
-import io.peerlink.cli.output.Happening.KeyAccepted;
-import io.peerlink.cli.output.Happening.Left;
-import io.peerlink.cli.output.Happening.MarkedRead;
-import io.peerlink.cli.output.Happening.Received;
-import io.peerlink.cli.output.Happening.Registered;
-import io.peerlink.cli.output.Happening.Sent;
-import io.peerlink.cli.output.Happening.StateChanged;
+import io.peerlink.cli.output.OutputEvent.Changed;
+import io.peerlink.cli.output.OutputEvent.Failed;
+import io.peerlink.cli.output.OutputEvent.GroupCreated;
+import io.peerlink.cli.output.OutputEvent.Joined;
+import io.peerlink.cli.output.OutputEvent.KeyAccepted;
+import io.peerlink.cli.output.OutputEvent.Left;
+import io.peerlink.cli.output.OutputEvent.MarkedRead;
+import io.peerlink.cli.output.OutputEvent.Received;
+import io.peerlink.cli.output.OutputEvent.Registered;
+import io.peerlink.cli.output.OutputEvent.Sent;
+import io.peerlink.cli.output.OutputEvent.StateChanged;
 import io.peerlink.client.Encryption;
 import io.peerlink.client.Receipt;
 import java.util.Locale;
@@ -49,7 +49,7 @@ public final class Printer {
     }
 
     /** Prints a happening, unless states are off and it is one. */
-    public synchronized void print(Happening happening) {
+    public synchronized void print(OutputEvent happening) {
         if (!states && isState(happening)) {
             return;
         }
@@ -61,7 +61,7 @@ public final class Printer {
     }
 
     /** Sent, Delivered and Read; that something will never be delivered is no mere state. */
-    private static boolean isState(Happening happening) {
+    private static boolean isState(OutputEvent happening) {
         return happening instanceof Sent
                 || (happening instanceof StateChanged changed
                         && (changed.kind() == Receipt.Kind.DELIVERED || changed.kind() == Receipt.Kind.READ));
@@ -88,11 +88,11 @@ public final class Printer {
     }
 
     /** Names are neutralised as well: what a router says is no more to be trusted than what a peer writes. */
-    private static String plain(Happening happening) {
+    private static String plain(OutputEvent happening) {
         return TerminalText.neutralise(words(happening));
     }
 
-    private static String words(Happening happening) {
+    private static String words(OutputEvent happening) {
         if (happening instanceof Received received) {
             String group = received.group().map(name -> " (" + name + ")").orElse("");
             String text = SealText.text(
@@ -149,7 +149,7 @@ public final class Printer {
         };
     }
 
-    private static JsonObject json(Happening happening) {
+    private static JsonObject json(OutputEvent happening) {
         JsonObject object = new JsonObject();
         object.addProperty("type", happening.getClass().getSimpleName().toLowerCase(Locale.ROOT));
         if (happening instanceof Received received) {

@@ -1,9 +1,9 @@
 package io.peerlink.cli.output;
 
-import io.peerlink.cli.output.Happening.Failed;
-import io.peerlink.cli.output.Happening.Received;
-import io.peerlink.cli.output.Happening.Sent;
-import io.peerlink.cli.output.Happening.StateChanged;
+import io.peerlink.cli.output.OutputEvent.Failed;
+import io.peerlink.cli.output.OutputEvent.Received;
+import io.peerlink.cli.output.OutputEvent.Sent;
+import io.peerlink.cli.output.OutputEvent.StateChanged;
 import io.peerlink.client.Receipt;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -21,7 +21,7 @@ public final class Theme {
     }
 
     /** A happening's plain line, dressed up. */
-    String colour(Happening happening, String plain) {
+    String colour(OutputEvent happening, String plain) {
         if (happening instanceof Received received) {
             String time = CLOCK.format(received.sentAt().atZone(ZoneId.systemDefault()));
             String from = TerminalText.neutralise(received.sender()

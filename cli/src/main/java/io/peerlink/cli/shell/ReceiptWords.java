@@ -1,6 +1,6 @@
 package io.peerlink.cli.shell;
 
-import io.peerlink.cli.output.Happening.StateChanged;
+import io.peerlink.cli.output.OutputEvent.StateChanged;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.Receipt;

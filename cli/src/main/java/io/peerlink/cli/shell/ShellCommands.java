@@ -2,9 +2,9 @@ package io.peerlink.cli.shell;
 
 import io.peerlink.cli.CliException;
 import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.output.Answers;
-import io.peerlink.cli.output.Happening;
+import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.ResultTables;
 import io.peerlink.client.GroupRole;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.PendingMessages;
@@ -101,7 +101,7 @@ final class ShellCommands {
 
     @Command(name = "KEYS", header = "A peer's key, what is remembered of it, and the number to compare.")
     void keys(@Parameters(paramLabel = "PEER") String peer) {
-        printer.print(Answers.keys(session.ask(client -> client.keys(peer)), printer.format()));
+        printer.print(ResultTables.keys(session.ask(client -> client.keys(peer)), printer.format()));
     }
 
     @Command(name = "ACCEPT_KEY", header = "From now on this key of a peer counts.")
@@ -133,24 +133,24 @@ final class ShellCommands {
     @Command(name = "INVITE", header = "Let a peer join a group of yours.")
     void invite(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.invite(peer), new Happening.Changed("Invited", fold(peer), fold(group)));
+                group, managed -> managed.invite(peer), new OutputEvent.Changed("Invited", fold(peer), fold(group)));
     }
 
     @Command(name = "REMOVE", aliases = "KICK", header = "End a peer's membership of a group of yours.")
     void remove(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.remove(peer), new Happening.Changed("Removed", fold(peer), fold(group)));
+                group, managed -> managed.remove(peer), new OutputEvent.Changed("Removed", fold(peer), fold(group)));
     }
 
     @Command(name = "BAN", header = "End it for good.")
     void ban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
-        session.manage(group, managed -> managed.ban(peer), new Happening.Changed("Banned", fold(peer), fold(group)));
+        session.manage(group, managed -> managed.ban(peer), new OutputEvent.Changed("Banned", fold(peer), fold(group)));
     }
 
     @Command(name = "UNBAN", header = "Let a banned peer come again.")
     void unban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.unban(peer), new Happening.Changed("Unbanned", fold(peer), fold(group)));
+                group, managed -> managed.unban(peer), new OutputEvent.Changed("Unbanned", fold(peer), fold(group)));
     }
 
     @Command(name = "ROLE", header = "Make a member reader, member, admin or owner.")
@@ -161,23 +161,25 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.setRole(peer, role),
-                new Happening.Changed("Made " + fold(role.name()), fold(peer), fold(group)));
+                new OutputEvent.Changed("Made " + fold(role.name()), fold(peer), fold(group)));
     }
 
     @Command(name = "TRANSFER", header = "Hand a group of yours over to a member.")
     void transfer(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.handOver(peer), new Happening.Changed("Made owner", fold(peer), fold(group)));
+                group,
+                managed -> managed.handOver(peer),
+                new OutputEvent.Changed("Made owner", fold(peer), fold(group)));
     }
 
     @Command(name = "DELETE_GROUP", header = "Delete a group of yours.")
     void deleteGroup(@Parameters(paramLabel = "GROUP") String group) {
-        session.manage(group, managed -> managed.delete(), new Happening.Changed("Deleted", "", fold(group)));
+        session.manage(group, managed -> managed.delete(), new OutputEvent.Changed("Deleted", "", fold(group)));
     }
 
     @Command(name = "INVITATIONS", header = "Groups you may join (LEAVE_GROUP declines).")
     void invitations() {
-        printer.print(Answers.invitations(session.ask(client -> client.invitations())));
+        printer.print(ResultTables.invitations(session.ask(client -> client.invitations())));
     }
 
     @Command(name = "BLOCK", header = "Take no messages from a peer.")
@@ -192,7 +194,7 @@ final class ShellCommands {
 
     @Command(name = "BLOCKED", header = "Whom you block.")
     void blocked() {
-        printer.print(Answers.blocked(session.ask(client -> client.blocked())));
+        printer.print(ResultTables.blocked(session.ask(client -> client.blocked())));
     }
 
     private static String fold(String name) {
@@ -208,14 +210,14 @@ final class ShellCommands {
                         .orElseThrow(() -> new CliException(
                                 ExitCode.USAGE, "USAGE", "nothing was sent here yet", "give an id, such as team/5"));
         printer.note(message.toString());
-        printer.print(Answers.status(session.ask(client -> client.status(message))));
+        printer.print(ResultTables.status(session.ask(client -> client.status(message))));
     }
 
     @Command(name = "PENDING", header = "What waits for you, or what you sent to a peer and waits there.")
     void pending(@Parameters(arity = "0..1", paramLabel = "PEER") @Nullable String peer) {
         PendingMessages pending = session.ask(client -> client.pending(Optional.ofNullable(peer)));
         printer.note(pending.count() + " waiting" + (peer == null ? "" : " for " + peer));
-        printer.print(Answers.pending(pending, printer.format()));
+        printer.print(ResultTables.pending(pending, printer.format()));
     }
 
     @Command(name = "HISTORY", header = "The last messages of a conversation.")
@@ -223,19 +225,20 @@ final class ShellCommands {
             @Parameters(index = "0", paramLabel = "PEER|GROUP") String name,
             @Parameters(index = "1", arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
         String conversation = session.conversation(name);
-        printer.print(Answers.history(session.ask(client -> client.history(conversation, 0, limit)), printer.format()));
+        printer.print(
+                ResultTables.history(session.ask(client -> client.history(conversation, 0, limit)), printer.format()));
     }
 
     @Command(name = "GROUPS", header = "Groups you are a member of.")
     void groups() {
         List<String> groups = session.ask(client -> client.groups());
         session.names().addAll(groups);
-        printer.print(Answers.groups(groups));
+        printer.print(ResultTables.groups(groups));
     }
 
     @Command(name = "MEMBERS", header = "Members of a group of yours.")
     void members(@Parameters(paramLabel = "GROUP") String group) {
-        printer.print(Answers.members(session.ask(client -> client.members(group))));
+        printer.print(ResultTables.members(session.ask(client -> client.members(group))));
     }
 
     @Command(name = "READ", header = "Mark a conversation read, all of it or up to a message.")

@@ -5,7 +5,7 @@ import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ConversationName;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.Failure;
-import io.peerlink.cli.output.Happening;
+import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.ConnectionListener;
@@ -112,7 +112,7 @@ final class ShellSession implements AutoCloseable {
                     ExitCode.FAILED, "SESSION_ENDED", "the routers ended this session", "start the shell again");
         }
         PeerLinkClient registered = current == null ? attach(name, true) : current;
-        printer.print(new Happening.Registered(registered.name()));
+        printer.print(new OutputEvent.Registered(registered.name()));
     }
 
     private PeerLinkClient attach(String name, boolean register) {
@@ -183,7 +183,7 @@ final class ShellSession implements AutoCloseable {
         tellWhenDone(message.to(), () -> client().sendAsync(message), receipt -> {
             log.sent(receipt.id());
             lastSent = receipt.id();
-            return new Happening.Sent(receipt.id(), to, receipt.recipients());
+            return new OutputEvent.Sent(receipt.id(), to, receipt.recipients());
         });
     }
 
@@ -200,37 +200,37 @@ final class ShellSession implements AutoCloseable {
     void acceptKey(String peer, String fingerprint) {
         tellWhenDone(
                 () -> client().acceptKeys(peer, fingerprint),
-                keys -> new Happening.KeyAccepted(keys.peer(), keys.fingerprint()));
+                keys -> new OutputEvent.KeyAccepted(keys.peer(), keys.fingerprint()));
     }
 
     void createGroup(String group) {
         names.add(group);
-        tellWhenDone(() -> client().createGroup(group), change -> new Happening.GroupCreated(change.group()));
+        tellWhenDone(() -> client().createGroup(group), change -> new OutputEvent.GroupCreated(change.group()));
     }
 
     void createPrivateGroup(String group) {
         names.add(group);
-        tellWhenDone(() -> client().createPrivateGroup(group), change -> new Happening.GroupCreated(change.group()));
+        tellWhenDone(() -> client().createPrivateGroup(group), change -> new OutputEvent.GroupCreated(change.group()));
     }
 
     /** Does something to a group, or to a peer in it, and tells it as {@code done}. */
-    void manage(String group, Function<ManagedGroup, CompletableFuture<?>> change, Happening done) {
+    void manage(String group, Function<ManagedGroup, CompletableFuture<?>> change, OutputEvent done) {
         tellWhenDone(() -> change.apply(client().manage(group)), any -> done);
     }
 
     void setBlocked(String peer, boolean blocked) {
         tellWhenDone(
                 () -> blocked ? client().block(peer) : client().unblock(peer),
-                any -> new Happening.Changed(blocked ? "Blocked" : "Unblocked", fold(peer), ""));
+                any -> new OutputEvent.Changed(blocked ? "Blocked" : "Unblocked", fold(peer), ""));
     }
 
     void joinGroup(String group) {
         names.add(group);
-        tellWhenDone(() -> client().joinGroup(group), change -> new Happening.Joined(change.group()));
+        tellWhenDone(() -> client().joinGroup(group), change -> new OutputEvent.Joined(change.group()));
     }
 
     void leaveGroup(String group) {
-        tellWhenDone(() -> client().leaveGroup(group), change -> new Happening.Left(change.group()));
+        tellWhenDone(() -> client().leaveGroup(group), change -> new OutputEvent.Left(change.group()));
     }
 
     void markRead(String what) {
@@ -243,7 +243,7 @@ final class ShellSession implements AutoCloseable {
             String conversation = conversation(what);
             request = () -> client().markRead(conversation);
         }
-        tellWhenDone(request, done -> new Happening.MarkedRead(done.conversation()));
+        tellWhenDone(request, done -> new OutputEvent.MarkedRead(done.conversation()));
     }
 
     /** Names have no case; the routers keep them in lower case. */
@@ -277,7 +277,7 @@ final class ShellSession implements AutoCloseable {
     }
 
     private <T> void tellWhenDone(
-            Supplier<? extends CompletableFuture<? extends T>> request, Function<T, Happening> happening) {
+            Supplier<? extends CompletableFuture<? extends T>> request, Function<T, OutputEvent> happening) {
         tellWhenDone("", request, happening);
     }
 
@@ -287,7 +287,7 @@ final class ShellSession implements AutoCloseable {
      * @param to whom a message is for; empty if it is about something else
      */
     private synchronized <T> void tellWhenDone(
-            String to, Supplier<? extends CompletableFuture<? extends T>> request, Function<T, Happening> happening) {
+            String to, Supplier<? extends CompletableFuture<? extends T>> request, Function<T, OutputEvent> happening) {
         int asked = line;
         // The printing is part of what is waited for: whoever waits for outcomes has seen their lines.
         CompletableFuture<Void> told = request.get().handle((value, failure) -> {
@@ -322,7 +322,7 @@ final class ShellSession implements AutoCloseable {
         if (firstFailure == ExitCode.OK) {
             firstFailure = failure.exitCode();
         }
-        printer.print(new Happening.Failed(failure, asked, to));
+        printer.print(new OutputEvent.Failed(failure, asked, to));
     }
 
     ExitCode exitCode() {
@@ -333,7 +333,7 @@ final class ShellSession implements AutoCloseable {
         log.received(message.id());
         names.add(message.from());
         message.group().ifPresent(names::add);
-        printer.print(Happening.Received.of(message));
+        printer.print(OutputEvent.Received.of(message));
         try {
             CommonOptions.requireOutput();
         } catch (CliException e) {

@@ -26,21 +26,21 @@ import picocli.CommandLine.Help.Ansi;
 final class PrinterTest {
     private static final MessageId ID = new MessageId("alice~bob", 3);
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
-    private static final List<Happening> ALL = List.of(
-            new Happening.Received(ID, "bob", Optional.empty(), AT, Encryption.NONE, false, body("hi\nthere")),
-            new Happening.Received(
+    private static final List<OutputEvent> ALL = List.of(
+            new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.NONE, false, body("hi\nthere")),
+            new OutputEvent.Received(
                     new MessageId("team", 1), "bob", Optional.of("team"), AT, Encryption.NONE, false, body("hi")),
-            new Happening.Sent(ID, "bob", 1),
-            new Happening.StateChanged(ID, Receipt.Kind.DELIVERED, "bob", AT),
-            new Happening.StateChanged(ID, Receipt.Kind.READ, "bob", AT),
-            new Happening.StateChanged(ID, Receipt.Kind.LEFT, "bob", AT),
-            new Happening.StateChanged(ID, Receipt.Kind.EXPIRED, "bob", AT),
-            new Happening.Registered("alice"),
-            new Happening.GroupCreated("team"),
-            new Happening.Joined("team"),
-            new Happening.Left("team"),
-            new Happening.MarkedRead("team"),
-            new Happening.Failed(new Failure(ExitCode.NOT_FOUND, "UNKNOWN_NAME", "no such \u001bname", "look")));
+            new OutputEvent.Sent(ID, "bob", 1),
+            new OutputEvent.StateChanged(ID, Receipt.Kind.DELIVERED, "bob", AT),
+            new OutputEvent.StateChanged(ID, Receipt.Kind.READ, "bob", AT),
+            new OutputEvent.StateChanged(ID, Receipt.Kind.LEFT, "bob", AT),
+            new OutputEvent.StateChanged(ID, Receipt.Kind.EXPIRED, "bob", AT),
+            new OutputEvent.Registered("alice"),
+            new OutputEvent.GroupCreated("team"),
+            new OutputEvent.Joined("team"),
+            new OutputEvent.Left("team"),
+            new OutputEvent.MarkedRead("team"),
+            new OutputEvent.Failed(new Failure(ExitCode.NOT_FOUND, "UNKNOWN_NAME", "no such \u001bname", "look")));
 
     private final List<String> lines = new ArrayList<>();
 
@@ -70,9 +70,9 @@ final class PrinterTest {
         Printer plain = new Printer(OutputFormat.PLAIN, true, new Theme(Ansi.OFF), lines::add);
         for (Encryption encryption : Encryption.values()) {
             String text = encryption.isReadable() ? "hi" : "";
-            plain.print(new Happening.Received(ID, "bob", Optional.empty(), AT, encryption, false, body(text)));
+            plain.print(new OutputEvent.Received(ID, "bob", Optional.empty(), AT, encryption, false, body(text)));
         }
-        plain.print(new Happening.KeyAccepted("bob", "SHA256:AA"));
+        plain.print(new OutputEvent.KeyAccepted("bob", "SHA256:AA"));
 
         assertThat(lines)
                 .startsWith("bob : hi", "bob [sealed] : hi", "bob [sealed, former key] : hi")
@@ -88,12 +88,12 @@ final class PrinterTest {
     @Test
     void jsonTellsOfASealInAFieldOfItsOwn() {
         Printer json = new Printer(OutputFormat.JSON, true, new Theme(Ansi.OFF), lines::add);
-        json.print(new Happening.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, false, body("hi")));
-        json.print(new Happening.Received(ID, "bob", Optional.empty(), AT, Encryption.NONE, false, body("hi")));
-        json.print(new Happening.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, true, body("hi")));
+        json.print(new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, false, body("hi")));
+        json.print(new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.NONE, false, body("hi")));
+        json.print(new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, true, body("hi")));
         Printer table = new Printer(OutputFormat.TABLE, true, new Theme(Ansi.OFF), lines::add);
-        table.print(new Happening.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, false, body("hi")));
-        table.print(new Happening.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, true, body("hi")));
+        table.print(new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, false, body("hi")));
+        table.print(new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, true, body("hi")));
 
         assertThat(lines.get(0)).contains("\"encryption\":\"VERIFIED\"");
         assertThat(lines.subList(0, 2)).noneMatch(line -> line.contains("again"));
@@ -109,9 +109,10 @@ final class PrinterTest {
         byte[] bytes = {(byte) 0x89, 'P', 'N', 'G', 0, (byte) 0xff};
         Body picture = Body.of(
                 "image/png", Encryption.NONE, bytes, new String(bytes, java.nio.charset.StandardCharsets.UTF_8));
-        Happening received = new Happening.Received(ID, "bob", Optional.empty(), AT, Encryption.NONE, false, picture);
+        OutputEvent received =
+                new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.NONE, false, picture);
         Table history =
-                new Table(List.of("content_type", "text", "body_base64"), List.of(Answers.values(picture, true)));
+                new Table(List.of("content_type", "text", "body_base64"), List.of(ResultTables.values(picture, true)));
 
         new Printer(OutputFormat.PLAIN, true, new Theme(Ansi.OFF), lines::add).print(received);
         Printer json = new Printer(OutputFormat.JSON, true, new Theme(Ansi.OFF), lines::add);
@@ -134,12 +135,12 @@ final class PrinterTest {
         Failure failure = new Failure(ExitCode.NOT_FOUND, "UNKNOWN_NAME", "no such name", "look");
         for (OutputFormat format : List.of(OutputFormat.PLAIN, OutputFormat.JSON)) {
             Printer printer = new Printer(format, true, new Theme(Ansi.OFF), lines::add);
-            printer.print(new Happening.Failed(failure, 7, "bob"));
-            printer.print(new Happening.Failed(failure, 0, "bob"));
+            printer.print(new OutputEvent.Failed(failure, 7, "bob"));
+            printer.print(new OutputEvent.Failed(failure, 0, "bob"));
         }
 
         new Printer(OutputFormat.PLAIN, true, new Theme(Ansi.OFF), lines::add)
-                .print(new Happening.Failed(new Failure(ExitCode.FAILED, "FAILED", "no: bob", ""), 0, "bob"));
+                .print(new OutputEvent.Failed(new Failure(ExitCode.FAILED, "FAILED", "no: bob", ""), 0, "bob"));
 
         assertThat(lines.get(4)).isEqualTo("error: FAILED no: bob");
         assertThat(lines.subList(0, 2))
@@ -180,8 +181,8 @@ final class PrinterTest {
     @Test
     void whatMovesATerminalIsHarmlessInEveryFormatAndReadersOfJsonGetItAll() {
         String evil = "\u001b[2J\u009b\u202eli\u2028\udb40\udc41";
-        Happening received =
-                new Happening.Received(ID, evil, Optional.of(evil), AT, Encryption.NONE, false, body(evil));
+        OutputEvent received =
+                new OutputEvent.Received(ID, evil, Optional.of(evil), AT, Encryption.NONE, false, body(evil));
 
         for (OutputFormat format : OutputFormat.values()) {
             new Printer(format, true, new Theme(Ansi.OFF), lines::add).print(received);
@@ -235,16 +236,16 @@ final class PrinterTest {
                 names(cells[1]).forEach(type -> documented.put(type, names(cells[2])));
             }
         }
-        List<Happening> all = new ArrayList<>(ALL);
-        all.add(new Happening.Received(ID, "bob", Optional.of("g"), AT, Encryption.VERIFIED, true, body("hi")));
-        all.add(new Happening.KeyAccepted("bob", "SHA256:AA"));
-        all.add(new Happening.Changed("Invited", "bob", "team"));
-        all.add(new Happening.Failed(new Failure(ExitCode.FAILED, "FAILED", "so", ""), 7, "bob"));
+        List<OutputEvent> all = new ArrayList<>(ALL);
+        all.add(new OutputEvent.Received(ID, "bob", Optional.of("g"), AT, Encryption.VERIFIED, true, body("hi")));
+        all.add(new OutputEvent.KeyAccepted("bob", "SHA256:AA"));
+        all.add(new OutputEvent.Changed("Invited", "bob", "team"));
+        all.add(new OutputEvent.Failed(new Failure(ExitCode.FAILED, "FAILED", "so", ""), 7, "bob"));
         Printer printer = new Printer(OutputFormat.JSON, true, new Theme(Ansi.OFF), lines::add);
         all.forEach(printer::print);
 
         assertThat(all.stream().map(Object::getClass).distinct())
-                .hasSameSizeAs(Happening.class.getPermittedSubclasses());
+                .hasSameSizeAs(OutputEvent.class.getPermittedSubclasses());
         for (String line : lines) {
             JsonObject object = JsonParser.parseString(line).getAsJsonObject();
             String type = object.remove("type").getAsString();

@@ -36,7 +36,7 @@ public final class CallbackThreads implements Executor {
 
     /** {@code threads}: begins each task at once. */
     CallbackThreads(Executor threads) {
-        Later.prepare();
+        DelayedRetry.prepare();
         this.threads = threads;
     }
 
@@ -59,7 +59,7 @@ public final class CallbackThreads implements Executor {
             } catch (OutOfMemoryError e) {
                 // The system gives no more threads: one that is there takes the task, or there is one again soon.
                 isOneOnItsWay.set(false);
-                Later.attempt(this::callOne);
+                DelayedRetry.attempt(this::callOne);
                 LOGGER.warn("no further thread for callbacks", e);
             }
         }

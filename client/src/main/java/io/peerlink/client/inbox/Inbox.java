@@ -8,7 +8,7 @@ import io.peerlink.client.MessageHandler;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.SubscribeOptions;
-import io.peerlink.client.callback.SerialLane;
+import io.peerlink.client.callback.SerialExecutor;
 import io.peerlink.protocol.v1.Credit;
 import io.peerlink.protocol.v1.Deliveries;
 import io.peerlink.protocol.v1.Delivery;
@@ -45,7 +45,7 @@ public final class Inbox {
     private static final Position NO_POSITION = new Position(0, 0);
 
     private final InboxSettings settings;
-    private final SerialLane lane;
+    private final SerialExecutor lane;
     private final InboxHost host;
     private final ReceiptBook receipts;
     private final StoredCursor stored;
@@ -73,7 +73,7 @@ public final class Inbox {
     private boolean ackScheduled;
 
     /** An inbox that is not subscribed. Handlers run on {@code lane}. */
-    public Inbox(InboxSettings settings, SerialLane lane, InboxHost host, ReceiptBook receipts) {
+    public Inbox(InboxSettings settings, SerialExecutor lane, InboxHost host, ReceiptBook receipts) {
         this.settings = settings;
         this.lane = lane;
         this.host = host;

@@ -2,7 +2,7 @@ package io.peerlink.client.inbox;
 
 import io.peerlink.client.CursorStore;
 import io.peerlink.client.CursorStore.Position;
-import io.peerlink.client.callback.SerialLane;
+import io.peerlink.client.callback.SerialExecutor;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class StoredCursor {
     private final Optional<CursorStore> store;
     private final String peer;
-    private final SerialLane lane;
+    private final SerialExecutor lane;
     private final BiConsumer<String, Throwable> failed;
     private @Nullable String clusterId;
     private boolean known;
@@ -29,7 +29,7 @@ final class StoredCursor {
     private long saved;
 
     /** {@code failed} hears of a store that throws. */
-    StoredCursor(InboxSettings settings, SerialLane lane, BiConsumer<String, Throwable> failed) {
+    StoredCursor(InboxSettings settings, SerialExecutor lane, BiConsumer<String, Throwable> failed) {
         this.store = settings.cursorStore();
         this.peer = settings.peer();
         this.lane = lane;

@@ -1,7 +1,7 @@
 package io.peerlink.client.outbox;
 
 import io.peerlink.client.PeerLinkException;
-import io.peerlink.client.callback.SerialLane;
+import io.peerlink.client.callback.SerialExecutor;
 import io.peerlink.protocol.v1.OutcomeRun;
 import io.peerlink.protocol.v1.Requests;
 import java.time.Duration;
@@ -28,7 +28,7 @@ public final class Outbox {
     private static final int FRAME_BYTES_MAX = 1 << 20;
 
     private final long patienceNanos;
-    private final SerialLane completions;
+    private final SerialExecutor completions;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition roomMade = lock.newCondition();
@@ -47,7 +47,7 @@ public final class Outbox {
     private int bodyBytesMax = Integer.MAX_VALUE;
 
     /** {@code patience}: how long {@link #add} waits for room. Futures complete on {@code completions}. */
-    public Outbox(int requestsMax, long bytesMax, Duration patience, SerialLane completions) {
+    public Outbox(int requestsMax, long bytesMax, Duration patience, SerialExecutor completions) {
         this.window = new SendWindow(requestsMax, bytesMax);
         this.patienceNanos = patience.toNanos();
         this.completions = completions;

@@ -24,7 +24,7 @@ public final class Channels {
     /** For an address; empty: plain text. */
     private final Function<String, Optional<SslContext>> ssl;
 
-    private final WantsTls.Asked asked = new WantsTls.Asked();
+    private final TlsProbe.Asked asked = new TlsProbe.Asked();
 
     /** Channels to routers that are trusted so. */
     public Channels(RouterTrust trust) {
@@ -37,7 +37,8 @@ public final class Channels {
             return address -> same;
         }
         if (trust instanceof RouterTrust.FirstSight first) {
-            return address -> Optional.of(context(tls -> tls.trustManager(new SeenBefore(first.known(), address))));
+            return address ->
+                    Optional.of(context(tls -> tls.trustManager(new TofuTrustManager(first.known(), address))));
         }
         return address -> Optional.empty();
     }
@@ -91,6 +92,6 @@ public final class Channels {
         Optional<SslContext> tls = ssl.apply(address);
         return tls.isPresent()
                 ? builder.sslContext(tls.get())
-                : builder.usePlaintext().intercept(new WantsTls(endpoint.host(), endpoint.port(), asked));
+                : builder.usePlaintext().intercept(new TlsProbe(endpoint.host(), endpoint.port(), asked));
     }
 }

@@ -97,7 +97,7 @@ public final class ErrorMapper {
                         "Is this a router's client port? Routers without TLS are called without it.",
                         failure));
             }
-            if (cause instanceof WantsTls.TlsOnlyException) {
+            if (cause instanceof TlsProbe.TlsOnlyException) {
                 return Optional.of(distrust(
                         ErrorCode.TLS_MISMATCH,
                         "it speaks TLS only",

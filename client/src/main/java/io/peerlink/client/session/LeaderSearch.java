@@ -65,9 +65,9 @@ final class LeaderSearch implements Connection.Events {
     /** Who dropped out since the last round: two that point at each other must not send us to and fro at full speed. */
     private final Set<String> refusedThisRound = new HashSet<>();
 
-    private final Distrusted distrusted = new Distrusted();
-    private final Pauses pauses;
-    private final Setbacks setbacks;
+    private final UntrustedEndpoints distrusted = new UntrustedEndpoints();
+    private final EndpointBackoff pauses;
+    private final EndpointErrors setbacks;
     private @Nullable Candidate attaching;
     private @Nullable Future<?> timer;
     private @Nullable String except;
@@ -86,8 +86,8 @@ final class LeaderSearch implements Connection.Events {
         this.owner = owner;
         this.platform = platform;
         this.handshake = new Handshake(settings);
-        this.pauses = new Pauses(platform);
-        this.setbacks = new Setbacks(platform.nanoTime());
+        this.pauses = new EndpointBackoff(platform);
+        this.setbacks = new EndpointErrors(platform.nanoTime());
         this.endpoints = new EndpointSelector(settings.servers(), settings.trust()::followsTo);
     }
 

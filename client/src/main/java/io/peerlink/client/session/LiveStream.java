@@ -59,7 +59,7 @@ final class LiveStream implements Connection.Events {
     private final Owner owner;
     private final LongSupplier nanoTime;
     private final CursorAcker acker;
-    private final SilenceWatch watch;
+    private final LivenessMonitor watch;
     private final int unsettledMax;
     private boolean subscribed;
     private boolean doubtful;
@@ -75,7 +75,7 @@ final class LiveStream implements Connection.Events {
         this.nanoTime = parts.nanoTime();
         long now = nanoTime.getAsLong();
         this.acker = new CursorAcker(attached.getCursor(), now);
-        this.watch = new SilenceWatch(ackTimeoutNanos, now);
+        this.watch = new LivenessMonitor(ackTimeoutNanos, now);
         this.unsettledMax = Math.max(1, attached.getUnsettledRequestsMax());
         outbox.limitBodies(attached.getBodyBytesMax());
     }

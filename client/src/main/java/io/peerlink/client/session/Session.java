@@ -220,7 +220,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         boolean busy = outbox.unsettled() > 0 || search.isActive() || !drains.isEmpty();
         if (busy || !(state instanceof SessionState.Refused)) {
             // First, so that no fault below can end the time-outs.
-            thread.schedule(SilenceWatch.tickNanos(settings.ackTimeout().toNanos(), busy), this::tick);
+            thread.schedule(LivenessMonitor.tickNanos(settings.ackTimeout().toNanos(), busy), this::tick);
         }
         outbox.expire(now());
         queries.expire();

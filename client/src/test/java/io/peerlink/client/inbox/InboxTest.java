@@ -9,7 +9,7 @@ import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.SubscribeOptions;
-import io.peerlink.client.callback.SerialLane;
+import io.peerlink.client.callback.SerialExecutor;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.protocol.v1.Deliveries;
 import io.peerlink.protocol.v1.Delivery;
@@ -42,7 +42,7 @@ class InboxTest {
                 requireMemory(cannotOpen);
                 return Opener.none().open(run, place, source);
             }),
-            new SerialLane(Runnable::run),
+            new SerialExecutor(Runnable::run),
             new Host(),
             new ReceiptBook());
 

@@ -8,7 +8,7 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.GroupChange;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
-import io.peerlink.client.callback.SerialLane;
+import io.peerlink.client.callback.SerialExecutor;
 import io.peerlink.protocol.v1.AcceptedSends;
 import io.peerlink.protocol.v1.Done;
 import io.peerlink.protocol.v1.OutcomeRun;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class OutboxTest {
     private static final long FAR = System.nanoTime() + 1_000_000_000_000L;
 
-    private final Outbox outbox = new Outbox(5_000, Long.MAX_VALUE, Duration.ZERO, new SerialLane(Runnable::run));
+    private final Outbox outbox = new Outbox(5_000, Long.MAX_VALUE, Duration.ZERO, new SerialExecutor(Runnable::run));
 
     private PendingRequest.Sending add(int bytes) {
         return add("bob", "x".repeat(bytes));

@@ -43,7 +43,7 @@ final class OperatorsReader {
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > FILE_BYTES_MAX) {
             throw new IOException(file + ": is no file of at most 1 MiB that can be read");
         }
-        Optional<String> fault = FileRights.fault(file);
+        Optional<String> fault = FilePermissions.fault(file);
         if (fault.isPresent()) {
             throw new IOException(file + ": " + fault.get());
         }

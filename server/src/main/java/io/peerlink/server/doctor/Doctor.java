@@ -8,7 +8,7 @@ import io.peerlink.server.doctor.Finding.Level;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.DamagedDataException;
-import io.peerlink.server.raft.StoredData;
+import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.server.tls.RouterTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;

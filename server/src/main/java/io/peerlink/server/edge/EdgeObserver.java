@@ -31,10 +31,10 @@ public interface EdgeObserver {
     void attachLimited(AttachLimit beyond);
 
     /** A connection was closed, at once or for what it sent. */
-    void turnedAway(TurnedAway why);
+    void turnedAway(ConnectionCloseReason why);
 
     /** A call was refused before it was looked at. */
-    void callRefused(RefusedCall why);
+    void callRefused(CallRefusalReason why);
 
     /** A call that only operators may make was let in or refused. */
     void operatorCalled(boolean admitted);

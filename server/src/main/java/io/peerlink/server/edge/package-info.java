@@ -1,4 +1,7 @@
-/** The client edge: gRPC streams and calls, who may speak, what their frames mean. The only package of the router that sees gRPC. */
+/**
+ * The client edge: a transport-neutral core, and one adapter package per client protocol. This package holds the
+ * observer interface through which both report events.
+ */
 @NullMarked
 package io.peerlink.server.edge;
 

@@ -5,9 +5,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.AttachLimit;
+import io.peerlink.server.edge.CallRefusalReason;
+import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.EdgeObserver;
-import io.peerlink.server.edge.RefusedCall;
-import io.peerlink.server.edge.TurnedAway;
 import io.peerlink.statemachine.StateView.InboxEntry;
 import io.peerlink.statemachine.StateView.InboxPage;
 import java.util.EnumMap;
@@ -27,8 +27,8 @@ public final class EdgeMeters implements EdgeObserver {
     private final Counter sent;
     private final Counter done;
     private final Counter unknown;
-    private final Map<TurnedAway, Counter> turnedAway;
-    private final Map<RefusedCall, Counter> callsRefused;
+    private final Map<ConnectionCloseReason, Counter> turnedAway;
+    private final Map<CallRefusalReason, Counter> callsRefused;
     private final Map<AttachLimit, Counter> attachesLimited;
     private final Counter deliveries;
     private final Timer delivery;
@@ -43,12 +43,12 @@ public final class EdgeMeters implements EdgeObserver {
         this.done = outcomes("DONE");
         this.unknown = outcomes("UNKNOWN");
         this.turnedAway = byReason(
-                TurnedAway.class,
+                ConnectionCloseReason.class,
                 "peerlink.connections.refused",
                 "Connections closed: their address had too_many, or too_many_unattached, or made them too_fast; unattached for longest; unattached_too_fast; control_frames;"
                         + " half_requests; handshake_timeout; idle or of age; by gRPC, for resets, pings, header_pieces, or with the HTTP/2 errors enhance_your_calm and protocol_error");
         this.callsRefused = byReason(
-                RefusedCall.class,
+                CallRefusalReason.class,
                 "peerlink.calls.refused",
                 "Calls refused by HTTP/2: their connection had too_many; headers_too_large");
         this.attachesLimited = byReason(
@@ -135,12 +135,12 @@ public final class EdgeMeters implements EdgeObserver {
     }
 
     @Override
-    public void turnedAway(TurnedAway why) {
+    public void turnedAway(ConnectionCloseReason why) {
         Objects.requireNonNull(turnedAway.get(why)).increment();
     }
 
     @Override
-    public void callRefused(RefusedCall why) {
+    public void callRefused(CallRefusalReason why) {
         Objects.requireNonNull(callsRefused.get(why)).increment();
     }
 

@@ -1,7 +1,7 @@
 package io.peerlink.server.metrics;
 
-import io.peerlink.server.raft.RatisMeasure;
-import io.peerlink.server.raft.RatisMeasures;
+import io.peerlink.server.raft.RatisMetric;
+import io.peerlink.server.raft.node.RatisMetrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -29,24 +29,24 @@ final class RatisCollector implements MultiCollector {
     private static final String ELECTIONS = "ratis_leader_election_election_count";
     private static final String SYNC = "ratis_log_worker_sync_time";
 
-    private final RatisMeasures measures;
+    private final RatisMetrics measures;
 
-    RatisCollector(RatisMeasures measures) {
+    RatisCollector(RatisMetrics measures) {
         this.measures = measures;
     }
 
     @Override
     public MetricSnapshots collect() {
         // One figure for each name and router: of two that differ in what our names leave out, the last counts.
-        Map<String, Map<Labels, RatisMeasure.Reading>> byName = new TreeMap<>();
-        for (RatisMeasure measure : measures.read()) {
+        Map<String, Map<Labels, RatisMetric.Reading>> byName = new TreeMap<>();
+        for (RatisMetric measure : measures.read()) {
             Labels labels =
                     measure.router().map(router -> Labels.of("router", router)).orElse(Labels.EMPTY);
             byName.computeIfAbsent(name(measure), name -> new TreeMap<>()).put(labels, measure.reading());
         }
         List<MetricSnapshot> snapshots = new ArrayList<>();
         byName.forEach((name, readings) -> snapshots.add(snapshot(name, "Ratis' own", readings)));
-        Map<Labels, RatisMeasure.Reading> none = Map.of(Labels.EMPTY, new RatisMeasure.Count(0));
+        Map<Labels, RatisMetric.Reading> none = Map.of(Labels.EMPTY, new RatisMetric.Count(0));
         snapshots.add(snapshot(
                 "peerlink_elections", "Elections that this router stood in", byName.getOrDefault(ELECTIONS, none)));
         if (byName.containsKey(SYNC)) {
@@ -55,7 +55,7 @@ final class RatisCollector implements MultiCollector {
         return new MetricSnapshots(snapshots);
     }
 
-    private static String name(RatisMeasure measure) {
+    private static String name(RatisMetric measure) {
         String words = (measure.component() + "_" + measure.name())
                 .replaceAll("([a-z0-9])([A-Z])", "$1_$2")
                 .replaceAll("[^A-Za-z0-9_]", "_")
@@ -63,22 +63,22 @@ final class RatisCollector implements MultiCollector {
         return PrometheusNaming.sanitizeMetricName("ratis_" + words);
     }
 
-    private static MetricSnapshot snapshot(String name, String help, Map<Labels, RatisMeasure.Reading> readings) {
+    private static MetricSnapshot snapshot(String name, String help, Map<Labels, RatisMetric.Reading> readings) {
         List<CounterDataPointSnapshot> counts = new ArrayList<>();
         List<GaugeDataPointSnapshot> levels = new ArrayList<>();
         List<SummaryDataPointSnapshot> timings = new ArrayList<>();
         readings.forEach((labels, reading) -> {
-            if (reading instanceof RatisMeasure.Count count) {
+            if (reading instanceof RatisMetric.Count count) {
                 counts.add(CounterDataPointSnapshot.builder()
                         .labels(labels)
                         .value((double) count.value())
                         .build());
-            } else if (reading instanceof RatisMeasure.Level level) {
+            } else if (reading instanceof RatisMetric.Level level) {
                 levels.add(GaugeDataPointSnapshot.builder()
                         .labels(labels)
                         .value(level.value())
                         .build());
-            } else if (reading instanceof RatisMeasure.Timing timing) {
+            } else if (reading instanceof RatisMetric.Timing timing) {
                 timings.add(timing(labels, timing));
             }
         });
@@ -90,7 +90,7 @@ final class RatisCollector implements MultiCollector {
         return levels.isEmpty() ? new CounterSnapshot(metadata, counts) : new GaugeSnapshot(metadata, levels);
     }
 
-    private static SummaryDataPointSnapshot timing(Labels labels, RatisMeasure.Timing timing) {
+    private static SummaryDataPointSnapshot timing(Labels labels, RatisMetric.Timing timing) {
         return SummaryDataPointSnapshot.builder()
                 .labels(labels)
                 .count(timing.count())

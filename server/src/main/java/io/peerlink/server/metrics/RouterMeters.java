@@ -9,13 +9,13 @@ import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.EdgeObserver;
-import io.peerlink.server.edge.RouterLoad;
-import io.peerlink.server.edge.SessionRegistry;
-import io.peerlink.server.health.Readiness;
+import io.peerlink.server.edge.admin.RouterLoad;
+import io.peerlink.server.edge.session.SessionRegistry;
+import io.peerlink.server.monitoring.Readiness;
 import io.peerlink.server.raft.CommandLog;
-import io.peerlink.server.raft.RaftNode;
-import io.peerlink.server.raft.RatisMeasures;
 import io.peerlink.server.raft.RouterStatus;
+import io.peerlink.server.raft.node.RaftNode;
+import io.peerlink.server.raft.node.RatisMetrics;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.server.tls.Credentials;
 import io.peerlink.server.tls.RouterTls;
@@ -52,7 +52,7 @@ public final class RouterMeters implements AutoCloseable {
         this.backlog = new BacklogWatch(raft);
         RaftMeters.register(registry, raft);
         StoreMeters.register(registry, raft, backlog);
-        RatisMeasures measures = new RatisMeasures(() ->
+        RatisMetrics measures = new RatisMetrics(() ->
                 raft.status().members().stream().map(RouterStatus.Member::id).toList());
         registry.getPrometheusRegistry().register(new RatisCollector(measures));
     }

@@ -2,9 +2,9 @@ package io.peerlink.server.metrics;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.peerlink.server.raft.RaftNode;
+import io.peerlink.server.raft.node.RaftNode;
 import io.peerlink.statemachine.StateView.Backlog;
-import io.peerlink.statemachine.store.StoreUse;
+import io.peerlink.statemachine.store.StoreUsage;
 import java.util.function.ToDoubleFunction;
 
 /** What RocksDB takes, and what waits in the inboxes. */
@@ -19,15 +19,15 @@ final class StoreMeters {
 
     static void register(MeterRegistry registry, RaftNode raft, BacklogWatch backlog) {
         StoreMeters meters = new StoreMeters(registry, raft);
-        meters.gauge("peerlink.rocksdb.table.bytes", "In table files", StoreUse::tableBytes);
-        meters.gauge("peerlink.rocksdb.memtable.bytes", "In memory, not in table files yet", StoreUse::memtableBytes);
-        meters.gauge("peerlink.rocksdb.reader.bytes", "Indexes and filters in memory", StoreUse::readerBytes);
-        meters.gauge("peerlink.rocksdb.rows", "Rows, an estimate", StoreUse::rows);
+        meters.gauge("peerlink.rocksdb.table.bytes", "In table files", StoreUsage::tableBytes);
+        meters.gauge("peerlink.rocksdb.memtable.bytes", "In memory, not in table files yet", StoreUsage::memtableBytes);
+        meters.gauge("peerlink.rocksdb.reader.bytes", "Indexes and filters in memory", StoreUsage::readerBytes);
+        meters.gauge("peerlink.rocksdb.rows", "Rows, an estimate", StoreUsage::rows);
         meters.gauge(
                 "peerlink.rocksdb.pending.compaction.bytes",
                 "What compaction has to rewrite, an estimate",
-                StoreUse::pendingCompactionBytes);
-        meters.gauge("peerlink.rocksdb.running.compactions", "Going on now", StoreUse::runningCompactions);
+                StoreUsage::pendingCompactionBytes);
+        meters.gauge("peerlink.rocksdb.running.compactions", "Going on now", StoreUsage::runningCompactions);
         meters.backlog(
                 backlog,
                 "peerlink.backlog.entries",
@@ -36,7 +36,7 @@ final class StoreMeters {
         meters.backlog(backlog, "peerlink.backlog.peers", "Peers for whom these wait", Backlog::peers);
     }
 
-    private void gauge(String name, String description, ToDoubleFunction<StoreUse> value) {
+    private void gauge(String name, String description, ToDoubleFunction<StoreUsage> value) {
         Gauge.builder(
                         name,
                         raft,

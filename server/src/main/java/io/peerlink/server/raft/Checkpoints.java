@@ -1,7 +1,7 @@
 package io.peerlink.server.raft;
 
 /** What a router holds of its state on disk. Any thread. */
-interface Checkpoints {
+public interface Checkpoints {
     /** The next checkpoint that is begun holds all that is applied now. Returns the index of the last entry of that. */
     long demand();
 

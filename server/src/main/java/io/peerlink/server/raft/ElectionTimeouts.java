@@ -8,4 +8,4 @@ import java.time.Duration;
  * @param min the shortest; twice the time between heartbeats
  * @param max the longest
  */
-record ElectionTimeouts(Duration min, Duration max) {}
+public record ElectionTimeouts(Duration min, Duration max) {}

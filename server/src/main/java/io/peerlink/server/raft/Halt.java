@@ -2,6 +2,6 @@ package io.peerlink.server.raft;
 
 /** Ends the process; see {@link FatalFault#halt}. */
 @FunctionalInterface
-interface Halt {
+public interface Halt {
     void halt(FatalFault fault, String reason, Throwable cause);
 }

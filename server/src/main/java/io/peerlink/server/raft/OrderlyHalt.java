@@ -1,16 +1,16 @@
 package io.peerlink.server.raft;
 
 /** Halts, until the router is being stopped: what fails from then on was cut short by that. Thread-safe. */
-final class OrderlyHalt implements Halt {
+public final class OrderlyHalt implements Halt {
     private final Halt halt;
     private volatile boolean stopping;
 
-    OrderlyHalt(Halt halt) {
+    public OrderlyHalt(Halt halt) {
         this.halt = halt;
     }
 
     /** From now on nothing halts. */
-    void stop() {
+    public void stop() {
         stopping = true;
     }
 

@@ -11,18 +11,18 @@ public final class RaftCounts {
     private final LongAdder checkpointNanos = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
 
-    void applied(int entryCommands, long nanos) {
+    public void applied(int entryCommands, long nanos) {
         entries.increment();
         commands.add(entryCommands);
         applyNanos.add(nanos);
     }
 
-    void checkpointed(long nanos) {
+    public void checkpointed(long nanos) {
         checkpoints.increment();
         checkpointNanos.add(nanos);
     }
 
-    void leaderChanged() {
+    public void leaderChanged() {
         leaderChanges.increment();
     }
 

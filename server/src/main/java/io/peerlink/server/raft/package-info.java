@@ -1,4 +1,7 @@
-/** The replicated log. The only package that sees Apache Ratis. */
+/**
+ * The interfaces through which the router uses the replicated log. Only this package and its subpackages depend on
+ * Apache Ratis.
+ */
 @NullMarked
 package io.peerlink.server.raft;
 

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * entries may be under way at once (the window). So an idle router sends a batch of one without waiting for company, a busy
  * one sends large batches side by side: Nagle's rule (RFC 896), over the dispatch window of Oxia's Batcher. Small entries side by
  * side would be no faster, as what an entry costs is the processor, not the way. Where many sources bring a request each, an entry
- * waits a moment until as many are there as are usual ({@link Company}); where few send much, small entries keep a distance
- * ({@link Pace}). Each source's
+ * waits a moment until as many are there as are usual ({@link GroupCommitPolicy}); where few send much, small entries keep a distance
+ * ({@link AdaptiveLinger}). Each source's
  * commands come into the log in the order of its {@link #submit} calls; among sources turns are taken ({@link FairQueue}).
  *
  * <p>Threads: {@link #submit} and {@link #whenRoom} from any thread, they never block. The submit thread owns batching. The
@@ -65,8 +65,8 @@ public final class CommandBatcher implements AutoCloseable {
 
     private final FairQueue queue;
     private final ArrayDeque<Reader> readers = new ArrayDeque<>();
-    private final Company company = new Company();
-    private final Pace pace = new Pace();
+    private final GroupCommitPolicy company = new GroupCommitPolicy();
+    private final AdaptiveLinger pace = new AdaptiveLinger();
     /** How many sources must have requests before the submit thread goes on; 0: it does not wait for that. */
     private int awaited;
 

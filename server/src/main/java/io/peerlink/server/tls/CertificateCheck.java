@@ -1,6 +1,6 @@
 package io.peerlink.server.tls;
 
-import io.peerlink.server.config.FileRights;
+import io.peerlink.server.config.FilePermissions;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.HostPort;
 import io.peerlink.server.config.ServerConfig.PemFiles;
@@ -56,7 +56,7 @@ public final class CertificateCheck {
         if (!chain.isEmpty()) {
             own.map(HostPort::host)
                     .filter(host -> !host.isEmpty())
-                    .flatMap(host -> NamedHost.missing(chain.get(0), host))
+                    .flatMap(host -> HostnameMatcher.missing(chain.get(0), host))
                     .ifPresent(fault -> tell(section + "certificate", files.certificate(), fault));
         }
     }
@@ -100,7 +100,7 @@ public final class CertificateCheck {
             return Optional.empty();
         }
         try {
-            FileRights.exposure(file).ifPresent(fault -> tell(key, file, fault));
+            FilePermissions.exposure(file).ifPresent(fault -> tell(key, file, fault));
             return Optional.of(Credentials.key(Credentials.text(file), file));
         } catch (IOException | GeneralSecurityException e) {
             tell(key, file, "holds no PKCS#8 key, RSA or EC");

@@ -4,7 +4,7 @@ import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.AdvancedTlsX509TrustManager.Verification;
 import io.grpc.util.CertificateUtils;
-import io.peerlink.server.config.FileRights;
+import io.peerlink.server.config.FilePermissions;
 import io.peerlink.server.config.ServerConfig.PemFiles;
 import io.peerlink.text.UserText;
 import java.io.ByteArrayInputStream;
@@ -108,7 +108,7 @@ public final class Credentials {
 
     private List<String> contents() throws IOException {
         List<String> found = List.of(text(files.certificate()), text(files.key()), text(files.authority()));
-        Optional<String> exposure = FileRights.exposure(files.key());
+        Optional<String> exposure = FilePermissions.exposure(files.key());
         if (exposure.isPresent()) {
             throw new IOException(files.key() + " " + exposure.get());
         }
@@ -128,7 +128,7 @@ public final class Credentials {
         X509Certificate[] authorities = certificates(contents.get(2), files.authority());
         chain[0].checkValidity();
         requirePair(key, chain[0]);
-        Optional<String> missing = NamedHost.missing(chain[0], host);
+        Optional<String> missing = HostnameMatcher.missing(chain[0], host);
         if (missing.isPresent() && !validUntil.equals(Instant.MIN)) {
             throw new CertificateException("the certificate " + missing.get());
         }

@@ -132,12 +132,14 @@ final class OperatorListTest {
     @Test
     void theOwnerIsRootOrTheRoutersUser() {
         Set<PosixFilePermission> rights = PosixFilePermissions.fromString("rw-r--r--");
-        assertThat(FileRights.fault(rights, 0, 1000)).isEmpty();
-        assertThat(FileRights.fault(rights, 1000, 1000)).isEmpty();
-        assertThat(FileRights.fault(rights, 1001, 1000).orElseThrow())
+        assertThat(FilePermissions.fault(rights, 0, 1000)).isEmpty();
+        assertThat(FilePermissions.fault(rights, 1000, 1000)).isEmpty();
+        assertThat(FilePermissions.fault(rights, 1001, 1000).orElseThrow())
                 .contains("it belongs to user 1001")
                 .contains("the router's own user (1000)");
-        assertThat(FileRights.fault(rights, 1001, 0)).as("root is no exception").isPresent();
+        assertThat(FilePermissions.fault(rights, 1001, 0))
+                .as("root is no exception")
+                .isPresent();
     }
 
     /** A typo in it must not keep a router down that restarts for another reason. */

@@ -122,13 +122,13 @@ final class CommandBatcherTest {
         await().pollDelay(Duration.ZERO).until(() -> {
             for (int entry = 0; entry < 10; entry++) {
                 appendOne();
-                LockSupport.parkNanos(2 * Pace.WAY_NANOS_MAX);
+                LockSupport.parkNanos(2 * AdaptiveLinger.WAY_NANOS_MAX);
                 log.complete();
             }
             appendOne();
             log.complete();
             batcher.submit(PEER, command(1), new Told(1));
-            LockSupport.parkNanos(Pace.WAY_NANOS_MAX / 10);
+            LockSupport.parkNanos(AdaptiveLinger.WAY_NANOS_MAX / 10);
             batcher.submit(PEER, command(2), new Told(2));
             log.completeNext();
             boolean together = log.sizes().contains(2);

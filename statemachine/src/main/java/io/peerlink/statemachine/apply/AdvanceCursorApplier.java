@@ -5,11 +5,11 @@ import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.OpenInbox;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -74,9 +74,9 @@ final class AdvanceCursorApplier {
             MessageSpan messages = span.getMessages();
             long first = messages.getFirstSequence();
             long last = first + messages.getCount() - 1;
-            List<Endings.Ending> endings = Endings.within(
+            List<UndeliveredRanges.Ending> endings = UndeliveredRanges.within(
                     state.transaction(), messages.getConversation(), inbox.peer(), first, last, Integer.MAX_VALUE);
-            List<Interval> owed = Endings.subtract(first, last, endings);
+            List<Interval> owed = UndeliveredRanges.subtract(first, last, endings);
             if (!owed.isEmpty()) {
                 end.set(at + owed.get(0).first() - first - 1);
             }

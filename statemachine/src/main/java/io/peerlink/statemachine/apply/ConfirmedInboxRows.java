@@ -1,8 +1,8 @@
 package io.peerlink.statemachine.apply;
 
 import io.peerlink.statemachine.Formats;
-import io.peerlink.statemachine.state.Due;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
@@ -44,12 +44,14 @@ final class ConfirmedInboxRows {
     /** Schedules the deletion of the rows that are kept. */
     void finish() {
         if (firstKey != 0) {
-            state.dueWork().put(new Due(Due.Type.CONFIRMED_INBOX, state.clockMs(), peer, firstKey, lastKey, ""));
+            state.dueWork()
+                    .put(new ScheduledTask(
+                            ScheduledTask.Type.CONFIRMED_INBOX, state.clockMs(), peer, firstKey, lastKey, ""));
         }
     }
 
     /** Deletes the rows that {@link #finish} scheduled. */
-    static void delete(Transaction transaction, Due due, RowBudget budget) {
+    static void delete(Transaction transaction, ScheduledTask due, RowBudget budget) {
         byte[] first = KeyCodec.numbered(due.name(), due.number());
         if (due.number() == due.upTo()) {
             transaction.delete(Tables.INBOX, first);

@@ -1,10 +1,10 @@
 package io.peerlink.statemachine.apply;
 
-import io.peerlink.statemachine.state.Due;
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.StoredRun;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ final class ExpiringMessages {
      * @param due names the run, and the time from which on its messages expire
      * @param upToMs up to when they do
      */
-    ExpiringMessages(Due due, StoredRun run, long upToMs) {
+    ExpiringMessages(ScheduledTask due, StoredRun run, long upToMs) {
         this.conversation = due.name();
         List<Part> found = new ArrayList<>();
         int expiring = 0;
@@ -87,7 +87,8 @@ final class ExpiringMessages {
         if (wanted.isEmpty()) {
             return new Ended(ended, told, 0);
         }
-        var before = Endings.within(rows, conversation, peer, wanted.first(), wanted.last(), Integer.MAX_VALUE);
+        var before =
+                UndeliveredRanges.within(rows, conversation, peer, wanted.first(), wanted.last(), Integer.MAX_VALUE);
         int from = 0;
         for (Part part : parts) {
             Interval range = part.range().clip(wanted.first(), wanted.last());
@@ -98,7 +99,7 @@ final class ExpiringMessages {
                 from++;
             }
             List<Interval> open = part.expires()
-                    ? Endings.subtract(range.first(), range.last(), before.subList(from, before.size()))
+                    ? UndeliveredRanges.subtract(range.first(), range.last(), before.subList(from, before.size()))
                     : List.of();
             for (Interval interval : open) {
                 extend(

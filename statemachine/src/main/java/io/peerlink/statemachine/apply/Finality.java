@@ -1,18 +1,18 @@
 package io.peerlink.statemachine.apply;
 
-import io.peerlink.statemachine.state.Due;
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.StoredRun;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 
 /** Since when a run has been final for its recipients: what was for them was delivered, or ended. Apply thread only. */
 final class Finality {
     private final Transaction transaction;
-    private final Due due;
+    private final ScheduledTask due;
     private final StoredRun run;
     private long sinceMs;
     private long looked;
@@ -20,7 +20,7 @@ final class Finality {
     /**
      * @param due names the run
      */
-    Finality(Transaction transaction, Due due, StoredRun run) {
+    Finality(Transaction transaction, ScheduledTask due, StoredRun run) {
         this.transaction = transaction;
         this.due = due;
         this.run = run;
@@ -39,9 +39,10 @@ final class Finality {
     /** Whether it is final for this recipient too, in the part of it that was for one. */
     boolean isFinalFor(String peer, Interval part) {
         long delivered = Marks.DELIVERED.watermark(transaction, due.name(), peer);
-        var endings = Endings.within(transaction, due.name(), peer, part.first(), part.last(), Integer.MAX_VALUE);
+        var endings =
+                UndeliveredRanges.within(transaction, due.name(), peer, part.first(), part.last(), Integer.MAX_VALUE);
         looked += 2 + endings.size();
-        long lastDelivered = lastOwed(peer, Endings.subtract(part.first(), part.last(), endings));
+        long lastDelivered = lastOwed(peer, UndeliveredRanges.subtract(part.first(), part.last(), endings));
         if (lastDelivered > delivered) {
             return false;
         }

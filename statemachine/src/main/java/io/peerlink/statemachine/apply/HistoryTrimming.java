@@ -1,10 +1,10 @@
 package io.peerlink.statemachine.apply;
 
-import io.peerlink.statemachine.state.Due;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
+import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryTrimming {
     private final EntryState state;
-    private final Audience audience;
+    private final RecipientPager audience;
     private final RowBudget budget;
-    private final StepForgetting forgetting;
+    private final WatermarkPruner forgetting;
 
-    HistoryTrimming(EntryState state, Audience audience, RowBudget budget) {
+    HistoryTrimming(EntryState state, RecipientPager audience, RowBudget budget) {
         this.state = state;
         this.audience = audience;
         this.budget = budget;
-        this.forgetting = new StepForgetting(state, audience, budget);
+        this.forgetting = new WatermarkPruner(state, audience, budget);
     }
 
     /**
      * @param retainedMs what became final at this time or earlier goes
      */
-    void trim(Due due, long retainedMs) {
+    void trim(ScheduledTask due, long retainedMs) {
         if (due.upTo() != 0) {
             forgetting.goOn(due);
             return;
@@ -44,7 +44,7 @@ final class HistoryTrimming {
             budget.chargeFor(row);
         }
         StoredRun run = new StoredRun(row);
-        Due next = nextLook(due, run, retainedMs);
+        ScheduledTask next = nextLook(due, run, retainedMs);
         if (next != null) {
             state.dueWork().put(next);
             return;
@@ -57,7 +57,7 @@ final class HistoryTrimming {
      * Looks for whom the run is final, and gives the next look that it takes, if any. Since log format 7 that one goes on behind
      * those for whom it is: they stay so, and the time of the work says since when.
      */
-    private @Nullable Due nextLook(Due due, StoredRun run, long retainedMs) {
+    private @Nullable ScheduledTask nextLook(ScheduledTask due, StoredRun run, long retainedMs) {
         boolean goesOn = state.entry().isOf(7);
         Interval whole = new Interval(due.number(), due.number() + run.length() - 1);
         Participants participants = audience.of(due);
@@ -82,7 +82,8 @@ final class HistoryTrimming {
             finalAtMs = Math.max(state.clockMs(), retainedMs + 1);
         }
         return finalAtMs > retainedMs || participants.hasBehind(done)
-                ? new Due(Due.Type.RETENTION, finalAtMs, due.name(), due.number(), 0, goesOn ? done : "")
+                ? new ScheduledTask(
+                        ScheduledTask.Type.RETENTION, finalAtMs, due.name(), due.number(), 0, goesOn ? done : "")
                 : null;
     }
 }

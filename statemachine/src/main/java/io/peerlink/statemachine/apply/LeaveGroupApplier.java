@@ -7,12 +7,12 @@ import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
-import io.peerlink.statemachine.state.Due;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.OpenInbox;
+import io.peerlink.statemachine.state.ScheduledTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,18 +93,19 @@ final class LeaveGroupApplier {
         long passed = Math.max(member.getAfterSequence(), Marks.DELIVERED.watermark(state.transaction(), group, peer));
         if (passed < last) {
             long before = Math.max(inbox.confirmed(), member.getAfterInboxSequence());
-            Due owed = new Due(Due.Type.LEAVING, state.clockMs(), group, before + 1, inbox.head(), peer);
+            ScheduledTask owed = new ScheduledTask(
+                    ScheduledTask.Type.LEAVING, state.clockMs(), group, before + 1, inbox.head(), peer);
             entriesLeft = Math.max(0, entriesLeft - endOwed(owed, entriesLeft));
         }
     }
 
     /** Goes on where {@link #end} stopped. */
-    void goOn(Due due, RowBudget budget) {
+    void goOn(ScheduledTask due, RowBudget budget) {
         budget.charge(endOwed(due, ENTRIES_MAX));
     }
 
     /** Whether the work before has read what this needs: who left many groups has his inbox read once for all of them. */
-    boolean isAtHand(Due due) {
+    boolean isAtHand(ScheduledTask due) {
         InboxPart known = latest;
         return known != null
                 && known.peer().equals(due.peer())
@@ -112,7 +113,7 @@ final class LeaveGroupApplier {
                 && ++together < TOGETHER_MAX;
     }
 
-    private Interval part(Due due, long entriesMax) {
+    private Interval part(ScheduledTask due, long entriesMax) {
         long first = Math.max(due.number(), state.inboxes().of(due.peer()).confirmed() + 1);
         long last = state.entry().isOf(7) ? Math.min(due.upTo(), first + entriesMax - 1) : due.upTo();
         if (state.entry().isOf(9) && last < due.upTo()) {
@@ -128,7 +129,7 @@ final class LeaveGroupApplier {
      * @param entriesMax to be read now, since log format 7
      * @return how many entries were looked at, or spans read with them: a row is read as a whole, however little of it counts
      */
-    private long endOwed(Due due, long entriesMax) {
+    private long endOwed(ScheduledTask due, long entriesMax) {
         Interval entries = part(due, entriesMax);
         InboxPart known = latest;
         long cost = 1;
@@ -147,7 +148,8 @@ final class LeaveGroupApplier {
         if (entries.last() < due.upTo()) {
             // Since log format 9 behind the other groups, so that all of them go on together.
             long timeMs = state.entry().isOf(9) ? state.clockMs() : due.timeMs();
-            state.dueWork().put(new Due(due.type(), timeMs, due.name(), entries.last() + 1, due.upTo(), due.peer()));
+            state.dueWork()
+                    .put(new ScheduledTask(due.type(), timeMs, due.name(), entries.last() + 1, due.upTo(), due.peer()));
         }
         return cost;
     }

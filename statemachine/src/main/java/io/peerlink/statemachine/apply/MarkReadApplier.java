@@ -5,12 +5,12 @@ import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
-import io.peerlink.statemachine.state.Due;
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
 
 /** Moves a reader's read mark and tells the senders of what it passed. */
@@ -47,7 +47,7 @@ final class MarkReadApplier {
             // before.
             if (!state.entry().isOf(9)
                     || upTo < state.messages().of(conversation).firstSequence()
-                    || !Endings.hasPassed(transaction, conversation, reader, upTo)) {
+                    || !UndeliveredRanges.hasPassed(transaction, conversation, reader, upTo)) {
                 return new RequestResult.Refused(Rejection.NOT_DELIVERED);
             }
             upTo = delivered;
@@ -59,7 +59,10 @@ final class MarkReadApplier {
             long first = state.entry().isOf(9) ? Math.max(before + 1, oldest) : before + 1;
             if (first <= upTo) {
                 long most = Math.max(1, Math.min(COST_MAX, state.looksLeft()));
-                tellSenders(new Due(Due.Type.READING, state.clockMs(), conversation, first, upTo, reader), (int) most);
+                tellSenders(
+                        new ScheduledTask(
+                                ScheduledTask.Type.READING, state.clockMs(), conversation, first, upTo, reader),
+                        (int) most);
             }
             state.looked(1 + rows.takeCost());
             Marks.READ.raise(transaction, conversation, reader, new Marks.Step(upTo, state.clockMs()), oldest);
@@ -68,7 +71,7 @@ final class MarkReadApplier {
     }
 
     /** Goes on where {@link #apply} stopped. */
-    void goOn(Due due, RowBudget budget, long kept) {
+    void goOn(ScheduledTask due, RowBudget budget, long kept) {
         begin();
         long most = state.entry().isOf(8) ? Math.min(COST_MAX, budget.above(kept)) : COST_MAX;
         budget.charge(tellSenders(due, (int) Math.max(1, most)));
@@ -80,7 +83,7 @@ final class MarkReadApplier {
      * @param most that it may cost
      * @return what it cost
      */
-    private long tellSenders(Due due, int most) {
+    private long tellSenders(ScheduledTask due, int most) {
         int costMax = state.entry().isOf(7) ? most : Integer.MAX_VALUE;
         long[] cost = new long[1];
         // A receipt per membership, so that no range spans messages from between two of them.

@@ -1,15 +1,15 @@
 package io.peerlink.statemachine.apply;
 
 import io.peerlink.state.v1.ReceiptKind;
-import io.peerlink.statemachine.state.Due;
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
+import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.KeyCodec;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -20,30 +20,36 @@ final class MessageExpiry {
     private static final int SPANS_PER_ROW = 50;
 
     private final EntryState state;
-    private final Audience audience;
+    private final RecipientPager audience;
     private final RowBudget budget;
     /** The run that the work before was about: it may be large, and much of the work in a row about it. */
     private @Nullable StoredRun latest;
 
     private byte[] latestKey = new byte[0];
 
-    MessageExpiry(EntryState state, Audience audience, RowBudget budget) {
+    MessageExpiry(EntryState state, RecipientPager audience, RowBudget budget) {
         this.state = state;
         this.audience = audience;
         this.budget = budget;
     }
 
-    void expire(Due due) {
+    void expire(ScheduledTask due) {
         StoredRun run = run(due);
         if (run == null) {
             // Trimmed: everybody had it.
             return;
         }
         long upToMs = Math.max(due.timeMs(), Math.min(due.upTo(), state.clockMs()));
-        if (due.upTo() == Due.EVER) {
+        if (due.upTo() == ScheduledTask.EVER) {
             run.expiryAfter(upToMs)
                     .ifPresent(next -> state.dueWork()
-                            .put(new Due(Due.Type.EXPIRY, next, due.name(), due.number(), Due.EVER, "")));
+                            .put(new ScheduledTask(
+                                    ScheduledTask.Type.EXPIRY,
+                                    next,
+                                    due.name(),
+                                    due.number(),
+                                    ScheduledTask.EVER,
+                                    "")));
         }
         ExpiringMessages messages = new ExpiringMessages(due, run, upToMs);
         Interval whole = new Interval(due.number(), due.number() + run.length() - 1);
@@ -68,7 +74,7 @@ final class MessageExpiry {
         }
     }
 
-    private @Nullable StoredRun run(Due due) {
+    private @Nullable StoredRun run(ScheduledTask due) {
         byte[] key = KeyCodec.numbered(due.name(), due.number());
         if (!Arrays.equals(key, latestKey)) {
             var row = state.transaction().get(Tables.MESSAGES, key);
@@ -87,7 +93,7 @@ final class MessageExpiry {
         Interval lacked = membership.clip(delivered + 1, Interval.OPEN);
         ExpiringMessages.Ended ended = messages.endedFor(peer, lacked, state.transaction());
         for (Interval range : ended.ranges()) {
-            Endings.put(state.transaction(), conversation, peer, range, ReceiptKind.EXPIRED, state.clockMs());
+            UndeliveredRanges.put(state.transaction(), conversation, peer, range, ReceiptKind.EXPIRED, state.clockMs());
         }
         if (!ended.ranges().isEmpty()) {
             state.inboxes().messagesEnded(peer);

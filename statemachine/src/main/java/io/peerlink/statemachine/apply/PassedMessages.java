@@ -4,11 +4,11 @@ import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.ReceiptEntry;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class PassedMessages {
     }
 
     /** What was left out of a conversation; {@code last} is the last message in this part of the inbox. */
-    private record Ended(List<Endings.Ending> endings, long last) {}
+    private record Ended(List<UndeliveredRanges.Ending> endings, long last) {}
 
     /** A part of the inbox: messages of one sender. */
     private record Span(String sender, Interval range) {}
@@ -122,8 +122,8 @@ final class PassedMessages {
         conversations.forEach((conversation, passed) -> {
             long first = passed.spans.get(0).range().first();
             long last = passed.spans.get(passed.spans.size() - 1).range().last();
-            List<Endings.Ending> endings =
-                    Endings.within(transaction, conversation, peer, first, last, Integer.MAX_VALUE);
+            List<UndeliveredRanges.Ending> endings =
+                    UndeliveredRanges.within(transaction, conversation, peer, first, last, Integer.MAX_VALUE);
             ended.put(conversation, new Ended(endings, last));
             int from = 0;
             for (Span span : passed.spans) {
@@ -133,7 +133,7 @@ final class PassedMessages {
                 }
                 passed.add(
                         span,
-                        Endings.subtract(
+                        UndeliveredRanges.subtract(
                                 span.range().first(), span.range().last(), endings.subList(from, endings.size())));
             }
         });
@@ -153,10 +153,11 @@ final class PassedMessages {
     void passEndings() {
         ended.forEach((conversation, left) -> left.endings().forEach(ending -> {
             if (ending.range().last() <= left.last()) {
-                Endings.pass(transaction, conversation, peer, ending, oldest(conversation));
+                UndeliveredRanges.pass(transaction, conversation, peer, ending, oldest(conversation));
             } else if (state.entry().isOf(10)) {
-                Endings.Ending passed = Endings.divide(transaction, conversation, peer, ending, left.last());
-                Endings.pass(transaction, conversation, peer, passed, oldest(conversation));
+                UndeliveredRanges.Ending passed =
+                        UndeliveredRanges.divide(transaction, conversation, peer, ending, left.last());
+                UndeliveredRanges.pass(transaction, conversation, peer, passed, oldest(conversation));
             }
         }));
     }
@@ -165,7 +166,7 @@ final class PassedMessages {
     void endAs(ReceiptKind kind) {
         conversations.forEach((conversation, passed) -> {
             for (Interval range : passed.ranges) {
-                Endings.put(transaction, conversation, peer, range, kind, state.clockMs());
+                UndeliveredRanges.put(transaction, conversation, peer, range, kind, state.clockMs());
             }
             state.inboxes().messagesEnded(peer);
         });

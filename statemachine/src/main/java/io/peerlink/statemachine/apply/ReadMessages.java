@@ -1,12 +1,12 @@
 package io.peerlink.statemachine.apply;
 
 import io.peerlink.state.v1.MessageRun;
-import io.peerlink.statemachine.state.Due;
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.StoredRun;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,16 +29,17 @@ final class ReadMessages {
      * @param due names conversation and reader
      * @param costMax bound on messages and KiB together, and on endings; the row that reaches it is still taken
      */
-    ReadMessages(EntryState state, LatestRow rows, Due due, Interval part, int costMax) {
+    ReadMessages(EntryState state, LatestRow rows, ScheduledTask due, Interval part, int costMax) {
         this.conversation = due.name();
         this.reader = due.peer();
         this.costMax = costMax;
         this.divides = state.entry().isOf(9);
-        var endings = Endings.within(state.transaction(), conversation, reader, part.first(), part.last(), costMax);
+        var endings =
+                UndeliveredRanges.within(state.transaction(), conversation, reader, part.first(), part.last(), costMax);
         last = endings.size() < costMax
                 ? part.last()
                 : Math.min(part.last(), endings.get(costMax - 1).range().last());
-        for (Interval range : Endings.subtract(part.first(), last, endings)) {
+        for (Interval range : UndeliveredRanges.subtract(part.first(), last, endings)) {
             if (cost < costMax) {
                 rows.walk(conversation, range, (first, row) -> add(range, first, row));
             }

@@ -3,8 +3,8 @@ package io.peerlink.statemachine.apply;
 import io.peerlink.log.v1.Tick;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
-import io.peerlink.statemachine.state.Due;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.ScheduledTask;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -26,41 +26,46 @@ final class TickApplier {
         RowBudget budget = new RowBudget(rowsMax);
         // Who sends much that expires soon, or reads much, must not keep old messages from being deleted.
         long kept = state.entry().isOf(8) ? rowsMax / 4 : 0;
-        Audience audience = new Audience(state, budget);
+        RecipientPager audience = new RecipientPager(state, budget);
         MessageExpiry expiry = new MessageExpiry(state, audience, budget);
         HistoryTrimming trimming = new HistoryTrimming(state, audience, budget);
         // First: senders are told of what is stored.
-        work(Due.Type.READING, state.clockMs(), due -> budget.takeAbove(kept), due -> reading.goOn(due, budget, kept));
-        work(Due.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(kept), expiry::expire);
+        work(
+                ScheduledTask.Type.READING,
+                state.clockMs(),
+                due -> budget.takeAbove(kept),
+                due -> reading.goOn(due, budget, kept));
+        work(ScheduledTask.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(kept), expiry::expire);
         long retainedMs = state.clockMs() - Math.max(0, command.getHistoryRetentionMs());
-        work(Due.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
+        work(ScheduledTask.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
         if (state.entry().isOf(Formats.SESSION_DELIVERY)) {
             work(
-                    Due.Type.CONFIRMED_INBOX,
+                    ScheduledTask.Type.CONFIRMED_INBOX,
                     Math.max(retainedMs, state.clockMs() - ConfirmedInboxRows.RETENTION_MS_MAX),
                     due -> budget.take(),
                     due -> ConfirmedInboxRows.delete(state.transaction(), due, budget));
         }
         long rememberedMs = state.clockMs() - Math.max(0, command.getIncarnationRetentionMs());
-        work(Due.Type.INCARNATION, rememberedMs, due -> budget.take(), due -> forget(due, budget));
+        work(ScheduledTask.Type.INCARNATION, rememberedMs, due -> budget.take(), due -> forget(due, budget));
         // Last: whoever leaves again and again must not keep the rest from being done.
         work(
-                Due.Type.LEAVING,
+                ScheduledTask.Type.LEAVING,
                 state.clockMs(),
                 due -> leaving.isAtHand(due) || budget.take(),
                 due -> leaving.goOn(due, budget));
         return new Outcome.Ticked(budget.isOverdrawn());
     }
 
-    private void forget(Due incarnation, RowBudget budget) {
+    private void forget(ScheduledTask incarnation, RowBudget budget) {
         long outcomes = state.sessions().forget(incarnation.name(), incarnation.number());
         if (state.entry().isOf(7)) {
             budget.charge(outcomes);
         }
     }
 
-    private void work(Due.Type type, long upToMs, Predicate<Due> mayGoOn, Consumer<Due> work) {
-        Due due = state.dueWork().next(type, upToMs);
+    private void work(
+            ScheduledTask.Type type, long upToMs, Predicate<ScheduledTask> mayGoOn, Consumer<ScheduledTask> work) {
+        ScheduledTask due = state.dueWork().next(type, upToMs);
         while (due != null && mayGoOn.test(due)) {
             state.dueWork().delete(due);
             work.accept(due);

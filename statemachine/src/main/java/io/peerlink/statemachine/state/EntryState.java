@@ -30,7 +30,7 @@ public final class EntryState {
     private final Groups groups;
     private final Peers peers;
     private final Invites invites;
-    private final DueWork dueWork;
+    private final TaskQueue dueWork;
     private final RunningHash hashes;
     private long looks;
 
@@ -53,9 +53,9 @@ public final class EntryState {
 
     /** What lives longer than an entry. */
     public record Memory(
-            MemberCache members, DueProgress dueProgress, SharedInboxCache sharedInboxes, RunningHash hashes) {
+            MemberCache members, TaskProgress dueProgress, SharedInboxCache sharedInboxes, RunningHash hashes) {
         public Memory() {
-            this(new MemberCache(), new DueProgress(), new SharedInboxCache(), new RunningHash());
+            this(new MemberCache(), new TaskProgress(), new SharedInboxCache(), new RunningHash());
         }
     }
 
@@ -68,7 +68,7 @@ public final class EntryState {
         this.clockMs = clockMs;
         this.hashes = memory.hashes();
         this.inboxes = new Inboxes(transaction);
-        this.dueWork = new DueWork(transaction, memory.dueProgress(), entry);
+        this.dueWork = new TaskQueue(transaction, memory.dueProgress(), entry);
         this.messages =
                 new Messages(transaction, entry.isOf(4) ? entry.position() : LogPosition.NONE, clockMs, dueWork);
         this.sessions = new Sessions(transaction, dueWork, memory.sharedInboxes(), entry.isOf(5));
@@ -113,7 +113,7 @@ public final class EntryState {
         return invites;
     }
 
-    public DueWork dueWork() {
+    public TaskQueue dueWork() {
         return dueWork;
     }
 

@@ -51,7 +51,7 @@ public record Marks(Table<MarkRecord> table) {
     }
 
     /** Forgets the steps, but not the watermark. */
-    public void forget(Transaction transaction, String peer, Forgetting forgetting) {
+    public void forget(Transaction transaction, String peer, PruneProgress forgetting) {
         long watermark = watermark(transaction, forgetting.conversation(), peer);
         forgetting.visit(transaction, table, peer, watermark, row -> transaction.delete(table, row.key()));
     }

@@ -13,13 +13,13 @@ public final class Messages {
     private final Transaction transaction;
     private final LogPosition position;
     private final long clockMs;
-    private final DueWork dueWork;
+    private final TaskQueue dueWork;
     private final TreeMap<String, OpenConversation> open = new TreeMap<>();
 
     /**
      * @param position noted with each message; {@code NONE}: none is
      */
-    Messages(Transaction transaction, LogPosition position, long clockMs, DueWork dueWork) {
+    Messages(Transaction transaction, LogPosition position, long clockMs, TaskQueue dueWork) {
         this.transaction = transaction;
         this.position = position;
         this.clockMs = clockMs;

@@ -109,14 +109,14 @@ public final class OpenConversation {
         return first;
     }
 
-    void seal(Transaction transaction, DueWork dueWork) {
+    void seal(Transaction transaction, TaskQueue dueWork) {
         MessageRun.Builder sealed = run;
         if (sealed == null) {
             return;
         }
         transaction.put(Tables.MESSAGES, KeyCodec.numbered(conversation, runFirst), sealed.build());
         dueWork.putExpiries(conversation, runFirst, expiries);
-        dueWork.put(new Due(Due.Type.RETENTION, clockMs, conversation, runFirst));
+        dueWork.put(new ScheduledTask(ScheduledTask.Type.RETENTION, clockMs, conversation, runFirst));
         run = null;
         span = null;
         senders.clear();
@@ -125,7 +125,7 @@ public final class OpenConversation {
         lastSenderIndex = -1;
     }
 
-    void store(Transaction transaction, DueWork dueWork) {
+    void store(Transaction transaction, TaskQueue dueWork) {
         seal(transaction, dueWork);
         if (changed) {
             transaction.put(

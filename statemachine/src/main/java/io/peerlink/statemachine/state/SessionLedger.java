@@ -95,14 +95,14 @@ public final class SessionLedger {
     public record Recalled(RequestResult result, int checksum) {}
 
     /** Marks the session as used now, which postpones its being forgotten. */
-    public void reopen(long clockMs, DueWork dueWork) {
+    public void reopen(long clockMs, TaskQueue dueWork) {
         dueWork.delete(due());
         usedAtMs = clockMs;
         dueWork.put(due());
     }
 
     /** Like {@link #reopen}, unless the last use was noted a short while ago. */
-    public void use(long clockMs, DueWork dueWork) {
+    public void use(long clockMs, TaskQueue dueWork) {
         if (clockMs - usedAtMs >= USE_STEP_MS) {
             reopen(clockMs, dueWork);
         }
@@ -176,7 +176,7 @@ public final class SessionLedger {
     }
 
     /** Deletes everything about the incarnation. The ledger must not be used afterwards. */
-    long forget(DueWork dueWork) {
+    long forget(TaskQueue dueWork) {
         seal();
         dueWork.delete(due());
         long rows = deleteRows(lowestUnsettled, newestFirst(), Long.MAX_VALUE).rows();
@@ -268,7 +268,7 @@ public final class SessionLedger {
                 && sequence < row.lastNumber() + row.value().getChecksumsCount();
     }
 
-    private Due due() {
-        return new Due(Due.Type.INCARNATION, usedAtMs, peer, incarnation);
+    private ScheduledTask due() {
+        return new ScheduledTask(ScheduledTask.Type.INCARNATION, usedAtMs, peer, incarnation);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The incarnations that the entry being applied touches. Apply thread only. */
 public final class Sessions {
     private final Transaction transaction;
-    private final DueWork dueWork;
+    private final TaskQueue dueWork;
     private final SharedInboxCache sharedInboxes;
     private final boolean keepsNewest;
     private final TreeMap<String, TreeMap<Long, SessionLedger>> open = new TreeMap<>();
@@ -18,7 +18,7 @@ public final class Sessions {
     /**
      * @param keepsNewest whether the newest outcomes stay in the incarnation's row, while they are few
      */
-    Sessions(Transaction transaction, DueWork dueWork, SharedInboxCache sharedInboxes, boolean keepsNewest) {
+    Sessions(Transaction transaction, TaskQueue dueWork, SharedInboxCache sharedInboxes, boolean keepsNewest) {
         this.sharedInboxes = sharedInboxes;
         this.transaction = transaction;
         this.dueWork = dueWork;
@@ -48,7 +48,7 @@ public final class Sessions {
                 .build();
         transaction.put(Tables.INCARNATIONS, KeyCodec.numbered(peer, incarnation), fresh);
         sharedInboxes.invalidate(peer);
-        dueWork.put(new Due(Due.Type.INCARNATION, clockMs, peer, incarnation));
+        dueWork.put(new ScheduledTask(ScheduledTask.Type.INCARNATION, clockMs, peer, incarnation));
         SessionLedger ledger = new SessionLedger(transaction, peer, incarnation, fresh, keepsNewest);
         open.computeIfAbsent(peer, any -> new TreeMap<>()).put(incarnation, ledger);
         return ledger;

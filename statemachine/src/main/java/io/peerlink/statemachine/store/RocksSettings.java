@@ -80,7 +80,7 @@ final class RocksSettings implements AutoCloseable {
                 .setTargetFileSizeBase(64 * MIB)
                 .setMaxBytesForLevelBase(512 * MIB)
                 // The router reserves this much disk space. The default is 25 table files, 1,600 MiB.
-                .setMaxCompactionBytes(StoreUse.COMPACTION_BYTES_MAX)
+                .setMaxCompactionBytes(StoreUsage.COMPACTION_BYTES_MAX)
                 .setTableFormatConfig(tables);
     }
 

@@ -43,7 +43,7 @@ public final class RocksStore implements AutoCloseable {
     private final WriteOptions writeOptions;
     private final ReadOptions readOptions;
     private final RowCache cache = new RowCache();
-    private final LastNumbers lastNumbers = new LastNumbers();
+    private final LastKeyCache lastNumbers = new LastKeyCache();
     private final WriteBehind behind = new WriteBehind(this::write);
     private boolean closed;
 
@@ -192,10 +192,10 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /** What the database takes now. Any thread. */
-    public StoreUse use() {
+    public StoreUsage use() {
         lockOpen();
         try {
-            return new StoreUse(
+            return new StoreUsage(
                     total("rocksdb.live-sst-files-size"),
                     total("rocksdb.cur-size-all-mem-tables"),
                     total("rocksdb.estimate-table-readers-mem"),

@@ -32,7 +32,7 @@ final class RowCache {
     private final Map<ColumnFamily, Map<RowKey, MessageLite>> tables = new EnumMap<>(ColumnFamily.class);
 
     RowCache() {
-        KEPT.forEach(family -> tables.put(family, new LeastLatelyUsed<>(ROWS_PER_TABLE_MAX)));
+        KEPT.forEach(family -> tables.put(family, new LruCache<>(ROWS_PER_TABLE_MAX)));
     }
 
     /** The stored row, or null if it is not kept here. */

@@ -16,7 +16,7 @@ import org.rocksdb.ReadOptions;
 public final class Transaction implements Rows {
     private final RocksStore store;
     private final RowCache cache;
-    private final LastNumbers lastNumbers;
+    private final LastKeyCache lastNumbers;
     private final ReadOptions options;
     private final WriteBehind behind;
     /** Of this entry. */
@@ -27,7 +27,7 @@ public final class Transaction implements Rows {
     /** That of this entry, in order, once it is committed. */
     private Map<ColumnFamily, Change[]> changed = Map.of();
 
-    Transaction(RocksStore store, RowCache cache, LastNumbers lastNumbers, ReadOptions options, WriteBehind behind) {
+    Transaction(RocksStore store, RowCache cache, LastKeyCache lastNumbers, ReadOptions options, WriteBehind behind) {
         this.store = store;
         this.cache = cache;
         this.lastNumbers = lastNumbers;
@@ -134,7 +134,7 @@ public final class Transaction implements Rows {
 
     @Override
     public long lastNumber(Table<?> table, byte[] prefix) {
-        LastNumbers.Last known = lastNumbers.of(table.family(), prefix);
+        LastKeyCache.Last known = lastNumbers.of(table.family(), prefix);
         if (known != null && known.isExact()) {
             return known.number();
         }
@@ -145,7 +145,7 @@ public final class Transaction implements Rows {
 
     @Override
     public <V extends MessageLite> void scanFrom(Table<V> table, byte[] prefix, long first, Visitor<V> visitor) {
-        LastNumbers.Last known = lastNumbers.of(table.family(), prefix);
+        LastKeyCache.Last known = lastNumbers.of(table.family(), prefix);
         if (known != null && first > known.number()) {
             return;
         }

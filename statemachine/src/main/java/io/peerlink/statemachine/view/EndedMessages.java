@@ -1,7 +1,7 @@
 package io.peerlink.statemachine.view;
 
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ final class EndedMessages {
     }
 
     /** Endings of one conversation: complete from the first to the last sequence of the interval. */
-    private record Known(Interval covered, List<Endings.Ending> endings) {}
+    private record Known(Interval covered, List<UndeliveredRanges.Ending> endings) {}
 
     /** The parts of {@code first..last} that are still owed, ascending. */
     List<Interval> owed(String conversation, long first, long last) {
@@ -34,7 +34,7 @@ final class EndedMessages {
         while (from <= last) {
             Known portion = portion(conversation, from);
             long upTo = Math.min(last, portion.covered().last());
-            owed.addAll(Endings.subtract(from, upTo, portion.endings()));
+            owed.addAll(UndeliveredRanges.subtract(from, upTo, portion.endings()));
             from = upTo + 1;
         }
         return List.copyOf(owed);
@@ -43,7 +43,7 @@ final class EndedMessages {
     private Known portion(String conversation, long sequence) {
         Known portion = known.get(conversation);
         if (portion == null || !portion.covered().contains(sequence)) {
-            var endings = Endings.within(rows, conversation, peer, sequence, Interval.OPEN, PORTION);
+            var endings = UndeliveredRanges.within(rows, conversation, peer, sequence, Interval.OPEN, PORTION);
             long last = endings.size() < PORTION
                     ? Interval.OPEN
                     : endings.get(PORTION - 1).range().last();

@@ -4,10 +4,10 @@ import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.StateView.MessageStatus;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.StateView.RecipientView;
-import io.peerlink.statemachine.state.Endings;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class StatusReader {
     }
 
     private RecipientView recipient(String peer, long sentAtMs) {
-        var ending = Endings.covering(rows, conversation, peer, sequence);
+        var ending = UndeliveredRanges.covering(rows, conversation, peer, sequence);
         if (ending != null) {
             return new RecipientView(peer, state(ending.kind()), ending.atMs(), 0);
         }

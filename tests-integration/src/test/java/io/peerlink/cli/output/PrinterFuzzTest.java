@@ -37,7 +37,7 @@ final class PrinterFuzzTest {
         assertThat(safe.codePoints()).noneMatch(PrinterFuzzTest::isPowerful);
         assertThat(safe.codePointCount(0, safe.length())).isEqualTo(text.codePointCount(0, text.length()));
         assertThat(TerminalText.neutralise(safe)).isEqualTo(safe);
-        for (Happening happening : happenings(text)) {
+        for (OutputEvent happening : happenings(text)) {
             for (OutputFormat format : OutputFormat.values()) {
                 lines.clear();
                 new Printer(format, true, new Theme(Ansi.OFF), lines::add).print(happening);
@@ -68,9 +68,9 @@ final class PrinterFuzzTest {
         return lines.get(0);
     }
 
-    private static List<Happening> happenings(String text) {
+    private static List<OutputEvent> happenings(String text) {
         return List.of(
-                new Happening.Received(
+                new OutputEvent.Received(
                         ID,
                         text,
                         Optional.of(text),
@@ -78,7 +78,7 @@ final class PrinterFuzzTest {
                         Encryption.NONE,
                         false,
                         new Body(text, text, Optional.empty())),
-                new Happening.Received(
+                new OutputEvent.Received(
                         ID,
                         text,
                         Optional.empty(),
@@ -86,15 +86,15 @@ final class PrinterFuzzTest {
                         Encryption.KEY_CHANGED,
                         false,
                         new Body(text, text, Optional.empty())),
-                new Happening.KeyAccepted(text, text),
-                new Happening.Sent(ID, text, 1),
-                new Happening.StateChanged(ID, Receipt.Kind.READ, text, Instant.EPOCH),
-                new Happening.Registered(text),
-                new Happening.GroupCreated(text),
-                new Happening.Joined(text),
-                new Happening.Left(text),
-                new Happening.MarkedRead(text),
-                new Happening.Failed(new Failure(ExitCode.FAILED, text, text, text)));
+                new OutputEvent.KeyAccepted(text, text),
+                new OutputEvent.Sent(ID, text, 1),
+                new OutputEvent.StateChanged(ID, Receipt.Kind.READ, text, Instant.EPOCH),
+                new OutputEvent.Registered(text),
+                new OutputEvent.GroupCreated(text),
+                new OutputEvent.Joined(text),
+                new OutputEvent.Left(text),
+                new OutputEvent.MarkedRead(text),
+                new OutputEvent.Failed(new Failure(ExitCode.FAILED, text, text, text)));
     }
 
     private static boolean isPowerful(int codePoint) {

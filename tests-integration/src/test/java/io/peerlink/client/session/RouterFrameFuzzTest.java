@@ -13,7 +13,7 @@ import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.SubscribeOptions;
-import io.peerlink.client.callback.SerialLane;
+import io.peerlink.client.callback.SerialExecutor;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.client.inbox.Inbox;
 import io.peerlink.client.inbox.InboxHost;
@@ -49,7 +49,7 @@ final class RouterFrameFuzzTest {
             ManagedChannelBuilder.forTarget("127.0.0.1:1").usePlaintext().build();
 
     private final ScheduledExecutorService threads = Executors.newSingleThreadScheduledExecutor();
-    private final SerialLane lane = new SerialLane(Runnable::run);
+    private final SerialExecutor lane = new SerialExecutor(Runnable::run);
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private long shown;

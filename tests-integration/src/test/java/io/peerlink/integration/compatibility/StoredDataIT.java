@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Today's router and SDK open the files that the release wrote in {@link StoredDataFixture}. */
-@Tag("company")
+@Tag("parallel")
 final class StoredDataIT {
     private static final Path DISTRIBUTION = Checkout.root().resolve("bin/target/dist");
 

@@ -5,12 +5,12 @@ import io.peerlink.server.LeaderDuties;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
-import io.peerlink.server.edge.ClientLimits;
-import io.peerlink.server.edge.EdgeContext;
-import io.peerlink.server.edge.FreeSpace;
-import io.peerlink.server.edge.Leadership;
-import io.peerlink.server.edge.PeerServices;
-import io.peerlink.server.edge.SessionRegistry;
+import io.peerlink.server.edge.grpc.PeerServices;
+import io.peerlink.server.edge.limits.ClientLimits;
+import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.metrics.EdgeMeters;
 import io.peerlink.server.submit.CommandBatcher;
@@ -45,7 +45,7 @@ final class VirtualRouter {
         process.loop(batcher::appendNext);
         Dispatcher dispatcher = new Dispatcher(replica, process.pool("pump"));
         Ticker ticker = new Ticker(batcher, config, process.thread("tick"));
-        Leadership leadership = new Leadership(replica::otherLeaderAddress, scheduler::nanoTime);
+        LeaderGate leadership = new LeaderGate(replica::otherLeaderAddress, scheduler::nanoTime);
         sessions = new SessionRegistry(config.limits(), scheduler.random());
         EdgeContext context = new EdgeContext(
                 config,

@@ -25,7 +25,7 @@ final class ArchitectureTest {
                 .contains(
                         "io.peerlink.statemachine.apply",
                         "io.peerlink.client.session",
-                        "io.peerlink.server.raft",
+                        "io.peerlink.server.raft.node",
                         "io.peerlink.cli.shell");
     }
 
@@ -128,6 +128,7 @@ final class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackages(
                         "io.peerlink.server.edge..",
+                        "io.peerlink.server.cluster..",
                         "io.peerlink.server.tls..",
                         "io.peerlink.client.session..",
                         "io.peerlink.client.admin..",
@@ -175,7 +176,7 @@ final class ArchitectureTest {
 
     @Test
     void oneMapperTurnsProtocolRequestsIntoCommands() {
-        // RequestForm and CommandWriter are the mapper's parts for requests. The session counts what a command the
+        // RequestMapper and CommandWriter are the mapper's parts for requests. The session counts what a command the
         // mapper
         // made asks for.
         check(noClasses()
@@ -183,7 +184,7 @@ final class ArchitectureTest {
                 .resideInAPackage("io.peerlink.server.edge..")
                 .and()
                 .haveNameNotMatching(
-                        ".*\\.edge\\.(FrameMapper|RequestForm|GroupChangeForm|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
+                        ".*\\.edge\\.\\w+\\.(FrameMapper|RequestMapper|GroupChangeMapper|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.peerlink.log.."));
@@ -208,10 +209,7 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.peerlink.server.metrics..",
-                        "io.peerlink.server.health..",
-                        "io.peerlink.server.http..",
-                        "com.sun.net.httpserver.."));
+                        "io.peerlink.server.metrics..", "io.peerlink.server.monitoring..", "com.sun.net.httpserver.."));
     }
 
     @Test
@@ -263,7 +261,7 @@ final class ArchitectureTest {
                         "io.peerlink.server..",
                         "io.peerlink.cli..")
                 .should()
-                .haveNameMatching(".*(Manager|Helper|Utils?|Impl)")
+                .haveNameMatching(".*((?<!Trust)Manager|Helper|Utils?|Impl)")
                 .orShould()
                 .haveNameMatching(".*\\.Abstract[A-Z].*"));
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code tests-integration/torture --plant NAME}.
  */
 @Tag("torture")
+@Tag("long")
 final class PlantIT {
     private static final long SEED = 20261122;
 

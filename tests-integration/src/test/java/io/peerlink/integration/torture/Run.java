@@ -3,12 +3,12 @@ package io.peerlink.integration.torture;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.OperatorEntry;
-import io.peerlink.cli.local.RouterPlace;
+import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.integration.torture.check.Checker;
 import io.peerlink.integration.torture.check.Verdict;
 import io.peerlink.integration.torture.client.ClientSettings;
-import io.peerlink.integration.torture.ground.Ground;
+import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
 import io.peerlink.integration.torture.history.Kind;
@@ -47,7 +47,7 @@ final class Run implements AutoCloseable {
 
     private final RunPlan plan;
     private final HistoryWriter history;
-    private final Ground ground;
+    private final Environment ground;
     private final LocalCluster cluster;
     private final ClientProcesses clients;
     private final Proxies proxies;
@@ -58,7 +58,7 @@ final class Run implements AutoCloseable {
     Run(RunPlan plan) {
         this.plan = plan;
         Path directory = plan.directory();
-        ground = Ground.lay(FaultCatalogue.needs(plan.faults()), plan.routers(), directory);
+        ground = Environment.lay(FaultCatalogue.needs(plan.faults()), plan.routers(), directory);
         cluster = LocalCluster.prepare(plan.home(), ground.clusterDirectory(), places(plan, ground), CONFIG)
                 .operatedBy(Members.OPERATOR);
         history = new HistoryWriter(directory.resolve("nemesis.history"));
@@ -78,8 +78,8 @@ final class Run implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(onExit);
     }
 
-    private static List<RouterPlace> places(RunPlan plan, Ground ground) {
-        List<RouterPlace> places = new ArrayList<>();
+    private static List<RouterPlacement> places(RunPlan plan, Environment ground) {
+        List<RouterPlacement> places = new ArrayList<>();
         for (int i = 0; i < plan.routers(); i++) {
             List<String> options = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"));
             List<Path> rules = new ArrayList<>(ground.routerRules());

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A minute and a half of faults, each of another kind until all had their turn, in an order that a printed seed decides; and one fault that
- * found a leader standing still, both at once.
+ * Runs the torture harness without planted bugs. The long run injects every fault that needs no privileges, in an order
+ * that the printed seed decides.
  */
 @Tag("torture")
 final class TortureIT {
@@ -44,6 +44,7 @@ final class TortureIT {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("long")
     void aMixOfFaultsBreaksNoPromise() {
         Trial trial = endured(TIME, Long.getLong("torture.seed", System.currentTimeMillis() % 1_000_000), FAULTS);
         assertThat(trial.verdict().line())
@@ -52,7 +53,14 @@ final class TortureIT {
         trial.deleteFiles();
     }
 
-    /** A mix rarely brings it about: every client waits for entries that a majority has and the leader does not know of. */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void aShortRunOfCommonFaultsBreaksNoPromise() {
+        List<String> faults = List.of("kill-leader", "kill-client", "pause-leader", "reset-connections");
+        endured(Duration.ofSeconds(15), Long.getLong("torture.seed", 1), faults).deleteFiles();
+    }
+
+    /** Every client waits for entries that a majority has stored without the leader knowing. The mix rarely causes this. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aLeaderThatMissesAnswersGoesOn() {

@@ -128,7 +128,7 @@ final class CredentialsTest {
                 Duration.ofDays(1),
                 false);
         String pem = Files.readString(made.resolve("router.pem"));
-        assertThat(NamedHost.missing(Credentials.certificates(pem, made)[0], host)
+        assertThat(HostnameMatcher.missing(Credentials.certificates(pem, made)[0], host)
                         .isEmpty())
                 .isEqualTo(named);
     }

@@ -1,8 +1,8 @@
 package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.torture.ground.Clocks;
-import io.peerlink.integration.torture.ground.Ground.Need;
+import io.peerlink.integration.torture.environment.Clocks;
+import io.peerlink.integration.torture.environment.Environment.Need;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

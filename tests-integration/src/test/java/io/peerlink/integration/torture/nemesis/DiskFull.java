@@ -1,8 +1,8 @@
 package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.torture.ground.Command;
-import io.peerlink.integration.torture.ground.Disk;
+import io.peerlink.integration.torture.environment.Command;
+import io.peerlink.integration.torture.environment.Disk;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.peerlink.integration.torture.nemesis;
 
-import io.peerlink.integration.torture.ground.Ground.Need;
+import io.peerlink.integration.torture.environment.Environment.Need;
 import io.peerlink.integration.torture.nemesis.KillRouters.Victims;
 import io.peerlink.integration.torture.nemesis.NetworkFault.Trouble;
 import io.peerlink.integration.torture.nemesis.ProxyFault.Effect;

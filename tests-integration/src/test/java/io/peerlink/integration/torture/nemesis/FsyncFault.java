@@ -1,7 +1,7 @@
 package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.torture.ground.Command;
+import io.peerlink.integration.torture.environment.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.torture.ground.Ground.Need;
-import io.peerlink.integration.torture.ground.Network;
+import io.peerlink.integration.torture.environment.Environment.Need;
+import io.peerlink.integration.torture.environment.Network;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.torture.ground.Disk;
-import io.peerlink.integration.torture.ground.Ground.Need;
-import io.peerlink.integration.torture.ground.Papers;
+import io.peerlink.integration.torture.environment.Disk;
+import io.peerlink.integration.torture.environment.Environment.Need;
+import io.peerlink.integration.torture.environment.RouterFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ final class PowerCut implements Fault {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Papers.copy(cluster, papers);
+        RouterFiles.copy(cluster, papers);
         stage.ground().disk().cutPower(stage.cluster().routers().get(0).config());
         dark = true;
     }
@@ -57,8 +57,8 @@ final class PowerCut implements Fault {
         dark = false;
         Disk disk = stage.ground().disk();
         disk.restorePower();
-        Papers.copy(papers, stage.cluster().directory());
-        Papers.delete(papers);
+        RouterFiles.copy(papers, stage.cluster().directory());
+        RouterFiles.delete(papers);
         stage.cluster().start();
     }
 }

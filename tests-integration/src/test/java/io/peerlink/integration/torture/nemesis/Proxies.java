@@ -2,8 +2,8 @@ package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.torture.ground.Ground;
-import io.peerlink.integration.torture.ground.Ground.Need;
+import io.peerlink.integration.torture.environment.Environment;
+import io.peerlink.integration.torture.environment.Environment.Need;
 import io.peerlink.integration.torture.proxy.ProxyMain;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class Proxies implements AutoCloseable {
     }
 
     /** Prepares them; starts nothing. */
-    public Proxies(Ground ground, LocalCluster cluster, Path log, long seed) {
+    public Proxies(Environment ground, LocalCluster cluster, Path log, long seed) {
         if (ground.obstacle(Need.PROXY).isPresent()) {
             return;
         }
@@ -43,7 +43,7 @@ public final class Proxies implements AutoCloseable {
     }
 
     private static String relay(Line line, String known) {
-        return line.word() + "=" + known + "=" + Ground.BOUND_HOST + known.substring(known.lastIndexOf(':'));
+        return line.word() + "=" + known + "=" + Environment.BOUND_HOST + known.substring(known.lastIndexOf(':'));
     }
 
     /** Starts all; routers cannot be reached before. */

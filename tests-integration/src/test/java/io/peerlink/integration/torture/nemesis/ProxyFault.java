@@ -1,6 +1,6 @@
 package io.peerlink.integration.torture.nemesis;
 
-import io.peerlink.integration.torture.ground.Ground.Need;
+import io.peerlink.integration.torture.environment.Environment.Need;
 import io.peerlink.integration.torture.nemesis.Proxies.Line;
 import java.time.Duration;
 import java.util.Locale;

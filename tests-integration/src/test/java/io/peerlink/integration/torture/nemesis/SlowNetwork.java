@@ -1,7 +1,7 @@
 package io.peerlink.integration.torture.nemesis;
 
-import io.peerlink.integration.torture.ground.Ground.Need;
-import io.peerlink.integration.torture.ground.Network;
+import io.peerlink.integration.torture.environment.Environment.Need;
+import io.peerlink.integration.torture.environment.Network;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

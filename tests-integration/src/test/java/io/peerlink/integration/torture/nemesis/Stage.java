@@ -2,7 +2,7 @@ package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.torture.ground.Ground;
+import io.peerlink.integration.torture.environment.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Random;
  * @param ground what both stand on
  * @param proxies between clients and routers, and between routers
  */
-public record Stage(LocalCluster cluster, ClientProcesses clients, Ground ground, Proxies proxies) {
+public record Stage(LocalCluster cluster, ClientProcesses clients, Environment ground, Proxies proxies) {
     /** Until a cluster that is whole again must serve. */
     public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
 

@@ -1,7 +1,7 @@
 package io.peerlink.integration.torture.nemesis;
 
 import io.peerlink.cli.local.LocalRouter;
-import io.peerlink.integration.torture.ground.Papers;
+import io.peerlink.integration.torture.environment.RouterFiles;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
@@ -30,7 +30,7 @@ final class WipedRouter implements Fault {
     public void inject(Stage stage, Random random) {
         LocalRouter lost = stage.someFollower(random);
         lost.kill();
-        Papers.delete(lost.data());
+        RouterFiles.delete(lost.data());
         lost.start();
         if (lost.exitStatus() != START_REFUSED) {
             throw new IllegalStateException("wiped router " + lost.id() + " ended with " + lost.exitStatus()

@@ -1,0 +1,109 @@
+package io.peerlink.cli.bench.load;
+
+import io.peerlink.cli.bench.support.BenchEnvironment;
+import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.Table;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.HdrHistogram.Histogram;
+
+/**
+ * A load run's outcome, for people.
+ *
+ * @param plan what was asked for
+ * @param result what was measured
+ * @param environment what it was measured on
+ */
+public record LoadReport(Workload plan, LoadBench.Result result, BenchEnvironment environment) {
+    private static final List<String> TIMED = List.of("ms until", "a second", "p50", "p90", "p99", "p99.9", "max");
+
+    Figures figures() {
+        return Figures.of(plan, result, environment);
+    }
+
+    LoadPlot.Picture picture() {
+        Map<String, Histogram> micros = new LinkedHashMap<>();
+        micros.put("until acknowledged", result.acknowledgedMicros());
+        if (plan.shape().readsAlong()) {
+            micros.put("until delivered", result.micros());
+        }
+        return new LoadPlot.Picture(
+                plan.shape().name().toLowerCase(Locale.ROOT),
+                micros,
+                plan.shape().readsAlong() ? "deliveries" : "sends",
+                result.perSecond());
+    }
+
+    /** With ratios if there is something {@code earlier} to compare with. */
+    void print(Printer printer, Optional<Figures> earlier) {
+        printer.note(environment.line());
+        printer.print(times(timed()));
+        if (!result.routers().isEmpty()) {
+            printer.print(new Table(List.of("router", "processors", "memory mb"), used()));
+        }
+        printer.note(String.format(
+                Locale.ROOT,
+                "acknowledged %,d, delivered %,d, lost %,d, doubled %,d, errors %,d, held back %,d",
+                result.acknowledged(),
+                result.delivered(),
+                result.lost(),
+                result.doubled(),
+                result.errors(),
+                result.heldBack()));
+        result.routers().stream()
+                .filter(router -> !router.isWhole())
+                .forEach(router ->
+                        printer.note("router " + router.id() + " ended meanwhile: the figures are of the others"));
+        if (result.micros().getTotalCount() == 0) {
+            printer.note("nothing that was due in the measured time came to its end: measure for longer (--duration)");
+        }
+        earlier.ifPresent(before -> figures().compare(printer, before));
+    }
+
+    /** A table of what {@link #row} makes. */
+    public static Table times(List<List<Object>> rows) {
+        return new Table(TIMED, rows);
+    }
+
+    private List<List<Object>> timed() {
+        List<List<Object>> rows = new ArrayList<>();
+        rows.add(row("acknowledged", result.acknowledgedRate(), result.acknowledgedMicros()));
+        if (plan.shape().readsAlong()) {
+            rows.add(row("delivered", result.rate(), result.micros()));
+        }
+        return rows;
+    }
+
+    /** How often a second something happened, and percentiles of how long it took. */
+    public static List<Object> row(String until, double rate, Histogram micros) {
+        if (micros.getTotalCount() == 0) {
+            return List.of(until, String.format(Locale.ROOT, "%,.0f", rate), "none", "none", "none", "none", "none");
+        }
+        return List.of(
+                until,
+                String.format(Locale.ROOT, "%,.0f", rate),
+                millis(micros.getValueAtPercentile(50)),
+                millis(micros.getValueAtPercentile(90)),
+                millis(micros.getValueAtPercentile(99)),
+                millis(micros.getValueAtPercentile(99.9)),
+                millis(micros.getMaxValue()));
+    }
+
+    private static String millis(long micros) {
+        return String.format(Locale.ROOT, "%.2f", micros / 1e3);
+    }
+
+    private List<List<Object>> used() {
+        double measuredMs = plan.time().toMillis();
+        return result.routers().stream()
+                .map(use -> List.<Object>of(
+                        use.id(),
+                        String.format(Locale.ROOT, "%.2f", use.cpuMs() / measuredMs),
+                        use.residentMb().isPresent() ? use.residentMb().getAsLong() : "unknown"))
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package io.peerlink.cli.bench.support;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What figures depend on beside PeerLink. Told with them, because without it they mean nothing.
+ *
+ * @param version of PeerLink
+ * @param processors of this machine, for the load and, if they are ours, the routers
+ * @param os name, release and architecture
+ * @param java version of the virtual machine that makes the load
+ * @param tls whether the load comes by TLS
+ * @param sync of the routers' disk; empty if the routers are not ours
+ */
+public record BenchEnvironment(
+        String version, int processors, String os, String java, boolean tls, Optional<SyncLatency> sync) {
+    public static BenchEnvironment here(String version, boolean tls, Optional<SyncLatency> sync) {
+        return new BenchEnvironment(
+                version,
+                Runtime.getRuntime().availableProcessors(),
+                String.join(
+                        " ",
+                        System.getProperty("os.name"),
+                        System.getProperty("os.version"),
+                        System.getProperty("os.arch")),
+                System.getProperty("java.vm.version"),
+                tls,
+                sync);
+    }
+
+    /** One line for people. */
+    public String line() {
+        return version + " on " + processors + " processors, " + os + ", Java " + java + ", " + (tls ? "by TLS, " : "")
+                + sync.map(BenchEnvironment::disk)
+                        .orElse("routers elsewhere; acknowledged means: synced on a majority of them");
+    }
+
+    private static String disk(SyncLatency sync) {
+        return sync.inMemory()
+                ? "NO DISK: the routers' data is in memory, so nothing is synced. Choose another directory:"
+                        + " PEERLINK_JAVA_OPTS=-Djava.io.tmpdir=DIR"
+                : String.format(
+                        Locale.ROOT,
+                        "a disk that syncs 4 KiB in %.2f ms (p50), %.2f ms (p99); acknowledged means: synced on a majority",
+                        sync.p50Micros() / 1e3,
+                        sync.p99Micros() / 1e3);
+    }
+}

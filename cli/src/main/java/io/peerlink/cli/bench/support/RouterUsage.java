@@ -1,0 +1,48 @@
+package io.peerlink.cli.bench.support;
+
+import io.peerlink.cli.local.LocalRouter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * What a router's process has used.
+ *
+ * @param id the router
+ * @param pid its process; 0: it has ended, or is another one than before
+ * @param cpuMs processor time since its start, in milliseconds
+ * @param residentMb memory it occupies, in megabytes; empty where /proc is missing
+ */
+public record RouterUsage(String id, long pid, long cpuMs, OptionalLong residentMb) {
+    public static RouterUsage of(LocalRouter router) {
+        long cpu = ProcessHandle.of(router.pid())
+                .flatMap(process -> process.info().totalCpuDuration())
+                .map(Duration::toMillis)
+                .orElse(0L);
+        return new RouterUsage(router.id(), router.isRunning() ? router.pid() : 0, cpu, resident(router.pid()));
+    }
+
+    private static OptionalLong resident(long pid) {
+        try (Stream<String> lines = Files.lines(Path.of("/proc", Long.toString(pid), "status"))) {
+            return lines.filter(line -> line.startsWith("VmRSS:"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024 / 1_000_000)
+                    .findFirst();
+        } catch (IOException e) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** The same router with the processor time since {@code before}. */
+    public RouterUsage since(RouterUsage before) {
+        boolean same = pid != 0 && pid == before.pid;
+        return new RouterUsage(id, same ? pid : 0, same ? cpuMs - before.cpuMs : 0, residentMb);
+    }
+
+    /** Whether it was there all the time: two routers alone carry more. */
+    public boolean isWhole() {
+        return pid != 0;
+    }
+}

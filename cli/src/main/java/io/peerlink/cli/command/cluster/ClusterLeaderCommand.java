@@ -1,0 +1,103 @@
+package io.peerlink.cli.command.cluster;
+
+import io.peerlink.cli.CliException;
+import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.output.OutputFormat;
+import io.peerlink.cli.output.Table;
+import io.peerlink.cli.output.TerminalText;
+import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.admin.ClusterClient;
+import io.peerlink.client.admin.Leadership;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code peerlink cluster leader}. */
+@Command(name = "leader", header = "Print the leader's router id.")
+final class ClusterLeaderCommand implements Callable<Integer> {
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+    private static final long POLL_MS = 100;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Option(names = "--wait", paramLabel = "TIME", description = "wait until a leader takes sessions")
+    private @Nullable Duration wait;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
+        long deadline = System.nanoTime() + (wait == null ? 0 : wait.toNanos());
+        try (ClusterClient cluster = new ClusterClient(CALL_LIMIT, options.trust())) {
+            while (true) {
+                Optional<String> leader = leading(cluster, options.servers());
+                if (leader.isPresent()) {
+                    tell(leader.get(), options);
+                    return ExitCode.OK.number();
+                }
+                if (System.nanoTime() >= deadline) {
+                    throw new CliException(
+                            ExitCode.UNAVAILABLE,
+                            "UNAVAILABLE",
+                            "no router of " + String.join(",", options.servers()) + " leads",
+                            "peerlink cluster status tells how they are");
+                }
+                Thread.sleep(POLL_MS);
+            }
+        }
+    }
+
+    /** A bare id, which scripts put into other commands, unless they ask for JSON. */
+    private static void tell(String leader, CommonOptions options) {
+        if (options.format() == OutputFormat.JSON) {
+            options.printer().print(new Table(List.of("leader"), List.of(List.of(leader))));
+        } else {
+            System.out.println(TerminalText.neutralise(leader));
+        }
+    }
+
+    /** The id of the router that takes sessions. Advertised addresses are tried only if no given server leads. */
+    private static Optional<String> leading(ClusterClient cluster, List<String> servers) {
+        Set<String> answered = new HashSet<>();
+        Set<Leadership.Leader> named = new LinkedHashSet<>();
+        for (String server : servers) {
+            Leadership router = ask(cluster, server, named.isEmpty()).orElse(null);
+            if (router != null) {
+                if (router.ready()) {
+                    return Optional.of(router.routerId());
+                }
+                answered.add(router.routerId());
+                router.leader().ifPresent(named::add);
+            }
+        }
+        return named.stream()
+                .filter(leader -> !answered.contains(leader.routerId()))
+                .flatMap(leader -> ask(cluster, leader.address(), true).stream())
+                .filter(Leadership::ready)
+                .map(Leadership::routerId)
+                .findFirst();
+    }
+
+    /** @param mustBeTrusted whether an untrusted router fails the command instead of being skipped */
+    private static Optional<Leadership> ask(ClusterClient cluster, String server, boolean mustBeTrusted) {
+        try {
+            return Optional.of(cluster.leadership(server));
+        } catch (PeerLinkException e) {
+            if (mustBeTrusted && e.code().isDistrust()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}

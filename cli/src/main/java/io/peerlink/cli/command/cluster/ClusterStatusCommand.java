@@ -1,0 +1,166 @@
+package io.peerlink.cli.command.cluster;
+
+import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.command.cluster.ClusterScanner.Stop;
+import io.peerlink.cli.output.OutputFormat;
+import io.peerlink.cli.output.Table;
+import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.admin.ClusterClient;
+import io.peerlink.client.admin.LogFormats;
+import io.peerlink.client.admin.RouterInfo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code peerlink cluster status}. */
+@Command(
+        name = "status",
+        header = "Role, term, log position, room on disk and sessions of each router.",
+        description = {
+            "Asks every router in --servers, and those that they know of. The leader is marked with *. Lag counts",
+            "log entries that the leader has committed and the router has not applied. Exits with 5 if none leads.",
+            "Format is the log format in force, and max_format the highest one that the router supports.",
+            "With --digest, content leaves out what a router stores for itself: it stays as it is while no peer does anything."
+        })
+final class ClusterStatusCommand implements Callable<Integer> {
+    private static final List<String> COLUMNS = List.of(
+            "address",
+            "router",
+            "role",
+            "term",
+            "committed",
+            "applied",
+            "lag",
+            "checkpoint",
+            "sessions",
+            "disk_free_mb",
+            "version",
+            "digest");
+    /** Last, so that every other column keeps its position. */
+    private static final List<String> FORMAT_COLUMNS = List.of("format", "max_format");
+
+    private static final String CONTENT = "content";
+    private static final int DIGEST_CHARACTERS = 16;
+    private static final long MB = 1_000_000;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Option(names = "--digest", description = "also hash the whole state, to compare routers")
+    private boolean digest;
+
+    @Option(names = "--watch", description = "look again every --interval until interrupted")
+    private boolean watch;
+
+    @Option(
+            names = "--interval",
+            paramLabel = "TIME",
+            defaultValue = "2s",
+            description = "time between two looks (default: ${DEFAULT-VALUE})")
+    private Duration interval = Duration.ofSeconds(2);
+
+    @Override
+    public Integer call() throws InterruptedException {
+        CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
+        while (true) {
+            boolean led = look(options);
+            // Who reads from a pipe may have seen enough.
+            if (!watch || System.out.checkError()) {
+                return led ? ExitCode.OK.number() : ExitCode.UNAVAILABLE.number();
+            }
+            Thread.sleep(Math.max(100, interval.toMillis()));
+        }
+    }
+
+    private boolean look(CommonOptions options) {
+        try (ClusterClient cluster = options.cluster()) {
+            List<Stop> stops =
+                    ClusterScanner.of(digest ? cluster::routerWithDigest : cluster::router, options.servers());
+            Optional<RouterInfo> leader = ClusterScanner.leader(stops);
+            List<String> columns = new ArrayList<>(COLUMNS);
+            if (digest) {
+                columns.add(CONTENT);
+            }
+            List<List<Object>> rows = new ArrayList<>();
+            for (Stop stop : stops) {
+                List<Object> row = new ArrayList<>(row(stop, leader, columns.size(), options.format()));
+                row.addAll(formats(cluster, stop));
+                rows.add(row);
+            }
+            columns.addAll(FORMAT_COLUMNS);
+            Table table = new Table(columns, rows);
+            if (watch && options.format() == OutputFormat.TABLE) {
+                options.theme().clearScreen().ifPresent(System.out::print);
+            }
+            options.printer().print(table);
+            return leader.isPresent();
+        }
+    }
+
+    private static List<Object> formats(ClusterClient cluster, Stop stop) {
+        List<Object> unknown = List.of(Table.NOT_KNOWN, Table.NOT_KNOWN);
+        if (stop.info().isEmpty()) {
+            return unknown;
+        }
+        try {
+            LogFormats formats = cluster.logFormats(stop.address());
+            return List.of(formats.inForce(), formats.supported());
+        } catch (PeerLinkException stoppedMeanwhile) {
+            return unknown;
+        }
+    }
+
+    private static List<Object> row(Stop stop, Optional<RouterInfo> leader, int columns, OutputFormat format) {
+        if (stop.info().isEmpty()) {
+            Object[] row = new Object[columns];
+            Arrays.fill(row, Table.NOT_KNOWN);
+            row[0] = stop.address();
+            row[1] = stop.routerId().isEmpty() ? Table.NOT_KNOWN : stop.routerId();
+            row[2] = stop.silence();
+            row[row.length - 1] = stop.failure();
+            return Collections.unmodifiableList(Arrays.asList(row));
+        }
+        RouterInfo router = stop.info().get();
+        List<Object> row = List.of(
+                stop.address(),
+                router.routerId(),
+                role(router, format),
+                router.term(),
+                router.log().committed(),
+                router.log().applied(),
+                leader.<Object>map(leading -> Math.max(
+                                0, leading.log().committed() - router.log().applied()))
+                        .orElse(Table.NOT_KNOWN),
+                router.log().checkpoint(),
+                router.sessions(),
+                router.disk().free() / MB,
+                router.version(),
+                router.digest()
+                        .<Object>map(found -> found.index() + ":" + found.hex().substring(0, DIGEST_CHARACTERS))
+                        .orElse(Table.NOT_KNOWN),
+                router.digest()
+                        .<Object>map(found -> found.content().substring(0, DIGEST_CHARACTERS))
+                        .orElse(Table.NOT_KNOWN));
+        return row.subList(0, columns);
+    }
+
+    /** As people know it; for them the leader is marked. */
+    static String role(RouterInfo router, OutputFormat format) {
+        if (router.role() != RouterInfo.Role.LEADER) {
+            return router.role().name();
+        }
+        String leader = format == OutputFormat.JSON ? "LEADER" : "*LEADER";
+        return router.ready() ? leader : "LEADER (starting)";
+    }
+}

@@ -1,5 +1,0 @@
-/** One-shot commands, one class each. */
-@NullMarked
-package io.peerlink.cli.command;
-
-import org.jspecify.annotations.NullMarked;

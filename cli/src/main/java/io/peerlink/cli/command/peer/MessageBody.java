@@ -1,0 +1,83 @@
+package io.peerlink.cli.command.peer;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.peerlink.cli.CliException;
+import io.peerlink.cli.ExitCode;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.text.UserText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Turns what {@code peerlink send} was given into a message whose content type is true. */
+final class MessageBody {
+    private static final String BINARY = "application/octet-stream";
+    private static final Pattern DECLARES_UTF_8 = Pattern.compile("(?i)^$|charset=\"?utf-?8");
+    /** Text has no control characters other than BEL to CR, the DOS end-of-file mark and ESC. */
+    private static final Pattern NOT_TEXT = Pattern.compile("[\\x00-\\x06\\x0E-\\x19\\x1C-\\x1F]");
+
+    private MessageBody() {}
+
+    /**
+     * @param source the name of the file or stream in messages
+     * @param contentType the type that the user gave; the bytes are sent unchanged unless it declares UTF-8
+     */
+    static OutgoingMessage ofBytes(String to, byte[] bytes, String source, @Nullable String contentType) {
+        if (contentType != null && !DECLARES_UTF_8.matcher(contentType).find()) {
+            return OutgoingMessage.bytes(to, bytes, contentType);
+        }
+        UserText text = UserText.decode(bytes);
+        if (contentType == null && isBinary(text)) {
+            return OutgoingMessage.bytes(to, bytes, BINARY);
+        }
+        if (text.malformedLine().isPresent()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "USAGE",
+                    source + ": line " + text.malformedLine().getAsInt() + " " + text.notValid(),
+                    "convert it (iconv -f WINDOWS-1252 -t UTF-8), or send the bytes unchanged with --content-type "
+                            + BINARY);
+        }
+        return ofText(to, text.content(), contentType);
+    }
+
+    /** Binary data can look like UTF-16, so only a byte order mark followed by valid text is converted. */
+    private static boolean isBinary(UserText text) {
+        boolean valid = text.malformedLine().isEmpty();
+        boolean controls = NOT_TEXT.matcher(text.content()).find();
+        if (text.charset().equals(UTF_8)) {
+            return valid ? text.content().indexOf(0) >= 0 : controls;
+        }
+        return !text.byteOrderMark() || !valid || controls;
+    }
+
+    static OutgoingMessage ofArguments(String to, String text, @Nullable String contentType) {
+        if (text.indexOf(UserText.REPLACEMENT) >= 0 && !commandLineHoldsReplacement()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "USAGE",
+                    "the text is not valid " + System.getProperty("native.encoding") + ", the encoding of this locale",
+                    "set the terminal and the locale to the same encoding, or pipe UTF-8 into: send TO -");
+        }
+        return ofText(to, text, contentType);
+    }
+
+    /** The JVM replaces malformed bytes in arguments with U+FFFD. Linux shows whether the user passed that character. */
+    private static boolean commandLineHoldsReplacement() {
+        try {
+            String encoded = new String(String.valueOf(UserText.REPLACEMENT).getBytes(UTF_8), ISO_8859_1);
+            return Files.readString(Path.of("/proc/self/cmdline"), ISO_8859_1).contains(encoded);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static OutgoingMessage ofText(String to, String text, @Nullable String contentType) {
+        return OutgoingMessage.bytes(
+                to, text.getBytes(UTF_8), contentType == null ? OutgoingMessage.TEXT : contentType);
+    }
+}

@@ -1,0 +1,95 @@
+package io.peerlink.cli.output;
+
+import io.peerlink.cli.Failure;
+import io.peerlink.client.Encryption;
+import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.Receipt;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Something that a user is told while it happens. */
+public sealed interface OutputEvent {
+    /**
+     * A message came in.
+     *
+     * @param again whether it is known that it was here before
+     */
+    record Received(
+            MessageId id,
+            String sender,
+            Optional<String> group,
+            Instant sentAt,
+            Encryption encryption,
+            boolean again,
+            Body body)
+            implements OutputEvent {
+        public static Received of(IncomingMessage message) {
+            return new Received(
+                    message.id(),
+                    message.from(),
+                    message.group(),
+                    message.sentAt(),
+                    message.encryption(),
+                    message.redelivered(),
+                    Body.of(message));
+        }
+    }
+
+    /** A message of ours is safe on a majority. */
+    record Sent(MessageId id, String to, int recipients) implements OutputEvent {}
+
+    /**
+     * One recipient's state of one message of ours changed.
+     *
+     * @param which tells people which messages it is about, as in " (bob/7)"; empty if they cannot but know
+     */
+    record StateChanged(MessageId id, Receipt.Kind kind, String peer, Instant at, String which) implements OutputEvent {
+        /** About the message that was just sent. */
+        public StateChanged(MessageId id, Receipt.Kind kind, String peer, Instant at) {
+            this(id, kind, peer, at, "");
+        }
+    }
+
+    record Registered(String name) implements OutputEvent {}
+
+    record GroupCreated(String group) implements OutputEvent {}
+
+    record Joined(String group) implements OutputEvent {}
+
+    record Left(String group) implements OutputEvent {}
+
+    /**
+     * Something was done to a group or a peer.
+     *
+     * @param what past tense, as in "invited"
+     * @param whom a peer; empty if it is about the group as a whole
+     * @param group empty if it is about a peer alone
+     */
+    record Changed(String what, String whom, String group) implements OutputEvent {
+        @Override
+        public String toString() {
+            String object = whom.isEmpty() ? group : whom;
+            String place = whom.isEmpty() || group.isEmpty() ? "" : " (" + group + ")";
+            return what + " " + object + place;
+        }
+    }
+
+    /** A conversation was marked read by us. */
+    record MarkedRead(String conversation) implements OutputEvent {}
+
+    /** Another peer's key is the one that counts here from now on. */
+    record KeyAccepted(String peer, String fingerprint) implements OutputEvent {}
+
+    /**
+     * Something went wrong.
+     *
+     * @param line the number of the piped line that asked for it, from 1; 0 if none did
+     * @param to whom a message was for; empty if it is about something else
+     */
+    record Failed(Failure failure, int line, String to) implements OutputEvent {
+        public Failed(Failure failure) {
+            this(failure, 0, "");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.peerlink.cli.command.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.PeerLinkCli;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class ClusterStatusCommandTest {
+    /** As {@code cluster status --watch | grep -m1 LEADER}, a way to wait for a leader. */
+    @Test
+    void watchesNoLongerThanSomebodyReads() {
+        PrintStream console = System.out;
+        System.setOut(new PrintStream(
+                new OutputStream() {
+                    @Override
+                    public void write(int one) throws IOException {
+                        throw new IOException("Broken pipe");
+                    }
+                },
+                true,
+                StandardCharsets.UTF_8));
+        try {
+            int result = assertTimeoutPreemptively(
+                    Duration.ofSeconds(30),
+                    () -> PeerLinkCli.execute("cluster", "status", "--watch", "--servers", "127.0.0.1:1"));
+            assertThat(result).isEqualTo(ExitCode.UNAVAILABLE.number());
+        } finally {
+            System.setOut(console);
+        }
+    }
+}

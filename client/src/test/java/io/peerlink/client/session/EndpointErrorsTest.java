@@ -1,0 +1,30 @@
+package io.peerlink.client.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+final class EndpointErrorsTest {
+    private final AtomicLong nanos = new AtomicLong();
+    private final EndpointErrors setbacks = new EndpointErrors(nanos::get);
+
+    @Test
+    void eachRoutersLastWordIsTold() {
+        assertThat(setbacks.text()).isEqualTo("no server answered yet");
+        setbacks.note("b:1", "refused");
+        nanos.set(TimeUnit.SECONDS.toNanos(28));
+        setbacks.note("a:1", "busy");
+        setbacks.note("a:1", "knows no leader");
+        assertThat(setbacks.text()).isEqualTo("a:1: knows no leader; b:1: refused (28 s ago)");
+    }
+
+    @Test
+    void noMoreRoutersAreRememberedThanThereCanBe() {
+        for (int i = 0; i < 1_000; i++) {
+            setbacks.note("router" + i + ":1", "refused");
+        }
+        assertThat(setbacks.text().split("; ")).hasSize(64);
+    }
+}

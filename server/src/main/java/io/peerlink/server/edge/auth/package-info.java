@@ -1,0 +1,5 @@
+/** Verifies the signatures with which peers and operators prove their identity. */
+@NullMarked
+package io.peerlink.server.edge.auth;
+
+import org.jspecify.annotations.NullMarked;

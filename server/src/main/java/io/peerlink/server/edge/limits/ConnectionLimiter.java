@@ -1,0 +1,156 @@
+package io.peerlink.server.edge.limits;
+
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.TimeMeter;
+import io.peerlink.server.config.ServerConfig.Connections;
+import io.peerlink.server.edge.ConnectionCloseReason;
+import java.net.InetAddress;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How many connections each address has, how many of them without an attached session (strangers, so far), and how fast it makes new
+ * ones. Bounded by the connections that are open, and {@link KeyedRateLimiter}. Any thread; the lock is held for a few steps.
+ */
+public final class ConnectionLimiter {
+    /**
+     * For which a stranger keeps its place however many come: time to attach. It also bounds how many of those who come again as soon as
+     * they are cut off cost more than being closed.
+     */
+    private static final long PLACE_NANOS = Duration.ofSeconds(4).toNanos();
+
+    private final Connections limits;
+    private final TimeMeter clock;
+    private final KeyedRateLimiter<InetAddress> rates;
+    /** Of all addresses; one that attaches was no stranger, and gives back what it took. */
+    private final Bucket newStrangers;
+    /** What an address has when those are used up: strangers of a few cannot keep out the others' newcomers. */
+    private final KeyedRateLimiter<InetAddress> fewOfEach;
+
+    private final Map<InetAddress, Set<SocketAddress>> open = new HashMap<>();
+    /** The oldest first. */
+    private final Map<SocketAddress, Stranger> strangers = new LinkedHashMap<>();
+    /** With the first peer whose session was attached there. */
+    private final Map<InetAddress, Map<SocketAddress, String>> attached = new HashMap<>();
+
+    private record Stranger(long sinceNanos, Runnable cut) {}
+
+    public ConnectionLimiter(Connections limits) {
+        this(limits, TimeMeter.SYSTEM_NANOTIME);
+    }
+
+    /**
+     * @param clock monotonic
+     */
+    ConnectionLimiter(Connections limits, TimeMeter clock) {
+        this.limits = limits;
+        this.clock = clock;
+        this.rates = new KeyedRateLimiter<>(limits.newPerSecond(), clock);
+        int perMinute = limits.unattachedPerMinute() == 0 ? Integer.MAX_VALUE : limits.unattachedPerMinute();
+        this.newStrangers = Bucket.builder()
+                .addLimit(limit -> limit.capacity(perMinute).refillGreedy(perMinute, Duration.ofMinutes(1)))
+                .withCustomTimePrecision(clock)
+                .build();
+        this.fewOfEach = new KeyedRateLimiter<>(1, clock);
+    }
+
+    /**
+     * Notes a new connection; or says why it may not be, and then nothing is noted. Among too many strangers it takes the place of the one
+     * that has been here for longest: who means to attach does so within moments, so newcomers get in whoever holds connections.
+     *
+     * @param cut closes the connection, and waits for nothing
+     */
+    public synchronized Optional<ConnectionCloseReason> admit(SocketAddress remote, Runnable cut) {
+        InetAddress address = NetworkAddress.of(remote);
+        if (address == null) {
+            return Optional.empty();
+        }
+        int total = open.getOrDefault(address, Set.of()).size();
+        int known = attached.getOrDefault(address, Map.of()).size();
+        if (total >= limits.perAddress()) {
+            return Optional.of(ConnectionCloseReason.TOO_MANY);
+        }
+        if (total - known >= limits.unattachedPerAddress()) {
+            return Optional.of(ConnectionCloseReason.TOO_MANY_UNATTACHED);
+        }
+        boolean full = strangers.size() >= limits.unattached();
+        if (full && now() - strangers.values().iterator().next().sinceNanos() < PLACE_NANOS) {
+            return Optional.of(ConnectionCloseReason.UNATTACHED);
+        }
+        if (!rates.take(address)) {
+            return Optional.of(ConnectionCloseReason.TOO_FAST);
+        }
+        if (!newStrangers.tryConsume(1) && !fewOfEach.take(address)) {
+            return Optional.of(ConnectionCloseReason.UNATTACHED_TOO_FAST);
+        }
+        if (full) {
+            Iterator<Stranger> oldest = strangers.values().iterator();
+            oldest.next().cut().run();
+            oldest.remove();
+        }
+        open.computeIfAbsent(address, any -> new HashSet<>()).add(remote);
+        strangers.put(remote, new Stranger(now(), cut));
+        return Optional.empty();
+    }
+
+    private long now() {
+        return clock.currentTimeNanos();
+    }
+
+    /** Notes that a session of the peer is attached on the connection. */
+    public synchronized void attached(@Nullable SocketAddress remote, String peer) {
+        InetAddress address = NetworkAddress.of(remote);
+        if (remote != null
+                && address != null
+                && open.getOrDefault(address, Set.of()).contains(remote)) {
+            attached.computeIfAbsent(address, any -> new HashMap<>()).putIfAbsent(remote, peer);
+            if (strangers.remove(remote) != null) {
+                newStrangers.addTokens(1);
+                fewOfEach.giveBack(address);
+            }
+        }
+    }
+
+    /** Notes that the connection is gone. */
+    public synchronized void closed(SocketAddress remote) {
+        InetAddress address = NetworkAddress.of(remote);
+        if (address != null) {
+            strangers.remove(remote);
+            open.computeIfPresent(address, (any, there) -> there.remove(remote) && there.isEmpty() ? null : there);
+            attached.computeIfPresent(
+                    address, (any, there) -> there.remove(remote) != null && there.isEmpty() ? null : there);
+        }
+    }
+
+    /**
+     * Notes that the connection was closed for what it brought. That costs its address half a second's worth of new connections: one
+     * that is made again at once would begin with a full allowance again.
+     */
+    public void misbehaved(SocketAddress remote) {
+        InetAddress address = NetworkAddress.of(remote);
+        if (address != null) {
+            rates.charge(address);
+        }
+    }
+
+    /** Whose connection it is: the first peer's whose session was attached on it; empty: a stranger's. */
+    public synchronized Optional<String> peer(SocketAddress remote) {
+        InetAddress address = NetworkAddress.of(remote);
+        return address == null
+                ? Optional.empty()
+                : Optional.ofNullable(attached.getOrDefault(address, Map.of()).get(remote));
+    }
+
+    /** Open connections of all addresses. */
+    synchronized int size() {
+        return open.values().stream().mapToInt(Set::size).sum();
+    }
+}

@@ -1,0 +1,53 @@
+package io.peerlink.server.edge.limits;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.github.bucket4j.TimeMeter;
+import io.peerlink.server.config.ServerConfig.Limits;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Each peer's {@link PeerQuota}. It outlives sessions for a while, so that to attach again gives no new one. Bounded: a peer's
+ * is dropped a minute after it last asked for anything. Any thread.
+ */
+public final class PeerQuotas {
+    private static final Duration IDLE_MAX = Duration.ofMinutes(1);
+
+    private final Limits limits;
+    private final TimeMeter clock;
+    private final Cache<String, PeerQuota> byPeer;
+
+    public PeerQuotas(Limits limits) {
+        this(limits, TimeMeter.SYSTEM_NANOTIME);
+    }
+
+    /**
+     * @param clock monotonic
+     */
+    public PeerQuotas(Limits limits, TimeMeter clock) {
+        this.limits = limits;
+        this.clock = clock;
+        this.byPeer = Caffeine.newBuilder()
+                .expireAfterAccess(IDLE_MAX)
+                // No thread for so little.
+                .executor(Runnable::run)
+                .maximumSize(2L * limits.sessions())
+                .build();
+    }
+
+    public PeerQuota of(String peer) {
+        return limits.sendsPerSecond() == 0 && limits.deliveriesPerSecond() == 0
+                ? PeerQuota.UNLIMITED
+                : byPeer.get(
+                        peer,
+                        any -> new PeerQuota(
+                                budget(limits.sendsPerSecond()),
+                                budget(limits.deliveriesPerSecond()),
+                                budget(limits.sendsPerSecond())));
+    }
+
+    private Optional<RateBudget> budget(int perSecond) {
+        return perSecond == 0 ? Optional.empty() : Optional.of(new RateBudget(perSecond, clock));
+    }
+}

@@ -1,0 +1,259 @@
+package io.peerlink.server.edge.protocol;
+
+import io.peerlink.log.v1.Admission;
+import io.peerlink.log.v1.AdvanceCursor;
+import io.peerlink.log.v1.CloseSession;
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.OpenSession;
+import io.peerlink.log.v1.RegisterPeer;
+import io.peerlink.log.v1.SessionRequests;
+import io.peerlink.protocol.v1.AcceptedSends;
+import io.peerlink.protocol.v1.Attach;
+import io.peerlink.protocol.v1.Deliveries;
+import io.peerlink.protocol.v1.Delivery;
+import io.peerlink.protocol.v1.Done;
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.InboxPosition;
+import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.OutcomeRun;
+import io.peerlink.protocol.v1.Outcomes;
+import io.peerlink.protocol.v1.Receipt;
+import io.peerlink.protocol.v1.ReceiptKind;
+import io.peerlink.protocol.v1.Requests;
+import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.protocol.v1.Subscribe;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.dispatch.InboxPump;
+import io.peerlink.server.edge.auth.Signatures;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.Outcome.RequestRun;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView.InboxEntry;
+import io.peerlink.statemachine.StateView.InboxFilter;
+import io.peerlink.statemachine.StateView.InboxPage;
+import io.peerlink.statemachine.StateView.InboxRange;
+import io.peerlink.statemachine.StateView.MessagesView;
+import io.peerlink.statemachine.StateView.ReceiptView;
+import io.peerlink.statemachine.StateView.RecipientState;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Translates between the public protocol and the replicated commands and state. With {@link RequestMapper} and
+ * {@link CommandWriter}, its parts for requests, the only place that sees both, so a change at the edge cannot alter what
+ * replay does.
+ */
+public final class FrameMapper {
+    private final RequestMapper form;
+    private final Admission admission;
+
+    /**
+     * Looks up names of hosts: not on an event loop.
+     *
+     * @param storageLow whether new messages are to be refused for lack of room
+     */
+    public FrameMapper(ServerConfig config, BooleanSupplier storageLow) {
+        this.form = new RequestMapper(config.limits(), storageLow);
+        this.admission = switch (config.registration()) {
+            case OPEN -> Admission.ADMISSION_OPEN;
+            case AUTO, INVITE -> Admission.ADMISSION_INVITED;
+            case CLOSED -> Admission.ADMISSION_NOBODY;
+        };
+    }
+
+    public Command registerPeer(String name, Attach attach) {
+        RegisterPeer.Builder command = RegisterPeer.newBuilder()
+                .setName(name)
+                .setPublicKey(attach.getPublicKey())
+                .setAdmission(admission);
+        if (!attach.getInviteCode().isEmpty()) {
+            command.setInvite(Signatures.sha256(attach.getInviteCodeBytes()));
+        }
+        return Command.newBuilder().setRegisterPeer(command).build();
+    }
+
+    public Command openSession(String name, Attach attach) {
+        return Command.newBuilder()
+                .setOpenSession(OpenSession.newBuilder()
+                        .setPeer(name)
+                        .setPublicKey(attach.getPublicKey())
+                        .setResumeIncarnation(attach.getResumeIncarnation()))
+                .build();
+    }
+
+    public Command closeSession(String peer, long incarnation) {
+        return Command.newBuilder()
+                .setCloseSession(CloseSession.newBuilder().setPeer(peer).setIncarnation(incarnation))
+                .build();
+    }
+
+    /** {@code receiptsOnly}: the session was given no messages, and confirms none. */
+    public Command advanceCursor(String peer, long inboxSequence, boolean receiptsOnly) {
+        return Command.newBuilder()
+                .setAdvanceCursor(AdvanceCursor.newBuilder()
+                        .setPeer(peer)
+                        .setInboxSequence(inboxSequence)
+                        .setReceiptsOnly(receiptsOnly))
+                .build();
+    }
+
+    /**
+     * One command, or several where the frame is large; in sequence order.
+     *
+     * @param overdrawn why its sends are refused, if the peer sends too fast
+     */
+    public List<Command> requests(String peer, long incarnation, Requests frame, Optional<Rejection> overdrawn) {
+        CommandWriter writer = writer(peer, incarnation, frame);
+        frame.getRequestsList().forEach(request -> form.write(request, writer, overdrawn));
+        return writer.finish();
+    }
+
+    /**
+     * Refuses a request that the cluster format cannot carry yet. The log gets a retryable rejection that every member knows, so the sequence
+     * is used up alike on all of them.
+     *
+     * @param single a frame with one request
+     */
+    public Command tooNew(String peer, long incarnation, Requests single) {
+        CommandWriter writer = writer(peer, incarnation, single);
+        writer.refuse(Rejection.RATE_LIMITED, RequestMapper.checksum(single.getRequests(0)));
+        return writer.finish().get(0);
+    }
+
+    /** The outcome of {@link #tooNew}, with {@code error} in place of the logged rejection. */
+    public RouterFrame tooNewOutcome(List<RequestRun> runs, Error error) {
+        RouterFrame.Builder frame = outcomes(runs).toBuilder();
+        for (OutcomeRun.Builder run : frame.getOutcomesBuilder().getRunsBuilderList()) {
+            if (run.getRefused().getCode() == ErrorCode.RATE_LIMITED) {
+                run.setRefused(error);
+            }
+        }
+        return frame.build();
+    }
+
+    private static CommandWriter writer(String peer, long incarnation, Requests frame) {
+        return new CommandWriter(SessionRequests.newBuilder()
+                .setPeer(peer)
+                .setIncarnation(incarnation)
+                .setFirstSequence(frame.getFirstSequence())
+                .setLowestUnsettled(frame.getLowestUnsettled())
+                .build());
+    }
+
+    public RouterFrame outcomes(List<RequestRun> runs) {
+        Outcomes.Builder outcomes = Outcomes.newBuilder();
+        runs.forEach(run -> outcomes.addRuns(outcome(run)));
+        return RouterFrame.newBuilder().setOutcomes(outcomes).build();
+    }
+
+    private static OutcomeRun outcome(RequestRun run) {
+        OutcomeRun.Builder outcome =
+                OutcomeRun.newBuilder().setFirstSequence(run.firstSequence()).setCount(run.count());
+        if (run.result() instanceof RequestResult.Sent sent) {
+            outcome.setSent(AcceptedSends.newBuilder()
+                    .setConversation(sent.conversation())
+                    .setFirstMessageSequence(sent.firstMessageSequence())
+                    .setSentAtMs(sent.sentAtMs())
+                    .setRecipients(sent.recipients()));
+        } else if (run.result() instanceof RequestResult.Done done) {
+            outcome.setDone(Done.newBuilder().setSubject(done.subject()).setAtMs(done.atMs()));
+        } else if (run.result() instanceof RequestResult.Refused refused) {
+            outcome.setRefused(ErrorMapper.error(refused.rejection()));
+        }
+        return outcome.build();
+    }
+
+    public static InboxPump.Subscription subscription(String peer, Subscribe subscribe) {
+        InboxPosition last = subscribe.getLastReceived();
+        return new InboxPump.Subscription(
+                peer,
+                unsigned(subscribe.getAfterInboxSequence()),
+                subscribe.getReceiptsOnly() ? InboxFilter.RECEIPTS : InboxFilter.ALL,
+                subscribe.getResume(),
+                subscribe.hasCreditBytes()
+                        ? OptionalLong.of(unsigned(subscribe.getCreditBytes()))
+                        : OptionalLong.empty(),
+                last.getInboxSequence() == 0
+                        ? Optional.empty()
+                        : Optional.of(new InboxPump.Position(unsigned(last.getInboxSequence()), last.getAtMs())),
+                subscribe.getReportGaps(),
+                subscribe.hasReportEndedAfter()
+                        ? OptionalLong.of(unsigned(subscribe.getReportEndedAfter()))
+                        : OptionalLong.empty());
+    }
+
+    /** Java's long holds the wire's uint64; nothing real comes near the upper half. */
+    public static long unsigned(long value) {
+        return value < 0 ? Long.MAX_VALUE : value;
+    }
+
+    public RouterFrame ended(List<InboxRange> ranges, long pushedUpTo) {
+        Deliveries.Builder deliveries = Deliveries.newBuilder().setUpToInboxSequence(pushedUpTo);
+        ranges.forEach(
+                range -> deliveries.addEndedBuilder().setFirst(range.first()).setLast(range.last()));
+        return RouterFrame.newBuilder().setDeliveries(deliveries).build();
+    }
+
+    /** {@code clockMs}: see {@code Deliveries.clock_ms}. */
+    public RouterFrame deliveries(InboxPage page, long clockMs) {
+        Deliveries.Builder deliveries = Deliveries.newBuilder()
+                .setUpToInboxSequence(page.upToSequence())
+                .setClockMs(clockMs);
+        page.entries().forEach(entry -> deliveries.addDeliveries(delivery(entry)));
+        return RouterFrame.newBuilder().setDeliveries(deliveries).build();
+    }
+
+    private static Delivery delivery(InboxEntry entry) {
+        Delivery.Builder delivery = Delivery.newBuilder().setInboxSequence(entry.inboxSequence());
+        if (entry instanceof InboxEntry.MessagesEntry messages) {
+            delivery.setMessages(messages(messages.messages()));
+        } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
+            delivery.setReceipt(receipt(receipt.receipt()));
+        } else if (entry instanceof InboxEntry.GapEntry gap) {
+            delivery.setInboxSequence(gap.lastSequence())
+                    .getGapBuilder()
+                    .setFirst(gap.inboxSequence())
+                    .setLast(gap.lastSequence());
+        }
+        return delivery.build();
+    }
+
+    public static Messages messages(MessagesView view) {
+        boolean direct = Conversations.isDirect(view.conversation());
+        return Messages.newBuilder()
+                .setConversation(view.conversation())
+                .setFirstSequence(view.firstSequence())
+                .setSender(view.sender())
+                .setGroup(direct ? "" : view.conversation())
+                .setSentAtMs(view.sentAtMs())
+                .setExpiresAtMs(view.expiresAtMs())
+                .setContentType(view.contentType())
+                .addAllBodies(view.bodies())
+                .build();
+    }
+
+    private static Receipt receipt(ReceiptView view) {
+        return Receipt.newBuilder()
+                .setKind(receiptKind(view.state()))
+                .setPeer(view.peer())
+                .setConversation(view.conversation())
+                .setFromSequence(view.fromSequence())
+                .setUpToSequence(view.upToSequence())
+                .setAtMs(view.atMs())
+                .build();
+    }
+
+    private static ReceiptKind receiptKind(RecipientState state) {
+        return switch (state) {
+            case DELIVERED -> ReceiptKind.DELIVERED;
+            case READ -> ReceiptKind.READ;
+            case LEFT -> ReceiptKind.LEFT;
+            case EXPIRED -> ReceiptKind.EXPIRED;
+            case SENT -> throw new IllegalArgumentException("no receipt says SENT");
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** Linearizable queries of peers, with per-peer limits and fair scheduling. */
+@NullMarked
+package io.peerlink.server.edge.query;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,464 @@
+package io.peerlink.server.edge.session;
+
+import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.ClientFrame;
+import io.peerlink.protocol.v1.Credit;
+import io.peerlink.protocol.v1.CursorAck;
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.GoingAway;
+import io.peerlink.protocol.v1.Outcomes;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.Requests;
+import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.server.dispatch.DeliverySink;
+import io.peerlink.server.dispatch.InboxPump;
+import io.peerlink.server.edge.limits.PeerQuota;
+import io.peerlink.server.edge.protocol.CommandWriter;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.RequestMapper;
+import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
+import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.Outcome.RequestRun;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView.InboxFilter;
+import io.peerlink.statemachine.StateView.InboxPage;
+import io.peerlink.statemachine.StateView.InboxRange;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one attached session asks for: requests into the log, outcomes back, deliveries within credit, cursor acks.
+ *
+ * <p>Threads: frames and outcomes on the event loop of the connection, pushes on a pump thread. Memory is bounded:
+ * requests by the unsettled limit, acks by coalescing (one on its way, two waiting), deliveries by credit.
+ */
+final class AttachedSession implements DeliverySink {
+    private static final int REQUESTS_PER_FRAME_MAX = 1_000;
+    private static final long CREDIT_MAX = 1_000_000;
+
+    private final EdgeContext context;
+    private final FrameMapper mapper;
+    private final FrameWriter writer;
+    private final SessionKey key;
+    private final Runnable onEnd;
+    private final AtomicInteger unsettled = new AtomicInteger();
+
+    private volatile String token = "";
+    private volatile long carriedOutBefore;
+    private volatile @Nullable InboxPump pump;
+    private volatile boolean detaching;
+    private volatile boolean closed;
+    private boolean receiptsOnly;
+    /** Hears of what is pushed; set before there is a pump. */
+    private Consumer<InboxPage> pages = page -> {};
+
+    private final CursorAcks acks = new CursorAcks(this::submitAck);
+    private volatile long pushedUpTo;
+
+    /**
+     * @param onEnd called when the session ends the stream by itself
+     */
+    AttachedSession(EdgeContext context, FrameMapper mapper, FrameWriter writer, SessionKey key, Runnable onEnd) {
+        this.context = context;
+        this.mapper = mapper;
+        this.writer = writer;
+        this.key = key;
+        this.onEnd = onEnd;
+    }
+
+    String peer() {
+        return key.peer();
+    }
+
+    SessionKey key() {
+        return key;
+    }
+
+    String token() {
+        return token;
+    }
+
+    /** {@code lastSequence}: of the requests that were carried out before. */
+    void begin(String token, long lastSequence) {
+        this.token = token;
+        this.carriedOutBefore = lastSequence;
+    }
+
+    void onFrame(ClientFrame frame) {
+        switch (frame.getKindCase()) {
+            case REQUESTS -> {
+                onRequests(frame.getRequests());
+                return;
+            }
+            case SUBSCRIBE -> {
+                InboxPump.Subscription wanted = FrameMapper.subscription(key.peer(), frame.getSubscribe());
+                onSubscribe(wanted, frame.getSubscribe().getCredit());
+                if (wanted.lastReceived().isPresent()) {
+                    // The next frame may be a confirmation, so it is read only after the pump has verified the
+                    // position.
+                    return;
+                }
+            }
+            case CREDIT -> onCredit(frame.getCredit());
+            case CURSOR_ACK -> onCursorAck(frame.getCursorAck());
+            case DETACH -> detach(frame.getDetach().getForgetIncarnation());
+            case PING -> writer.pong(frame.getPing());
+            case HELLO, ATTACH, KIND_NOT_SET ->
+                throw new IllegalStateException("PeerStream handles " + frame.getKindCase());
+        }
+        readOnAfter(allowance().otherFrame());
+    }
+
+    private void readOnAfter(long pauseNanos) {
+        // Only while there is room for what may come: back-pressure reaches the client through HTTP/2.
+        if (pauseNanos > 0) {
+            context.timer().schedule(this::readOn, pauseNanos, TimeUnit.NANOSECONDS);
+        } else {
+            readOn();
+        }
+    }
+
+    /** Looked up anew, so that it is kept for as long as the session asks for anything. */
+    private PeerQuota allowance() {
+        return context.limits().sends().of(key.peer());
+    }
+
+    private void readOn() {
+        context.batcher().whenRoom(key.peer(), writer::requestNext);
+    }
+
+    /**
+     * What a frame asks for.
+     *
+     * @param sends how many of the requests are messages
+     */
+    private record Asked(int requests, int sends, long kibTooLarge) {
+        static Asked of(Requests frame, int bodyBytesMax) {
+            int requests = 0;
+            int sends = 0;
+            long tooLarge = 0;
+            for (Request request : frame.getRequestsList()) {
+                int sequences = RequestMapper.sequences(request);
+                requests += sequences;
+                sends += request.hasSend() ? sequences : 0;
+                tooLarge += RequestMapper.kibTooLarge(request, bodyBytesMax);
+            }
+            return new Asked(requests, sends, tooLarge);
+        }
+    }
+
+    private void onRequests(Requests frame) {
+        if (context.batcher().isOverfull()) {
+            // It comes back with the same requests; those that were carried out are not again.
+            sendAway("too much waits here", Optional.empty());
+            return;
+        }
+        Asked asked = Asked.of(frame, context.config().limits().bodyBytes());
+        if (asked.requests() == 0 || asked.requests() > REQUESTS_PER_FRAME_MAX) {
+            refuse(ErrorCode.PROTOCOL_VIOLATION, "a frame holds 1 to " + REQUESTS_PER_FRAME_MAX + " requests");
+        } else if (unsettled.addAndGet(asked.requests())
+                > context.config().limits().unsettledRequests()) {
+            refuse(ErrorCode.WINDOW_EXCEEDED, "too many requests without an outcome; Attached tells the limit");
+        } else if (frame.getRequestsList().stream().anyMatch(Request::hasMarkRead)) {
+            // The mark may only cover what was confirmed before it in stream order.
+            acks.runBehind(() -> carryOut(frame, asked));
+        } else {
+            carryOut(frame, asked);
+        }
+    }
+
+    private void carryOut(Requests frame, Asked asked) {
+        context.observer().requested(asked.requests());
+        Optional<Rejection> overdrawn = allowance().refusal();
+        // Refused sends cost next to nothing, if they are not large; other requests are carried out all the same.
+        allowance()
+                .asked(
+                        (overdrawn.isPresent() ? 0 : asked.sends()) + asked.kibTooLarge(),
+                        asked.requests() - asked.sends());
+        if (frame.getRequestsList().stream().anyMatch(this::isTooNew)) {
+            submitOneByOne(frame, overdrawn);
+        } else {
+            submit(frame, overdrawn);
+        }
+        readOnAfter(allowance().pauseNanos());
+    }
+
+    private boolean isTooNew(Request request) {
+        int needed = RequestMapper.formatOf(request);
+        return needed > Formats.BASELINE && needed > context.format().inForce();
+    }
+
+    private void submit(Requests frame, Optional<Rejection> overdrawn) {
+        for (Command command : mapper.requests(key.peer(), key.incarnation(), frame, overdrawn)) {
+            int requests = CommandWriter.sequences(command.getSessionRequests());
+            context.batcher().submit(key.peer(), command, new RequestsOutcome(requests, mapper::outcomes));
+        }
+    }
+
+    /** Refuses the requests that need a newer cluster format, and submits the others. */
+    private void submitOneByOne(Requests frame, Optional<Rejection> overdrawn) {
+        long sequence = frame.getFirstSequence();
+        for (Request request : frame.getRequestsList()) {
+            Requests single = Requests.newBuilder()
+                    .setFirstSequence(sequence)
+                    .setLowestUnsettled(frame.getLowestUnsettled())
+                    .addRequests(request)
+                    .build();
+            if (isTooNew(request)) {
+                Error error = ErrorMapper.upgradePending(RequestMapper.formatOf(request), context.format());
+                RequestsOutcome outcome = new RequestsOutcome(1, runs -> mapper.tooNewOutcome(runs, error));
+                context.batcher().submit(key.peer(), mapper.tooNew(key.peer(), key.incarnation(), single), outcome);
+            } else {
+                submit(single, overdrawn);
+            }
+            sequence += RequestMapper.sequences(request);
+        }
+    }
+
+    /** All on the connection's event loop, so that they are told in the order of the log. */
+    private abstract class SessionOutcome implements OutcomeListener {
+        @Override
+        public final Executor executor() {
+            return writer.eventLoop();
+        }
+    }
+
+    private final class RequestsOutcome extends SessionOutcome {
+        private final int count;
+        private final Function<List<RequestRun>, RouterFrame> reply;
+
+        private RequestsOutcome(int count, Function<List<RequestRun>, RouterFrame> reply) {
+            this.reply = reply;
+            this.count = count;
+        }
+
+        @Override
+        public void onOutcome(Outcome outcome) {
+            if (outcome instanceof Outcome.Settled settled) {
+                writer.write(reply.apply(settled.runs()));
+                Outcome.Settled done = settled.after(carriedOutBefore);
+                allowance().delivers(done.runs());
+                done.runs().forEach(AttachedSession.this::observe);
+            } else if (outcome instanceof Outcome.Refused refused) {
+                Error error = ErrorMapper.error(refused.rejection());
+                context.observer().refused(error.getCode(), count);
+                endWith(error);
+            }
+            if (unsettled.addAndGet(-count) == 0 && detaching) {
+                writer.end();
+            }
+        }
+
+        @Override
+        public void onUnknown(String reason, Optional<String> leaderAddress) {
+            context.observer().unknown(count);
+            sendAway(reason, leaderAddress);
+        }
+    }
+
+    private void observe(RequestRun run) {
+        if (run.result() instanceof RequestResult.Sent) {
+            context.observer().sent(run.count());
+        } else if (run.result() instanceof RequestResult.Refused refused) {
+            context.observer().refused(ErrorMapper.error(refused.rejection()).getCode(), run.count());
+        } else {
+            context.observer().done(run.count());
+        }
+    }
+
+    private void onSubscribe(InboxPump.Subscription wanted, int credit) {
+        if (pump != null) {
+            refuse(ErrorCode.PROTOCOL_VIOLATION, "subscribed already");
+            return;
+        }
+        if (credit == 0) {
+            refuse(ErrorCode.PROTOCOL_VIOLATION, "the credit must be at least 1");
+            return;
+        }
+        receiptsOnly = wanted.filter() == InboxFilter.RECEIPTS;
+        pages = context.observer().subscribed();
+        InboxPump started = context.dispatcher().subscribe(wanted, this);
+        pump = started;
+        if (closed) {
+            // It ended on another thread, which saw no pump yet.
+            context.dispatcher().unsubscribe(started);
+        }
+        started.addCredit(credit(credit));
+    }
+
+    private void onCredit(Credit granted) {
+        InboxPump current = pump;
+        if (current == null) {
+            notSubscribed();
+        } else {
+            current.addCreditBytes(FrameMapper.unsigned(granted.getBytes()));
+            current.addCredit(credit(granted.getDeliveries()));
+        }
+    }
+
+    /** Java's int holds the wire's uint32. */
+    private static long credit(int deliveries) {
+        return Math.min(Integer.toUnsignedLong(deliveries), CREDIT_MAX);
+    }
+
+    private void onCursorAck(CursorAck ack) {
+        long sequence = FrameMapper.unsigned(ack.getInboxSequence());
+        InboxPump current = pump;
+        if (current == null) {
+            notSubscribed();
+        } else {
+            current.confirmed(sequence);
+            acks.add(sequence, sequence <= pushedUpTo);
+        }
+    }
+
+    private void submitAck(CursorAcks.Ack ack) {
+        Command confirmation = mapper.advanceCursor(key.peer(), ack.sequence(), receiptsOnly);
+        context.batcher().submit(key.peer(), confirmation, new AckOutcome(ack));
+    }
+
+    private final class AckOutcome extends SessionOutcome {
+        private final CursorAcks.Ack ack;
+
+        private AckOutcome(CursorAcks.Ack ack) {
+            this.ack = ack;
+        }
+
+        @Override
+        public void onOutcome(Outcome outcome) {
+            if (outcome instanceof Outcome.CursorAdvanced advanced) {
+                if (advanced.cursor() < ack.sequence()) {
+                    // A sign of life: what the client sends meanwhile, pings too, may have to wait for the rest.
+                    writer.write(RouterFrame.newBuilder()
+                            .setOutcomes(Outcomes.getDefaultInstance())
+                            .build());
+                }
+                acks.advanced(ack, advanced.cursor());
+            } else if (outcome instanceof Outcome.Refused refused) {
+                tell(ErrorMapper.error(refused.rejection()));
+                acks.ended(ack);
+            }
+        }
+
+        @Override
+        public void onUnknown(String reason, Optional<String> leaderAddress) {
+            sendAway(reason, leaderAddress);
+        }
+    }
+
+    private void notSubscribed() {
+        tell(ErrorMapper.error(ErrorCode.NOT_SUBSCRIBED, "no subscription on this stream", "send Subscribe first"));
+    }
+
+    private void tell(Error error) {
+        writer.write(RouterFrame.newBuilder().setError(error).build());
+    }
+
+    /**
+     * Ends the session once its requests are settled.
+     *
+     * @param forget also forget the incarnation
+     */
+    void detach(boolean forget) {
+        detaching = true;
+        close();
+        if (forget) {
+            // Goes through the log behind the requests, so their outcomes are told first.
+            context.batcher()
+                    .submit(key.peer(), mapper.closeSession(key.peer(), key.incarnation()), new CloseOutcome());
+        } else if (unsettled.get() == 0) {
+            writer.end();
+        }
+    }
+
+    private final class CloseOutcome extends SessionOutcome {
+        @Override
+        public void onOutcome(Outcome outcome) {
+            writer.end();
+        }
+
+        @Override
+        public void onUnknown(String reason, Optional<String> leaderAddress) {
+            sendAway(reason, leaderAddress);
+        }
+    }
+
+    void onReady() {
+        InboxPump current = pump;
+        if (current != null) {
+            current.wake();
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return writer.isReady();
+    }
+
+    @Override
+    public void push(InboxPage page) {
+        pushedUpTo = page.upToSequence();
+        boolean acceptsExpiry = context.format().inForce() >= Formats.SESSION_DELIVERY;
+        writer.write(mapper.deliveries(page, acceptsExpiry ? context.batcher().clockMs() : 0));
+        pages.accept(page);
+    }
+
+    @Override
+    public void pushEnded(List<InboxRange> ranges) {
+        writer.write(mapper.ended(ranges, pushedUpTo));
+    }
+
+    @Override
+    public void verified(boolean sameHistory) {
+        if (sameHistory) {
+            readOnAfter(allowance().otherFrame());
+        } else {
+            endWith(ErrorMapper.error(
+                    ErrorCode.CLUSTER_CHANGED,
+                    "the inbox does not hold the entry that this client received last: the routers returned to an earlier copy of their data",
+                    "forget the inbox position and subscribe again"));
+        }
+    }
+
+    @Override
+    public void fail(RuntimeException cause) {
+        sendAway("the inbox cannot be read here", Optional.empty());
+    }
+
+    private void sendAway(String reason, Optional<String> leaderAddress) {
+        writer.end(RouterFrame.newBuilder()
+                .setGoingAway(GoingAway.newBuilder().setReason(reason).setLeaderAddress(leaderAddress.orElse("")))
+                .build());
+        onEnd.run();
+    }
+
+    private void refuse(ErrorCode code, String message) {
+        endWith(ErrorMapper.error(code, message, "see session.proto"));
+    }
+
+    private void endWith(Error error) {
+        context.observer().ended(error.getCode());
+        writer.end(RouterFrame.newBuilder().setError(error).build());
+        onEnd.run();
+    }
+
+    /** Stops pushing. */
+    void close() {
+        closed = true;
+        InboxPump current = pump;
+        if (current != null) {
+            context.dispatcher().unsubscribe(current);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.peerlink.server.monitoring;
+
+import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.server.raft.RouterStatus;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Whether this router is fit to play its part, be it the leader's or a follower's: it knows a leader, has applied what is
+ * committed, and its disk has room. Not whether it lives: a router that waits for a majority is not ready, and killing it would not
+ * help. Any thread; does not block.
+ */
+public final class Readiness {
+    /** Less than a second's entries of a busy leader. */
+    private static final long LAG_MAX = 1_000;
+
+    private static final String CAUGHT_UP = "caught_up";
+
+    private final String routerId;
+    private final Supplier<RouterStatus> status;
+    private final BooleanSupplier serving;
+    private final FreeSpace freeSpace;
+
+    /**
+     * Looks at these when it is asked.
+     *
+     * @param serving whether this router leads and may serve
+     */
+    public Readiness(String routerId, Supplier<RouterStatus> status, BooleanSupplier serving, FreeSpace freeSpace) {
+        this.routerId = routerId;
+        this.status = status;
+        this.serving = serving;
+        this.freeSpace = freeSpace;
+    }
+
+    /**
+     * One thing that a router needs to be ready.
+     *
+     * @param detail for people
+     */
+    public record Check(String name, boolean ok, String detail) {}
+
+    /**
+     * What was found.
+     *
+     * @param ready whether all checks are ok
+     * @param serving whether it leads and takes sessions; also if it is not ready, for example as its disk runs full
+     */
+    public record Report(String router, boolean ready, boolean serving, List<Check> checks) {
+        /** Copies the list. */
+        public Report {
+            checks = List.copyOf(checks);
+        }
+    }
+
+    /** Looks now. */
+    public Report look() {
+        try {
+            RouterStatus now = status.get();
+            return report(serving.getAsBoolean(), List.of(leader(now), caughtUp(now), disk()));
+        } catch (LogUnavailableException e) {
+            return report(false, List.of(new Check("log", false, String.valueOf(e.getMessage())), disk()));
+        }
+    }
+
+    private Report report(boolean isServing, List<Check> checks) {
+        return new Report(routerId, checks.stream().allMatch(Check::ok), isServing, checks);
+    }
+
+    private static Check leader(RouterStatus now) {
+        String known = now.leaderId().map(leader -> leader + " leads").orElse("no leader is known");
+        return new Check("leader", now.isLed(), known + " in term " + now.term());
+    }
+
+    private static Check caughtUp(RouterStatus now) {
+        if (now.role() == RouterStatus.Role.STARTING) {
+            return new Check(CAUGHT_UP, false, "not a member of the cluster yet");
+        }
+        if (now.appliedIndex() < 0) {
+            // Ratis: a candidate with commits does not count the vote of an empty log, which may be a wiped one.
+            return new Check(CAUGHT_UP, false, "nothing of the log is here yet; without it the vote does not count");
+        }
+        return new Check(
+                CAUGHT_UP,
+                now.lag() <= LAG_MAX,
+                now.lag() + " committed entries are not applied here; at most " + LAG_MAX + " may be");
+    }
+
+    private Check disk() {
+        boolean low = freeSpace.isLow();
+        return new Check("disk", !low, low ? "less than disk-free-min is free" : "there is room");
+    }
+}

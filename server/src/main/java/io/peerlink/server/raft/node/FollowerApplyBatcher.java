@@ -1,0 +1,66 @@
+package io.peerlink.server.raft.node;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has a follower apply entries by the run. One by one they cost more: each time, code and rows have left the processor's caches.
+ * Nobody waits for a follower; if its leader ends, it applies what is left
+ * while the votes are counted.
+ *
+ * <p>A run begins with a wait and takes all that is committed by then. What waits must be applied by the next leader first: so a
+ * router that is busy with applying, or young, whose code is slow yet, waits less. Apply thread only, but for {@link #hurry}.
+ */
+final class FollowerApplyBatcher {
+    /** Short beside an election. */
+    static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+    /** What may wait, in time to apply it. */
+    static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** Who is so far behind has a run at hand. */
+    static final long ENTRIES_AT_HAND = 100;
+
+    private long end = -1;
+    private long begunNanos = System.nanoTime();
+    private long busyNanos;
+    private volatile @Nullable Thread waiting;
+
+    /**
+     * To be called before an entry is applied; waits for others if it begins a run.
+     *
+     * @param committed index of the last committed entry
+     */
+    void await(long index, BooleanSupplier isFollower, LongSupplier committed) {
+        waiting = Thread.currentThread();
+        try {
+            if (index > end && isFollower.getAsBoolean()) {
+                if (committed.getAsLong() - index < ENTRIES_AT_HAND) {
+                    LockSupport.parkNanos(this, nextWait(System.nanoTime()));
+                }
+                end = committed.getAsLong();
+            }
+        } finally {
+            waiting = null;
+        }
+    }
+
+    /** Ends the wait: this router may soon lead. Any thread. */
+    void hurry() {
+        LockSupport.unpark(waiting);
+    }
+
+    /** An entry took so long to apply. */
+    void applied(long nanos) {
+        busyNanos += nanos;
+    }
+
+    /** By the share of its time that applying took since the last one. */
+    long nextWait(long nowNanos) {
+        double busy = (double) busyNanos / Math.max(1, nowNanos - begunNanos);
+        begunNanos = nowNanos;
+        busyNanos = 0;
+        return busy * WAIT_NANOS_MAX <= BACKLOG_NANOS ? WAIT_NANOS_MAX : (long) (BACKLOG_NANOS / busy);
+    }
+}

@@ -1,0 +1,427 @@
+package io.peerlink.server.raft.node;
+
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.raft.CommandLog;
+import io.peerlink.server.raft.ElectionTimeouts;
+import io.peerlink.server.raft.FatalFault;
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.server.raft.MembershipOutcome;
+import io.peerlink.server.raft.NotLeaderException;
+import io.peerlink.server.raft.OrderlyHalt;
+import io.peerlink.server.raft.RaftCounts;
+import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RouterStatus;
+import io.peerlink.server.raft.RouterStatus.Member;
+import io.peerlink.server.raft.RouterStatus.Role;
+import io.peerlink.server.raft.election.ClosedLogWatch;
+import io.peerlink.server.raft.election.DiskStallDetector;
+import io.peerlink.server.raft.election.LeaderContactTracker;
+import io.peerlink.server.raft.election.LeaderWatch;
+import io.peerlink.server.raft.election.MissingAppenderDetector;
+import io.peerlink.server.raft.replication.FollowerPositions;
+import io.peerlink.server.raft.replication.LeadershipProof;
+import io.peerlink.server.raft.storage.DiskFloor;
+import io.peerlink.server.raft.storage.DiskProbe;
+import io.peerlink.server.raft.storage.StoredData;
+import io.peerlink.server.raft.transport.RaftMembers;
+import io.peerlink.server.raft.transport.RouterAddresses;
+import io.peerlink.server.tls.RouterTls;
+import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.snapshot.Checkpoint;
+import io.peerlink.statemachine.store.StoreUsage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ApplyThread;
+import org.apache.ratis.server.impl.EarlyElection;
+import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This router's member of the Raft group: starts and stops the Ratis server and tells what it knows. Thread-safe after
+ * {@link #start}.
+ */
+public final class RaftNode implements LinearizableReads, AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RaftNode.class);
+    /** For each follower that is asked in turn: whoever stops this process waits meanwhile. */
+    private static final Duration HAND_OVER_LIMIT = Duration.ofMillis(1_500);
+
+    private static final long LOOK_SECONDS = 1;
+    private static final long LOST_LOOK_MS = 25;
+    private static final long UNHEARD_MS = 10_000;
+
+    static {
+        RatisMetrics.keepFromJmx();
+    }
+
+    private final RaftGroup group;
+    private final RouterAddresses addresses;
+    private final StoredData stored;
+    private final RaftServer server;
+    private final Membership membership;
+    private final Duration electionTimeoutMax;
+    private final LeaderContactTracker voice = new LeaderContactTracker();
+    private final LeadershipProof proof = new LeadershipProof(this::isMajority, System::nanoTime);
+    private final OrderlyHalt halt = new OrderlyHalt(FatalFault::halt);
+    private final ClosedLogWatch closedLogWatch;
+    private final DiskProbe diskProbe;
+    private final DiskFloor diskFloor;
+    private final CheckpointSchedule checkpoints;
+    private final InFlightBatches inFlight = new InFlightBatches();
+    private final ReplicatedStateMachine stateMachine;
+    private final ScheduledExecutorService watch =
+            Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "raft-watch"));
+    private final ScheduledExecutorService probing =
+            Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "disk-probe"));
+    private @Nullable RaftSubmitter submitter;
+    private @Nullable LeaderWatch leaderWatch;
+
+    /**
+     * Prepares the member; refuses a log that is damaged in any other way than an unfinished last entry.
+     *
+     * @param joins whether this router began as one to be added to an existing cluster
+     * @param unknownToOthers whether most others say that this router is none of the cluster's
+     * @param tls empty: plain text
+     */
+    public RaftNode(
+            ServerConfig config,
+            boolean joins,
+            RaftListener listener,
+            BooleanSupplier unknownToOthers,
+            Optional<RouterTls> tls)
+            throws IOException {
+        RatisCompatibility.check(RaftServer.class.getClassLoader());
+        RaftGroup configured = RaftMembers.group(config);
+        // A router that joins takes its configuration from the leader that adds it; with one of its own it would vote.
+        this.group = joins ? RaftGroup.valueOf(configured.getGroupId()) : configured;
+        this.addresses = new RouterAddresses(config.routers());
+        this.stored = StoredData.of(config);
+        stored.refuseInUse();
+        stored.finishInstall();
+        stored.refuseOtherFormat();
+        stored.finishPurge();
+        stored.refuseHole();
+        stored.restoreConfiguration();
+        this.stateMachine = new ReplicatedStateMachine(config.dataDir(), inFlight, listener, halt);
+        FollowerPositions positions = new FollowerPositions();
+        this.server = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(config.routerId()))
+                .setGroup(group)
+                .setStateMachine(stateMachine)
+                .setProperties(RaftSettings.properties(config, stored.log().corruptionPolicy()))
+                .setParameters(RaftSettings.parameters(config, this::confirmableIndex, voice, proof, positions, tls))
+                .setOption(StartupOption.RECOVER)
+                .build();
+        // Ratis keeps the first addresses that it hears of. One that joined would hear those of that time.
+        server.getServerRpc().addRaftPeers(configured.getPeers());
+        this.electionTimeoutMax = config.raft().electionTimeoutMax();
+        this.membership = new Membership(
+                server,
+                group.getGroupId(),
+                stateMachine,
+                addresses,
+                new ElectionTimeouts(config.raft().electionTimeoutMin(), electionTimeoutMax));
+        this.diskFloor = new DiskFloor(config.diskFreeMin());
+        DiskCleanup cleanup = new DiskCleanup(stateMachine, this::division, positions, diskFloor, config);
+        this.checkpoints = new CheckpointSchedule(stateMachine, membership, cleanup, config);
+        this.closedLogWatch = new ClosedLogWatch(this::division, server.getId(), unknownToOthers, halt);
+        this.diskProbe = new DiskProbe(config.dataDir().resolve("disk.probe"), this::syncedIndex, halt);
+    }
+
+    /** Joins the group. Returns once the local log is loaded; a leader may be elected later. */
+    public void start() throws IOException {
+        try {
+            server.start();
+        } catch (IOException | RuntimeException e) {
+            // Ratis does not always name the file.
+            stored.log().refuseDamagedSegments();
+            stored.refuseDamagedCheckpoint();
+            throw e;
+        }
+        RaftServer.Division division = server.getDivision(group.getGroupId());
+        submitter = new RaftSubmitter(
+                (RaftClientAsynchronousProtocol) division,
+                server.getId(),
+                group.getGroupId(),
+                inFlight,
+                this::otherLeaderAddress);
+        probing.scheduleWithFixedDelay(diskProbe, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        eachSecond(closedLogWatch);
+        eachSecond(membership::lookAtFollowers);
+        eachSecond(new DiskStallDetector(this::logNow, this::leaveLead, System::nanoTime));
+        eachSecond(new MissingAppenderDetector(this::division, membership::stepDown));
+        eachSecond(() -> reviveElection(division));
+        watch.scheduleWithFixedDelay(
+                () -> EarlyElection.endLost(division), LOST_LOOK_MS, LOST_LOOK_MS, TimeUnit.MILLISECONDS);
+        watch.scheduleWithFixedDelay(
+                () -> ApplyThread.wakeIfBehind(division), LOST_LOOK_MS, LOST_LOOK_MS, TimeUnit.MILLISECONDS);
+        watch.execute(RaftNode::rehearse);
+        checkpoints.start();
+        leaderWatch = new LeaderWatch(this::division, addresses, voice, electionTimeoutMax, stateMachine::hurry);
+    }
+
+    private void eachSecond(Runnable look) {
+        Runnable again = () -> {
+            try {
+                look.run();
+            } catch (RuntimeException e) {
+                // Else it would not be run again.
+                LOGGER.warn("cannot look after this router now", e);
+            }
+        };
+        watch.scheduleWithFixedDelay(again, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static void reviveElection(RaftServer.Division division) {
+        try {
+            if (EarlyElection.revive(division)) {
+                LOGGER.warn("the election of this router had died; it follows, and will stand again");
+            }
+            if (EarlyElection.unblock(division, UNHEARD_MS)) {
+                LOGGER.warn("this follower took itself for busy, and would not have stood for election");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Has Ratis print a message. It does so when an old leader's stream ends, logged or not, which the first time takes a
+     * follower some 70 ms that a new leader and its clients need.
+     */
+    private static void rehearse() {
+        LOGGER.trace("{}", ProtoUtils.shortDebugString(AppendEntriesReplyProto.getDefaultInstance()));
+    }
+
+    /** The term in which this router leads and may serve, if it does now. */
+    public OptionalLong servingTerm() {
+        DivisionInfo info = division().getInfo();
+        long term = info.getCurrentTerm();
+        return info.isLeader() && info.isLeaderReady() && info.getCurrentTerm() == term
+                ? OptionalLong.of(term)
+                : OptionalLong.empty();
+    }
+
+    /** Who is in the cluster, for operators. */
+    public Membership membership() {
+        return membership;
+    }
+
+    /** The newest finished checkpoint of this router's state; it may be cleaned up once there are newer ones. */
+    public Optional<Checkpoint> newestCheckpoint() {
+        return stateMachine.newestCheckpoint();
+    }
+
+    /** What was done since the process began. */
+    public RaftCounts counts() {
+        return stateMachine.counts();
+    }
+
+    /** What the tables take; empty while they are closed. */
+    public Optional<StoreUsage> storeUse() {
+        return stateMachine.storeUse();
+    }
+
+    /** The free disk space below which new messages are refused; it grows with the tables. */
+    public long diskFloorBytes() {
+        return diskFloor.bytes();
+    }
+
+    /** The log for the submit thread. */
+    public CommandLog log() {
+        return submitter();
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitReadIndex() {
+        OptionalLong term = servingTerm();
+        if (term.isEmpty()) {
+            return CompletableFuture.failedFuture(new NotLeaderException(otherLeaderAddress()));
+        }
+        CompletableFuture<Void> proven = proof.ask();
+        return submitter().awaitReadIndex().thenCompose(applied -> proven).thenRun(() -> {
+            // Who lost the lead meanwhile asked the next leader, and may not have written yet what it applied.
+            if (!servingTerm().equals(term)) {
+                throw new NotLeaderException(otherLeaderAddress());
+            }
+        });
+    }
+
+    /** Whether these routers are one, together with this one; of both sets while they are exchanged. */
+    private boolean isMajority(Set<String> others) {
+        RaftConfiguration routers = division().getRaftConf();
+        return isMajority(others, routers.getCurrentPeers())
+                && (routers.getPreviousPeers().isEmpty() || isMajority(others, routers.getPreviousPeers()));
+    }
+
+    private boolean isMajority(Set<String> others, Collection<RaftPeer> voters) {
+        long with = voters.stream()
+                .map(RaftPeer::getId)
+                .filter(id -> id.equals(server.getId()) || others.contains(id.toString()))
+                .count();
+        return 2 * with > voters.size();
+    }
+
+    @Override
+    public <T> T read(Function<StateView, T> query) {
+        return stateMachine.read(query);
+    }
+
+    /** Where clients find the leader, or who is about to be, if one is known and it is not this router. */
+    public Optional<String> otherLeaderAddress() {
+        return leader().filter(peer -> !peer.getId().equals(server.getId()))
+                .or(() -> membership.successor().flatMap(this::peer))
+                .map(addresses::client);
+    }
+
+    /** Where clients find all routers of the current configuration. */
+    public List<String> clientAddresses() {
+        return division().getRaftConf().getAllPeers().stream()
+                .map(addresses::client)
+                .toList();
+    }
+
+    /** Role, term and indexes now. */
+    public RouterStatus status() {
+        RaftServer.Division division = division();
+        Optional<RaftPeer> leader = leader();
+        List<Member> members = division.getRaftConf().getAllPeers().stream()
+                .map(peer -> new Member(peer.getId().toString(), addresses.client(peer), addresses.raft(peer)))
+                .sorted((a, b) -> a.id().compareTo(b.id()))
+                .toList();
+        return new RouterStatus(
+                role(division),
+                division.getInfo().getCurrentTerm(),
+                leader.map(peer -> peer.getId().toString()),
+                leader.map(addresses::client),
+                division.getRaftLog().getLastCommittedIndex(),
+                division.getCommitInfos().stream()
+                        .mapToLong(CommitInfoProto::getCommitIndex)
+                        .max()
+                        .orElse(0),
+                division.getInfo().getLastAppliedIndex(),
+                stateMachine.newestIndex(),
+                members);
+    }
+
+    private Role role(RaftServer.Division division) {
+        if (division.getRaftConf().getPeer(server.getId()) == null) {
+            // Waits to be added.
+            return Role.STARTING;
+        }
+        if (division.getInfo().isLeader()) {
+            return Role.LEADER;
+        }
+        if (division.getInfo().isCandidate()) {
+            return Role.CANDIDATE;
+        }
+        return division.getInfo().isFollower() ? Role.FOLLOWER : Role.STARTING;
+    }
+
+    private Optional<RaftPeer> leader() {
+        return Optional.ofNullable(division().getInfo().getLeaderId()).flatMap(this::peer);
+    }
+
+    private Optional<RaftPeer> peer(RaftPeerId id) {
+        return Optional.ofNullable(division().getRaftConf().getPeer(id));
+    }
+
+    @Override
+    public void close() throws IOException {
+        halt.stop();
+        watch.shutdownNow();
+        probing.shutdownNow();
+        checkpoints.close();
+        if (leaderWatch != null) {
+            leaderWatch.close();
+        }
+        server.close();
+    }
+
+    /**
+     * A leader hands over to another router, which is several times faster for clients than noticing its end. Blocks until
+     * done or refused by all; does nothing on a follower.
+     *
+     * @return whether another router has taken over
+     */
+    public boolean handOver() {
+        if (submitter == null || !division().getInfo().isLeader()) {
+            return false;
+        }
+        for (RaftPeerId next : membership.followers()) {
+            MembershipOutcome outcome = membership
+                    .transfer(Optional.of(next.toString()), HAND_OVER_LIMIT)
+                    .join();
+            LOGGER.info("leadership is to go to {}: {}", next, outcome);
+            if (outcome instanceof MembershipOutcome.Done) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private DiskStallDetector.Log logNow() {
+        RaftServer.Division division = division();
+        long last = division.getRaftLog().getNextIndex() - 1;
+        return new DiskStallDetector.Log(division.getInfo().isLeader(), last, syncedIndex());
+    }
+
+    private void leaveLead() {
+        membership.transfer(Optional.empty()).thenAccept(outcome -> LOGGER.info("leadership is to go: {}", outcome));
+    }
+
+    /** Of the last entry that this router's disk has. */
+    private long syncedIndex() {
+        return division().getRaftLog().getFlushIndex();
+    }
+
+    private long confirmableIndex() {
+        return stateMachine.truncations().syncedIndex(this::syncedIndex);
+    }
+
+    private RaftServer.Division division() {
+        try {
+            return server.getDivision(group.getGroupId());
+        } catch (IOException e) {
+            throw new LogUnavailableException("not a member of the group: " + e.getMessage());
+        }
+    }
+
+    private RaftSubmitter submitter() {
+        RaftSubmitter started = submitter;
+        if (started == null) {
+            throw new LogUnavailableException("not started");
+        }
+        return started;
+    }
+
+    private static Thread daemon(Runnable task, String name) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+}

@@ -1,0 +1,351 @@
+package io.peerlink.server.raft.replication;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.AwaitForSignal;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the log to one follower: Ratis' way over gRPC with a saving and four cures.
+ *
+ * <p><b>Fewer calls.</b> A follower that the majority can do without ({@link ThriftyQuorum}) gets many entries at once ({@link DeferredAppendPolicy}).
+ * Meanwhile its appender rests: new entries do not wake it, and every {@value #LOOK_MS} ms it looks whether it is needed.
+ *
+ * <p><b>No wake-up is lost</b> ({@link StickySignal}).
+ *
+ * <p><b>Checkpoints</b> go through {@link CheckpointSender}, and only to a follower that answers heartbeats. The leader retains the log after
+ * the checkpoint until the follower has caught up ({@link FollowerPositions}).
+ *
+ * <p><b>No spinning</b> when a follower is gone.
+ *
+ * <p><b>An entry whose confirmation got lost</b> with its connection is sent once more when a heartbeat is accepted: Ratis 3.3.0 goes on behind it,
+ * and hears of it only in the answer to a further entry. A leader that waits for that very confirmation has none: for its first entry, before
+ * which it may not lead, there would never be one. A follower confirms again what it has, once its disk does ({@link DurableAckFilter}).
+ *
+ * <p><b>A follower whose log is shorter than what it had confirmed</b> is sent what it lacks: Ratis 3.3.0 answers its refusal of a
+ * heartbeat by offering the entry behind the confirmed ones again, without end (RATIS-2523). This lowers what is sent next and nothing
+ * else: the follower's confirmed index stays as the leader remembers it, and what was committed with its help stays committed. That relies
+ * on a majority still having those entries; if routers of a majority lost them together, they are gone, and this cure does not tell. It
+ * works only in the leader that heard the confirmation (a new leader starts from nothing confirmed and finds the right place by itself),
+ * only for the refusal of a heartbeat that was sent after the confirmation (refused entries take Ratis' own way), and not for entries that the leader has purged: Ratis then
+ * sends a checkpoint.
+ */
+public final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.Follower {
+    private static final Logger LOGGER = LoggerFactory.getLogger(FollowerAppender.class);
+    /** How much later than another one a resting appender notices that it is needed. */
+    private static final long LOOK_MS = 5;
+    /** Who has not answered for longer does not keep up, or there is so little to send that nothing is won. */
+    private static final long ANSWER_MS = 10;
+    /** An answer is neither awaited nor taken note of for some microseconds: other threads than the heartbeats' see to it. */
+    private static final long LOST_MS = 20;
+
+    /** The pause after a failed checkpoint transfer. */
+    private static final long TRANSFER_RETRY_MS = 1_000;
+    /** The leader stops retaining the log for a follower that has been silent for this many election timeouts. */
+    private static final int SILENT_TIMEOUTS = 3;
+
+    private static final long NONE = -1;
+
+    private final ThriftyQuorum spares;
+    private final LeadershipProof proof;
+    private final FollowerPositions positions;
+    private final Supplier<OptionalLong> position = this::position;
+    private final CheckpointSender sender;
+    private final DeferredAppendPolicy pace = new DeferredAppendPolicy();
+    private final StickySignal signal = new StickySignal();
+    /** Set by the appender thread before it looks at the log for the last time and waits. */
+    private volatile boolean resting;
+    /** The number of the first request whose answer somebody waits for. */
+    private volatile long asked;
+    /** The last entry that was sent, if it is not confirmed and no answer to it is awaited; else {@link #NONE}. As of the last heartbeat. */
+    private volatile long unanswered = NONE;
+    /** Since when. */
+    private volatile long unansweredNanos;
+    /** The number of the request that is being sent. Appender thread. */
+    private long sending;
+    /** Whether the follower needs a checkpoint before it can take entries. */
+    private volatile boolean needsCheckpoint;
+    /** The index of the checkpoint that is being sent or was last sent, until the follower has caught up; else {@link #NONE}. */
+    private volatile long sentCheckpoint = NONE;
+    /** The earliest time for the next transfer. Appender thread. */
+    private long nextTransferNanos = System.nanoTime();
+
+    private final AtomicReference<Confirmation> confirmation = new AtomicReference<>(new Confirmation(NONE, 0));
+    /** The first entry that the follower has confirmed and then lost, until it is sent again; else {@link #NONE}. */
+    private final AtomicLong firstLost = new AtomicLong(NONE);
+
+    /** What all appenders of a router use. */
+    public record Shared(LeadershipProof proof, FollowerPositions positions, CheckpointSender sender) {}
+
+    /** The highest index that the follower has confirmed, and the id of the first request built after the confirmation. */
+    private record Confirmation(long index, long nextCallId) {}
+
+    FollowerAppender(
+            RaftServer.Division server, LeaderState state, FollowerInfo follower, ThriftyQuorum spares, Shared shared) {
+        super(server, state, follower);
+        this.spares = spares;
+        this.proof = shared.proof();
+        this.positions = shared.positions();
+        this.sender = shared.sender();
+        spares.add(follower.getId().toString(), this::keepsUp);
+        proof.add(follower.getId().toString(), this);
+    }
+
+    @Override
+    public void run() throws IOException {
+        positions.add(getFollowerId().toString(), position);
+        try {
+            super.run();
+        } finally {
+            positions.remove(getFollowerId().toString(), position);
+        }
+    }
+
+    /** A follower that was sent a checkpoint may be silent for longer, because losing its position repeats the transfer. */
+    private OptionalLong position() {
+        long checkpoint = sentCheckpoint;
+        long silenceMaxMs = checkpoint == NONE
+                ? (long) SILENT_TIMEOUTS * getServer().properties().maxRpcTimeoutMs()
+                : CheckpointSender.STALL_MAX.toMillis();
+        return silenceMs() < silenceMaxMs
+                ? OptionalLong.of(Math.max(checkpoint, getFollower().getMatchIndex()))
+                : OptionalLong.empty();
+    }
+
+    private long silenceMs() {
+        return getFollower().getLastRpcResponseTime().elapsedTimeMs();
+    }
+
+    /** Ratis calls this before it builds each request. Sends the checkpoint itself and returns null, so that Ratis sends none. */
+    @Override
+    public @Nullable SnapshotInfo shouldInstallSnapshot() {
+        SnapshotInfo checkpoint = super.shouldInstallSnapshot();
+        if (checkpoint != null
+                && silenceMs() < getServer().properties().minRpcTimeoutMs()
+                && System.nanoTime() - nextTransferNanos >= 0) {
+            transfer(checkpoint);
+            checkpoint = super.shouldInstallSnapshot();
+        }
+        needsCheckpoint = checkpoint != null;
+        if (sentCheckpoint != NONE && !needsCheckpoint && hasCaughtUp()) {
+            sentCheckpoint = NONE;
+        }
+        return null;
+    }
+
+    private boolean hasCaughtUp() {
+        SnapshotInfo newest = getServer().getStateMachine().getLatestSnapshot();
+        return newest == null || getFollower().getMatchIndex() > newest.getIndex();
+    }
+
+    private void transfer(SnapshotInfo checkpoint) {
+        long start = System.nanoTime();
+        sentCheckpoint = checkpoint.getIndex();
+        LOGGER.info("sending checkpoint {} to {}", checkpoint, getFollowerId());
+        try {
+            sender.send(this, checkpoint);
+            getFollower().setSnapshotIndex(checkpoint.getIndex());
+            getFollower().setAttemptedToInstallSnapshot();
+            confirmed(checkpoint.getIndex());
+            firstLost.set(NONE);
+            countTransfer();
+            LOGGER.info(
+                    "{} has checkpoint {} after {} ms",
+                    getFollowerId(),
+                    checkpoint.getTermIndex(),
+                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | RuntimeException e) {
+            LOGGER.warn(
+                    "cannot send checkpoint {} to {}: {}", checkpoint.getTermIndex(), getFollowerId(), e.toString());
+            sentCheckpoint = NONE;
+            nextTransferNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TRANSFER_RETRY_MS);
+        }
+    }
+
+    /** Increments Ratis' own counter of transfers. The registry is shared and reference-counted. */
+    private void countTransfer() {
+        GrpcServerMetrics metrics =
+                new GrpcServerMetrics(getServer().getMemberId().toString());
+        metrics.onInstallSnapshot();
+        metrics.unregister();
+    }
+
+    @Override
+    public long ask() {
+        asked = getCallId();
+        triggerHeartbeat();
+        return asked;
+    }
+
+    /** Something is sent. If it was built before the question, something else has to follow. */
+    @Override
+    protected void resetHeartbeatTrigger() {
+        super.resetHeartbeatTrigger();
+        if (sending < asked) {
+            triggerHeartbeat();
+        }
+    }
+
+    /** The follower answered. On the network's thread, after Ratis has taken note of it and before it wakes the appender. */
+    void onReply(AppendEntriesReplyProto reply) {
+        if (reply.getResult() == AppendResult.INCONSISTENCY && reply.getIsHearbeat()) {
+            detectLostEntries(reply);
+        }
+        if (reply.getResult() != AppendResult.SUCCESS) {
+            return;
+        }
+        confirmed(reply.getMatchIndex());
+        if (reply.getIsHearbeat()) {
+            long last = lastUnanswered();
+            if (last != unanswered) {
+                unansweredNanos = System.nanoTime();
+                unanswered = last;
+            }
+        }
+        proof.accepted(getFollowerId().toString(), this, reply.getServerReply().getCallId());
+    }
+
+    private void confirmed(long index) {
+        confirmation.updateAndGet(highest -> index > highest.index() ? new Confirmation(index, getCallId()) : highest);
+    }
+
+    /** The rejection of a heartbeat that was built before the confirmation proves nothing: it may only have arrived late. */
+    private void detectLostEntries(AppendEntriesReplyProto rejection) {
+        Confirmation confirmed = Objects.requireNonNull(confirmation.get());
+        if (rejection.getNextIndex() <= confirmed.index()
+                && rejection.getServerReply().getCallId() >= confirmed.nextCallId()) {
+            LOGGER.warn(
+                    "{} had confirmed entry {} and now needs entry {}: its disk lost some; they are sent again",
+                    getFollowerId(),
+                    confirmed.index(),
+                    rejection.getNextIndex());
+            firstLost.set(rejection.getNextIndex());
+        }
+    }
+
+    private long lastUnanswered() {
+        // In this order: the appender notes a request before it counts its entries as sent.
+        long last = getFollower().getNextIndex() - 1;
+        return last > getFollower().getMatchIndex()
+                        && last > getRaftLog().getLastCommittedIndex()
+                        && !hasPendingDataRequests()
+                ? last
+                : NONE;
+    }
+
+    private boolean isAnswerLost() {
+        return unanswered != NONE
+                && System.nanoTime() - unansweredNanos > TimeUnit.MILLISECONDS.toNanos(LOST_MS)
+                && unanswered == lastUnanswered();
+    }
+
+    @Override
+    public boolean hasAppendEntries() {
+        return !needsCheckpoint && (super.hasAppendEntries() || isAnswerLost() || firstLost.get() != NONE);
+    }
+
+    @Override
+    public AwaitForSignal getEventAwaitForSignal() {
+        return signal;
+    }
+
+    @Override
+    public void notifyLogAppender() {
+        if (!resting || getHeartbeatWaitTimeMs() <= 0) {
+            super.notifyLogAppender();
+        }
+    }
+
+    /** Null: there is nothing to send now. */
+    @Override
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+            throws RaftLogIOException {
+        sending = callId;
+        if (firstLost.get() != NONE) {
+            // Ratis holds the lock that guards the next index here. The next round sends entries or a checkpoint.
+            getFollower().setNextIndex(firstLost.getAndSet(NONE));
+            return null;
+        }
+        if (needsCheckpoint) {
+            return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
+        }
+        if (!heartbeat && isAnswerLost()) {
+            return repeatUnanswered(callId);
+        }
+        if (mayRest()) {
+            return null;
+        }
+        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        if (request != null && request.getEntriesCount() > 0) {
+            pace.sent(System.nanoTime(), request.getEntriesCount(), request.getSerializedSize());
+        }
+        return request;
+    }
+
+    private AppendEntriesRequestProto repeatUnanswered(long callId) throws RaftLogIOException {
+        long last = unanswered;
+        unanswered = NONE;
+        // Its answer confirms everything before it, too. What Ratis counts as sent stays as it is.
+        return getLeaderState()
+                .newAppendEntriesRequestProto(
+                        getFollower(), List.of(getRaftLog().get(last)), getPrevious(last), callId);
+    }
+
+    private boolean keepsUp() {
+        FollowerInfo follower = getFollower();
+        return follower.getLastRpcResponseTime().elapsedTimeMs() < ANSWER_MS
+                && follower.getMatchIndex() >= getRaftLog().getLastCommittedIndex();
+    }
+
+    private boolean mayRest() {
+        long unsent = getRaftLog().getNextIndex() - getFollower().getNextIndex();
+        if (getHeartbeatWaitTimeMs() <= 0 || !pace.mayWait(System.nanoTime(), unsent)) {
+            return false;
+        }
+        RaftConfiguration routers = getServer().getRaftConf();
+        List<String> voters = routers.getCurrentPeers().stream()
+                .map(peer -> peer.getId().toString())
+                .toList();
+        // While routers are exchanged, two majorities count.
+        return routers.getPreviousPeers().isEmpty()
+                && spares.isSpare(getFollowerId().toString(), voters);
+    }
+
+    /**
+     * Without a stream Ratis takes it that there is something to send. If there is not, it would look again at once: a
+     * processor spent, until a heartbeat is due, just when a router is gone.
+     */
+    @Override
+    public long getWaitTimeMs() {
+        resting = mayRest();
+        if (resting) {
+            return LOOK_MS;
+        }
+        long wait = super.getWaitTimeMs();
+        if (!hasAppendEntries()) {
+            wait = Math.max(wait, getHeartbeatWaitTimeMs());
+        }
+        return unanswered == NONE ? wait : Math.min(wait, LOST_MS);
+    }
+}

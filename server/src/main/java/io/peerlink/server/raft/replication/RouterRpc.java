@@ -1,0 +1,107 @@
+package io.peerlink.server.raft.replication;
+
+import java.util.List;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.RestartedAppender;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
+
+/** Ratis' gRPC with {@link FollowerAppender}s, which hear of their followers' answers. Ratis makes it by its name. */
+public final class RouterRpc implements RpcType {
+    private static final String SHARED = "peerlink.appenders";
+
+    /** Gives it what its appenders serve. */
+    public static void serve(FollowerAppender.Shared shared, Parameters parameters) {
+        parameters.put(SHARED, shared, FollowerAppender.Shared.class);
+    }
+
+    @Override
+    public String name() {
+        return RouterRpc.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        return new Factory(parameters);
+    }
+
+    private static final class Factory extends GrpcFactory {
+        private final FollowerAppender.Shared shared;
+        private @Nullable Lead lead;
+
+        private Factory(Parameters parameters) {
+            super(parameters);
+            this.shared = parameters.getNonNull(SHARED, FollowerAppender.Shared.class);
+        }
+
+        /** One time of leading. */
+        private record Lead(LeaderState state, ThriftyQuorum spares) {}
+
+        @Override
+        public synchronized LogAppender newLogAppender(
+                RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+            RestartedAppender.keepCaughtUp(server, follower);
+            Lead current = lead;
+            if (current == null || current.state() != state) {
+                current = new Lead(state, new ThriftyQuorum());
+                lead = current;
+            }
+            return new FollowerAppender(server, new Heard(state), follower, current.spares(), shared);
+        }
+    }
+
+    /** Ratis' own, which an appender tells of each answer; this tells the appender. */
+    private record Heard(LeaderState state) implements LeaderState {
+        @Override
+        public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
+            state.onAppendEntriesReply(appender, reply);
+            ((FollowerAppender) appender).onReply(reply);
+        }
+
+        @Override
+        public void restart(LogAppender appender) {
+            state.restart(appender);
+        }
+
+        @Override
+        public AppendEntriesRequestProto newAppendEntriesRequestProto(
+                FollowerInfo follower, List<LogEntryProto> entries, @Nullable TermIndex previous, long callId) {
+            return state.newAppendEntriesRequestProto(follower, entries, previous, callId);
+        }
+
+        @Override
+        public void checkHealth(FollowerInfo follower) {
+            state.checkHealth(follower);
+        }
+
+        @Override
+        public boolean onFollowerTerm(FollowerInfo follower, long followerTerm) {
+            return state.onFollowerTerm(follower, followerTerm);
+        }
+
+        @Override
+        public void onFollowerCommitIndex(FollowerInfo follower, long commitIndex) {
+            state.onFollowerCommitIndex(follower, commitIndex);
+        }
+
+        @Override
+        public void onFollowerSuccessAppendEntries(FollowerInfo follower) {
+            state.onFollowerSuccessAppendEntries(follower);
+        }
+
+        @Override
+        public boolean isFollowerBootstrapping(FollowerInfo follower) {
+            return state.isFollowerBootstrapping(follower);
+        }
+    }
+}

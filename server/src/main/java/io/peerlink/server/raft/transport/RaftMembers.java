@@ -1,0 +1,63 @@
+package io.peerlink.server.raft.transport;
+
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.config.ServerConfig.RouterAddress;
+import io.peerlink.server.raft.RouterStatus.Member;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+
+/** Converts between PeerLink's routers and Ratis' {@link RaftPeer}s. */
+public final class RaftMembers {
+    private RaftMembers() {}
+
+    /** The configured routers, all with equal priority: a candidate would wait for a dead router of higher priority. */
+    public static RaftGroup group(ServerConfig config) {
+        UUID id = UUID.nameUUIDFromBytes(("peerlink/" + config.clusterId()).getBytes(StandardCharsets.UTF_8));
+        List<RaftPeer> peers = config.routers().stream().map(RaftMembers::peer).toList();
+        return RaftGroup.valueOf(RaftGroupId.valueOf(id), peers);
+    }
+
+    private static RaftPeer peer(RouterAddress router) {
+        return RaftPeer.newBuilder()
+                .setId(router.id())
+                .setAddress(router.raft().toString())
+                .setClientAddress(router.client().toString())
+                .build();
+    }
+
+    public static List<RaftPeer> with(Collection<RaftPeer> peers, Member router) {
+        RaftPeer added = RaftPeer.newBuilder()
+                .setId(router.id())
+                .setAddress(router.raftAddress())
+                .setClientAddress(router.clientAddress())
+                .build();
+        return Stream.concat(peers.stream(), Stream.of(added)).toList();
+    }
+
+    /** To whom a leader sends, if they answered within this time; nobody, if this router does not lead. */
+    public static Set<RaftPeerId> heard(RaftServer.Division leader, long withinMs) {
+        return leader.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                .filter(follower -> follower.getLastRpcElapsedTimeMs() < withinMs)
+                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+                .collect(Collectors.toSet());
+    }
+
+    public static Predicate<RaftPeer> isCalled(String id) {
+        return peer -> peer.getId().toString().equals(id);
+    }
+
+    public static String names(Collection<RaftPeer> peers) {
+        return peers.stream().map(peer -> peer.getId().toString()).sorted().collect(Collectors.joining(", "));
+    }
+}

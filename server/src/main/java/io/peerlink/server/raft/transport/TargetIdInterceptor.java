@@ -1,0 +1,86 @@
+package io.peerlink.server.raft.transport;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses what is addressed to another router. Ratis does not look: a router that came to the address of one that lost its
+ * disk would answer for it, vote and confirm in its name, before anybody replaced it.
+ */
+public final class TargetIdInterceptor implements ServerInterceptor {
+    private final ByteString ownId;
+
+    public TargetIdInterceptor(String routerId) {
+        this.ownId = RaftPeerId.valueOf(routerId).toByteString();
+    }
+
+    @Override
+    public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
+            ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+            private boolean refused;
+
+            @Override
+            public void onMessage(ReqT message) {
+                if (refused) {
+                    return;
+                }
+                Status status = check(message);
+                if (status.isOk()) {
+                    super.onMessage(message);
+                } else {
+                    refused = true;
+                    call.close(status, new Metadata());
+                }
+            }
+
+            @Override
+            public void onHalfClose() {
+                if (!refused) {
+                    super.onHalfClose();
+                }
+            }
+        };
+    }
+
+    private Status check(Object message) {
+        RaftRpcRequestProto header = header(message);
+        if (header == null) {
+            return Status.UNIMPLEMENTED.withDescription(
+                    "unknown request type " + message.getClass().getSimpleName());
+        }
+        return header.getReplyId().equals(ownId)
+                ? Status.OK
+                : Status.FAILED_PRECONDITION.withDescription("another router listens here now");
+    }
+
+    /** Null for an unknown type of request, whose addressee cannot be checked. */
+    private static @Nullable RaftRpcRequestProto header(Object message) {
+        if (message instanceof AppendEntriesRequestProto append) {
+            return append.getServerRequest();
+        }
+        if (message instanceof RequestVoteRequestProto vote) {
+            return vote.getServerRequest();
+        }
+        if (message instanceof InstallSnapshotRequestProto snapshot) {
+            return snapshot.getServerRequest();
+        }
+        if (message instanceof ReadIndexRequestProto read) {
+            return read.getServerRequest();
+        }
+        return message instanceof StartLeaderElectionRequestProto election ? election.getServerRequest() : null;
+    }
+}

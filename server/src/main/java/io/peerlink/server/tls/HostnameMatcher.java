@@ -1,0 +1,80 @@
+package io.peerlink.server.tls;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+
+/**
+ * Whether a certificate is for the host where a router is called: who calls it there believes no other. As Java's clients and the routers
+ * themselves judge it: an asterisk stands for a part of the first label, and the subject's common name counts if there is no other.
+ */
+final class HostnameMatcher {
+    /** Kinds of subject alternative names (RFC 5280). */
+    private static final Integer DNS_NAME = 2;
+
+    private static final Integer IP_ADDRESS = 7;
+
+    private HostnameMatcher() {}
+
+    /** What is wrong, with the way out; empty if the host is named. */
+    static Optional<String> missing(X509Certificate certificate, String host) {
+        Collection<List<?>> names = names(certificate);
+        boolean named = names.stream().anyMatch(name -> covers(name.get(0), String.valueOf(name.get(1)), host));
+        boolean onlyCommon = names.stream().noneMatch(name -> name.get(0).equals(DNS_NAME));
+        return named || (onlyCommon && covers(DNS_NAME, commonName(certificate), host))
+                ? Optional.empty()
+                : Optional.of("does not name " + host
+                        + ", where this router is called: peerlink tls issue --replace DIR HOST," + host + " adds it");
+    }
+
+    private static Collection<List<?>> names(X509Certificate certificate) {
+        try {
+            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+            return names == null ? List.of() : names;
+        } catch (CertificateParsingException e) {
+            return List.of();
+        }
+    }
+
+    private static String commonName(X509Certificate certificate) {
+        try {
+            return new LdapName(certificate.getSubjectX500Principal().getName())
+                    .getRdns().stream()
+                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                            .map(part -> String.valueOf(part.getValue()))
+                            .findFirst()
+                            .orElse("");
+        } catch (InvalidNameException e) {
+            return "";
+        }
+    }
+
+    private static boolean covers(Object kind, String name, String host) {
+        if (host.indexOf(':') >= 0 || host.matches("[0-9.]+")) {
+            return kind.equals(IP_ADDRESS) && name.equals(written(host));
+        }
+        int label = Math.max(0, name.indexOf('.'));
+        String pattern = Pattern.quote(name.substring(0, label)).replace("*", "\\E[^.]*\\Q")
+                + Pattern.quote(name.substring(label));
+        return kind.equals(DNS_NAME)
+                && Pattern.compile(pattern, Pattern.CASE_INSENSITIVE)
+                        .matcher(host)
+                        .matches();
+    }
+
+    /** An address as Java writes that of a certificate: no group of zeros is left out. */
+    private static String written(String address) {
+        try {
+            return InetAddress.getByName(address).getHostAddress();
+        } catch (UnknownHostException e) {
+            return address;
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.peerlink.server.edge.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.server.config.ServerConfig.Connections;
+import io.peerlink.server.edge.ConnectionCloseReason;
+import io.peerlink.server.edge.session.EdgeFixture.HandClock;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Four connections of an address, two of them strangers'. */
+final class ConnectionLimiterTest {
+    private final HandClock clock = new HandClock();
+    private final ConnectionLimiter counts = new ConnectionLimiter(limits(4, 2, 0), clock);
+
+    private static Connections limits(int perAddress, int strangers, int newPerSecond) {
+        Duration second = Duration.ofSeconds(1);
+        return new Connections(
+                perAddress,
+                strangers,
+                Math.max(5, perAddress),
+                6,
+                newPerSecond,
+                1,
+                1,
+                0,
+                0,
+                1_024,
+                second,
+                second,
+                second);
+    }
+
+    private static boolean admits(ConnectionLimiter by, InetSocketAddress remote) {
+        return by.admit(remote, () -> {}).isEmpty();
+    }
+
+    @Test
+    void turnsAwayStrangersBeyondTheirNumber() {
+        assertThat(admits(counts, from("10.0.0.1", 1))).isTrue();
+        assertThat(admits(counts, from("10.0.0.1", 2))).isTrue();
+        assertThat(admits(counts, from("10.0.0.1", 3))).isFalse();
+        assertThat(admits(counts, from("10.0.0.2", 3))).as("another address").isTrue();
+        assertThat(counts.size()).isEqualTo(3);
+    }
+
+    @Test
+    void countsANetworkOfIpv6AsOneAddress() {
+        assertThat(admits(counts, from("2001:db8::1", 1))).isTrue();
+        assertThat(admits(counts, from("2001:db8::2", 1))).isTrue();
+        assertThat(admits(counts, from("2001:db8::ffff:1", 1))).isFalse();
+        assertThat(admits(counts, from("2001:db8:0:1::1", 1)))
+                .as("another network")
+                .isTrue();
+    }
+
+    @Test
+    void aConnectionIsThatOfThePeerWhoseSessionCameFirst() {
+        counts.admit(from("10.0.0.1", 1), () -> {});
+        assertThat(counts.peer(from("10.0.0.1", 1))).isEmpty();
+
+        counts.attached(from("10.0.0.1", 1), "alice");
+        counts.attached(from("10.0.0.1", 1), "bob");
+        assertThat(counts.peer(from("10.0.0.1", 1))).contains("alice");
+
+        counts.closed(from("10.0.0.1", 1));
+        assertThat(counts.peer(from("10.0.0.1", 1))).isEmpty();
+    }
+
+    @Test
+    void hasRoomForOthersOnceAStrangerIsKnown() {
+        counts.admit(from("10.0.0.1", 1), () -> {});
+        counts.admit(from("10.0.0.1", 2), () -> {});
+        counts.attached(from("10.0.0.1", 1), "alice");
+        counts.attached(from("10.0.0.1", 1), "alice");
+        assertThat(admits(counts, from("10.0.0.1", 3))).isTrue();
+        assertThat(admits(counts, from("10.0.0.1", 4))).isFalse();
+    }
+
+    @Test
+    void turnsAwayWhoeverIsBeyondAll() {
+        for (int port = 1; port <= 4; port++) {
+            assertThat(admits(counts, from("10.0.0.1", port))).isTrue();
+            counts.attached(from("10.0.0.1", port), "alice");
+        }
+        assertThat(counts.admit(from("10.0.0.1", 5), () -> {})).contains(ConnectionCloseReason.TOO_MANY);
+
+        counts.closed(from("10.0.0.1", 2));
+        assertThat(admits(counts, from("10.0.0.1", 5))).isTrue();
+    }
+
+    @Test
+    void forgetsWhoIsGone() {
+        counts.admit(from("10.0.0.1", 1), () -> {});
+        counts.attached(from("10.0.0.1", 1), "alice");
+        counts.closed(from("10.0.0.1", 1));
+        counts.attached(from("10.0.0.1", 1), "alice");
+        assertThat(counts.size()).isZero();
+        counts.admit(from("10.0.0.1", 1), () -> {});
+        counts.admit(from("10.0.0.1", 2), () -> {});
+        assertThat(admits(counts, from("10.0.0.1", 3)))
+                .as("the late note counts for nobody")
+                .isFalse();
+    }
+
+    @Test
+    void turnsAwayWhoComesTooFast() {
+        ConnectionLimiter hasty = new ConnectionLimiter(limits(100, 100, 1), clock);
+        for (int port = 1; port <= 10; port++) {
+            assertThat(admits(hasty, from("10.0.0.1", port))).isTrue();
+            hasty.closed(from("10.0.0.1", port));
+        }
+        assertThat(hasty.admit(from("10.0.0.1", 11), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
+        assertThat(admits(hasty, from("10.0.0.2", 11))).as("another address").isTrue();
+        assertThat(hasty.size()).as("nothing is noted of who is turned away").isEqualTo(1);
+
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(admits(hasty, from("10.0.0.1", 12))).isTrue();
+        assertThat(hasty.admit(from("10.0.0.1", 13), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
+    }
+
+    @Test
+    void aConnectionThatMisbehavedCostsHalfASecondsWorthOfNewOnes() {
+        ConnectionLimiter wary = new ConnectionLimiter(limits(100, 100, 4), clock);
+        for (int port = 1; port <= 10; port++) {
+            assertThat(admits(wary, from("10.0.0.1", port))).isTrue();
+        }
+        for (int port = 1; port <= 10; port++) {
+            wary.misbehaved(from("10.0.0.1", port));
+            wary.closed(from("10.0.0.1", port));
+        }
+        assertThat(admits(wary, from("10.0.0.1", 11)))
+                .as("30 - 10 * 2 were left")
+                .isTrue();
+
+        // However many misbehave at the same time, the address has to wait for ten seconds, and no longer.
+        for (int port = 1; port <= 100; port++) {
+            wary.misbehaved(from("10.0.0.1", port));
+        }
+        assertThat(admits(wary, from("10.0.0.2", 1))).as("another address").isTrue();
+        clock.advance(Duration.ofSeconds(10));
+        assertThat(wary.admit(from("10.0.0.1", 12), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
+        clock.advance(Duration.ofMillis(250));
+        assertThat(admits(wary, from("10.0.0.1", 12))).isTrue();
+    }
+
+    @Test
+    void closesTheOldestStrangerWhenThereAreTooManyOfAllAddresses() {
+        List<Integer> cut = new ArrayList<>();
+        for (int i = 1; i <= 5; i++) {
+            int number = i;
+            counts.admit(from("10.0.0." + i, 1), () -> cut.add(number));
+        }
+        counts.attached(from("10.0.0.1", 1), "alice");
+        counts.closed(from("10.0.0.2", 1));
+        admits(counts, from("10.0.0.6", 1));
+        admits(counts, from("10.0.0.7", 1));
+        assertThat(cut).isEmpty();
+
+        assertThat(counts.admit(from("10.0.0.8", 1), () -> {}))
+                .as("everybody has time to attach")
+                .contains(ConnectionCloseReason.UNATTACHED);
+        clock.advance(Duration.ofSeconds(4));
+        assertThat(admits(counts, from("10.0.0.8", 1))).isTrue();
+        assertThat(cut).containsExactly(3);
+        assertThat(admits(counts, from("10.0.0.9", 1))).isTrue();
+        assertThat(cut).containsExactly(3, 4);
+    }
+
+    @Test
+    void strangersWhoComeAndGoUseUpWhatAllMayAndThenEachAddressHasAFew() {
+        for (int i = 0; i < 6 + 10; i++) {
+            comeAndGo("10.0.0.1");
+        }
+        assertThat(counts.admit(from("10.0.0.1", 1), () -> {})).contains(ConnectionCloseReason.UNATTACHED_TOO_FAST);
+        assertThat(admits(counts, from("10.0.0.2", 1))).as("another address").isTrue();
+
+        clock.advance(Duration.ofSeconds(10));
+        for (int i = 0; i < 1 + 10; i++) {
+            comeAndGo("10.0.0.1");
+        }
+        assertThat(counts.admit(from("10.0.0.1", 1), () -> {})).contains(ConnectionCloseReason.UNATTACHED_TOO_FAST);
+    }
+
+    @Test
+    void whoAttachesCostsNobodyAnything() {
+        for (int i = 0; i < 100; i++) {
+            assertThat(admits(counts, from("10.0.0.1", 1))).isTrue();
+            counts.attached(from("10.0.0.1", 1), "alice");
+            counts.closed(from("10.0.0.1", 1));
+        }
+    }
+
+    private void comeAndGo(String address) {
+        assertThat(admits(counts, from(address, 1))).isTrue();
+        counts.closed(from(address, 1));
+    }
+
+    @Test
+    void saysThatThereAreTooMany() {
+        counts.admit(from("10.0.0.1", 1), () -> {});
+        counts.admit(from("10.0.0.1", 2), () -> {});
+        assertThat(counts.admit(from("10.0.0.1", 3), () -> {})).contains(ConnectionCloseReason.TOO_MANY_UNATTACHED);
+    }
+
+    private static InetSocketAddress from(String address, int port) {
+        return new InetSocketAddress(address, port);
+    }
+}

@@ -1,0 +1,52 @@
+package io.peerlink.server.edge.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+final class CursorAcksTest {
+    private static final Duration MUCH = Duration.ofMillis(200);
+
+    private final List<String> log = new CopyOnWriteArrayList<>();
+    private final CursorAcks acks = new CursorAcks(this::append);
+    private final Thread mark = new Thread(() -> acks.runBehind(() -> log.add("mark")), "mark");
+
+    private void append(CursorAcks.Ack ack) {
+        if (ack.sequence() == 2) {
+            // The client marks what it confirmed just while the replies thread is about to write that confirmation.
+            mark.start();
+            try {
+                mark.join(MUCH.toMillis());
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        log.add("ack " + ack.sequence());
+    }
+
+    /** Found by torture, seed 77: it was refused with NOT_DELIVERED. */
+    @Test
+    void aReadMarkDoesNotOvertakeTheConfirmationBeforeIt() throws InterruptedException {
+        acks.add(1, true);
+        acks.add(2, true);
+        acks.advanced(new CursorAcks.Ack(1, false), 1);
+        mark.join();
+
+        assertThat(log).containsExactly("ack 1", "ack 2", "mark");
+    }
+
+    /** A session that has receipts only, and a message before them. */
+    @Test
+    void anAckThatStandsStillEnds() {
+        acks.add(5, true);
+        acks.advanced(new CursorAcks.Ack(5, false), 3);
+        acks.advanced(new CursorAcks.Ack(5, false), 3);
+        assertThat(log).containsExactly("ack 5", "ack 5");
+
+        acks.add(7, true);
+        assertThat(log).containsExactly("ack 5", "ack 5", "ack 7");
+    }
+}

@@ -1,0 +1,94 @@
+package io.peerlink.server.raft.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.server.raft.Stubs;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.proto.RaftProtos.LeaderInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+
+final class MissingAppenderDetectorTest {
+    private List<String> members = List.of("n1", "n2", "n3");
+    private List<String> served = List.of("n2", "n3");
+    private RaftPeerRole role = RaftPeerRole.LEADER;
+    private final AtomicInteger steppedDown = new AtomicInteger();
+
+    private final DivisionInfo info = Stubs.of(
+            DivisionInfo.class,
+            Map.of(
+                    "getCurrentRole",
+                    none -> role,
+                    "getRoleInfoProto",
+                    none -> RoleInfoProto.newBuilder()
+                            .setLeaderInfo(LeaderInfoProto.newBuilder()
+                                    .addAllFollowerInfo(served.stream()
+                                            .map(MissingAppenderDetectorTest::follower)
+                                            .toList()))
+                            .build()));
+    private final RaftConfiguration configuration = Stubs.of(
+            RaftConfiguration.class,
+            Map.of(
+                    "getCurrentPeers",
+                    none -> members.stream()
+                            .map(id -> RaftPeer.newBuilder().setId(id).build())
+                            .toList()));
+    private final RaftServer.Division division = Stubs.of(
+            RaftServer.Division.class,
+            Map.of(
+                    "getId",
+                    none -> RaftPeerId.valueOf("n1"),
+                    "getInfo",
+                    none -> info,
+                    "getRaftConf",
+                    none -> configuration));
+    private final MissingAppenderDetector look =
+            new MissingAppenderDetector(() -> division, steppedDown::incrementAndGet);
+
+    private static ServerRpcProto follower(String id) {
+        return ServerRpcProto.newBuilder()
+                .setId(RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8(id)))
+                .build();
+    }
+
+    private int steppedDownAfterTwoLooks() {
+        look.run();
+        look.run();
+        return steppedDown.get();
+    }
+
+    @Test
+    void aLeaderThatSendsToAllStays() {
+        assertThat(steppedDownAfterTwoLooks()).isZero();
+        // One that is being added is served before it is a member.
+        served = List.of("n2", "n3", "n4");
+        assertThat(steppedDownAfterTwoLooks()).isZero();
+    }
+
+    @Test
+    void aLeaderThatSendsNothingToAMemberGoes() {
+        members = List.of("n1", "n2", "n3", "n4");
+        look.run();
+        assertThat(steppedDown).as("it may be about to").hasValue(0);
+        look.run();
+        assertThat(steppedDown).hasValue(1);
+    }
+
+    @Test
+    void aFollowerServesNobody() {
+        role = RaftPeerRole.FOLLOWER;
+        served = List.of();
+        assertThat(steppedDownAfterTwoLooks()).isZero();
+    }
+}

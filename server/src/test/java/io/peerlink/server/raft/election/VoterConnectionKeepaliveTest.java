@@ -1,0 +1,110 @@
+package io.peerlink.server.raft.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.server.raft.Stubs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.LeaderInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** The router n1 of three. */
+final class VoterConnectionKeepaliveTest {
+    private static final List<RaftPeer> PEERS = List.of(peer("n1"), peer("n2"), peer("n3"));
+
+    private final List<String> greeted = new ArrayList<>();
+    private RoleInfoProto role = RoleInfoProto.getDefaultInstance();
+
+    private static RaftPeer peer(String id) {
+        return RaftPeer.newBuilder().setId(id).build();
+    }
+
+    private static ServerRpcProto follower(String id, long silentMs) {
+        return ServerRpcProto.newBuilder()
+                .setId(RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8(id)))
+                .setLastRpcElapsedTimeMs(silentMs)
+                .build();
+    }
+
+    private void greet(@Nullable RaftPeerId leader) {
+        RaftServerAsynchronousProtocol calls =
+                Stubs.of(RaftServerAsynchronousProtocol.class, Map.of("readIndexAsync", arguments -> {
+                    ReadIndexRequestProto request = (ReadIndexRequestProto) arguments[0];
+                    greeted.add(request.getServerRequest().getReplyId().toStringUtf8());
+                    // A leader reads it.
+                    assertThat(ClientProtoUtils.toRaftClientRequest(request.getClientRequest())
+                                    .isReadOnly())
+                            .isTrue();
+                    return CompletableFuture.completedFuture(ReadIndexReplyProto.getDefaultInstance());
+                }));
+        RaftServerRpc rpc = Stubs.of(RaftServerRpc.class, Map.of("async", none -> calls));
+        RaftServer server = Stubs.of(
+                RaftServer.class, Map.of("getId", none -> RaftPeerId.valueOf("n1"), "getServerRpc", none -> rpc));
+        DivisionInfo info = Stubs.of(
+                DivisionInfo.class,
+                Map.of(
+                        "getRoleInfoProto",
+                        none -> role,
+                        "getCurrentRole",
+                        none -> role.hasLeaderInfo() ? RaftPeerRole.LEADER : RaftPeerRole.FOLLOWER));
+        RaftConfiguration configuration = Stubs.of(RaftConfiguration.class, Map.of("getCurrentPeers", none -> PEERS));
+        RaftGroup group = RaftGroup.valueOf(RaftGroupId.randomId(), PEERS);
+        new VoterConnectionKeepalive(server)
+                .greet(
+                        Stubs.of(
+                                RaftServer.Division.class,
+                                Map.of(
+                                        "getInfo",
+                                        none -> info,
+                                        "getRaftConf",
+                                        none -> configuration,
+                                        "getGroup",
+                                        none -> group)),
+                        leader);
+    }
+
+    @Test
+    void aFollowerGreetsTheOthers() {
+        greet(RaftPeerId.valueOf("n2"));
+        assertThat(greeted).containsExactly("n3");
+    }
+
+    /** It may be the only one that can be elected, and needs the vote of whoever comes back. */
+    @Test
+    void whoHasNoLeaderGreetsAll() {
+        greet(null);
+        assertThat(greeted).containsExactly("n2", "n3");
+    }
+
+    /** Its connection may have broken without a word. */
+    @Test
+    void aLeaderGreetsWhoHasBeenSilentForLong() {
+        role = RoleInfoProto.newBuilder()
+                .setLeaderInfo(LeaderInfoProto.newBuilder()
+                        .addFollowerInfo(follower("n2", 500))
+                        .addFollowerInfo(follower("n3", 11_000)))
+                .build();
+        greet(null);
+        assertThat(greeted).containsExactly("n3");
+    }
+}

@@ -1,0 +1,249 @@
+package io.peerlink.server.raft.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.server.config.ServerConfig.HostPort;
+import io.peerlink.server.config.ServerConfig.RouterAddress;
+import io.peerlink.server.raft.Checkpoints;
+import io.peerlink.server.raft.ElectionTimeouts;
+import io.peerlink.server.raft.MembershipChange;
+import io.peerlink.server.raft.MembershipOutcome;
+import io.peerlink.server.raft.RouterStatus.Member;
+import io.peerlink.server.raft.Stubs;
+import io.peerlink.server.raft.transport.RaftMembers;
+import io.peerlink.server.raft.transport.RouterAddresses;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.LeaderInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class MembershipTest {
+    private static final List<RaftPeer> PEERS = List.of(peer("n1"), peer("n2"));
+
+    private static RaftPeer peer(String id) {
+        return RaftPeer.newBuilder()
+                .setId(id)
+                .setAddress(id + ":11")
+                .setClientAddress(id + ":1")
+                .build();
+    }
+
+    /** The server of the leader n1, to whom n2 has said nothing for so long, and who does all that it is asked. */
+    private static RaftServer leader(long silentMs) {
+        return leader(
+                silentMs,
+                request -> CompletableFuture.completedFuture(RaftClientReply.newBuilder()
+                        .setRequest(request)
+                        .setSuccess()
+                        .build()));
+    }
+
+    private static RaftServer leader(
+            long silentMs, Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
+        RoleInfoProto role = RoleInfoProto.newBuilder()
+                .setLeaderInfo(LeaderInfoProto.newBuilder()
+                        .addFollowerInfo(ServerRpcProto.newBuilder()
+                                .setId(RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8("n2")))
+                                .setLastRpcElapsedTimeMs(silentMs)))
+                .build();
+        DivisionInfo info = Stubs.of(
+                DivisionInfo.class,
+                Map.of("getCurrentRole", none -> RaftPeerRole.LEADER, "getRoleInfoProto", none -> role));
+        RaftConfiguration configuration = Stubs.of(RaftConfiguration.class, Map.of("getCurrentPeers", none -> PEERS));
+        RaftServer.Division division = Stubs.of(
+                RaftServer.Division.class,
+                Map.of(
+                        "getInfo",
+                        none -> info,
+                        "getRaftConf",
+                        none -> configuration,
+                        "getCommitInfos",
+                        none -> List.of(CommitInfoProto.newBuilder()
+                                .setServer(RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8("n2")))
+                                .build())));
+        return Stubs.of(
+                RaftServer.class,
+                Map.of(
+                        "getId",
+                        none -> RaftPeerId.valueOf("n1"),
+                        "getDivision",
+                        group -> division,
+                        "transferLeadershipAsync",
+                        arguments -> onRequest.apply((RaftClientRequest) arguments[0]),
+                        "setConfigurationAsync",
+                        arguments -> onRequest.apply((RaftClientRequest) arguments[0])));
+    }
+
+    private static MembershipOutcome transfer(Duration electionTimeoutMax, long silentMs, Optional<String> to) {
+        return new Membership(
+                        leader(silentMs),
+                        RaftGroupId.randomId(),
+                        FakeMembership.AT_ONCE,
+                        new RouterAddresses(List.of()),
+                        new ElectionTimeouts(electionTimeoutMax, electionTimeoutMax))
+                .transfer(to)
+                .join();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {400, 10_000})
+    void aRouterIsCountedOnForThreeOfTheLongestElectionTimeOuts(long electionTimeoutMaxMs) {
+        Duration longest = Duration.ofMillis(electionTimeoutMaxMs);
+        long silence = 3 * electionTimeoutMaxMs;
+        assertThat(transfer(longest, silence - 1, Optional.of("n2"))).isEqualTo(new MembershipOutcome.Done("n2"));
+        assertThat(transfer(longest, silence, Optional.of("n2")))
+                .isEqualTo(new MembershipOutcome.Refused(MembershipOutcome.Reason.NO_PROGRESS, "n2 does not answer"));
+        assertThat(transfer(longest, silence, Optional.empty()))
+                .isEqualTo(new MembershipOutcome.Refused(MembershipOutcome.Reason.NO_PROGRESS, "no follower answers"));
+    }
+
+    /** Ratis answers whoever asks while one is being made with that one. */
+    @Test
+    void aCheckpointThatBeganBeforeItWasAskedForIsNotEnough() {
+        AtomicLong made = new AtomicLong(7);
+        Checkpoints checkpoints = new Checkpoints() {
+            @Override
+            public long demand() {
+                return 9;
+            }
+
+            @Override
+            public long newestIndex() {
+                return made.get();
+            }
+        };
+
+        MembershipOutcome outcome = FakeMembership.makingCheckpoints(made::incrementAndGet, checkpoints)
+                .checkpoint()
+                .join();
+
+        assertThat(outcome).isInstanceOf(MembershipOutcome.Done.class);
+        assertThat(made).hasValue(9);
+    }
+
+    /** Ratis remembers where it was. */
+    @Test
+    void aMemberThatMovedLeavesItsAddressToOthers() {
+        RouterAddresses now =
+                new RouterAddresses(List.of(new RouterAddress("n2", HostPort.of("m5:1"), HostPort.of("m5:11"))));
+        assertThat(now.raft(peer("n2"))).isEqualTo("m5:11");
+        assertThat(now.raft(peer("n1"))).isEqualTo("n1:11");
+        assertThat(now.isSame(peer("n2"), new Member("n2", "m5:1", "m5:11"))).isTrue();
+        assertThat(now.isSame(peer("n2"), new Member("n2", "n2:1", "n2:11"))).isFalse();
+    }
+
+    /** Ratis 3.3.0 would refuse to write until another router leads. */
+    @Test
+    void stepsDownIfTheSuccessorCouldNotEvenBeAsked() {
+        List<RaftPeerId> successors = new ArrayList<>();
+        Membership membership = membership(request -> {
+            successors.add(((TransferLeadershipRequest) request).getNewLeader());
+            return CompletableFuture.completedFuture(RaftClientReply.newBuilder()
+                    .setRequest(request)
+                    .setException(new TransferLeadershipException(
+                            "n1: Failed to transfer leadership to n2: COMPLETED_EXCEPTIONALLY: no route to host"))
+                    .build());
+        });
+
+        assertThat(membership.transfer(Optional.of("n2")).join()).isInstanceOf(MembershipOutcome.Refused.class);
+
+        assertThat(successors).containsExactly(RaftPeerId.valueOf("n2"), null);
+    }
+
+    private static List<String> membersAfterEachStep(long silentMs, MembershipChange change) {
+        List<String> members = new ArrayList<>();
+        MembershipOutcome outcome = membership(silentMs, request -> {
+                    members.add(RaftMembers.names(
+                            ((SetConfigurationRequest) request).getArguments().getServersInNewConf()));
+                    return CompletableFuture.completedFuture(RaftClientReply.newBuilder()
+                            .setRequest(request)
+                            .setSuccess()
+                            .build());
+                })
+                .change(change)
+                .join();
+        assertThat(outcome).isInstanceOf(MembershipOutcome.Done.class);
+        return members;
+    }
+
+    /** So that any majority of before and after each step have a router in common, also for a leader that is elected meanwhile. */
+    @Test
+    void whoStillAnswersIsReplacedInTwoSteps() {
+        MembershipChange replace = new MembershipChange.Replace("n2", new Member("n4", "m4:1", "m4:11"));
+
+        assertThat(membersAfterEachStep(1, replace)).containsExactly("n1, n2, n4", "n1, n4");
+        assertThat(membersAfterEachStep(60_000, replace))
+                .as("one that is dead elects nobody, and would be missed in between")
+                .containsExactly("n1, n4");
+    }
+
+    private static Membership membership(Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
+        return membership(1, onRequest);
+    }
+
+    private static Membership membership(
+            long silentMs, Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
+        return new Membership(
+                leader(silentMs, onRequest),
+                RaftGroupId.randomId(),
+                FakeMembership.AT_ONCE,
+                new RouterAddresses(List.of()),
+                new ElectionTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(1)));
+    }
+
+    /** Ratis lets the clock of each request run on when that is done, and takes it for the one under way. */
+    @Test
+    void anOldClockEndsNoCheckpoint() {
+        AtomicInteger asked = new AtomicInteger();
+        Membership membership = FakeMembership.makingCheckpoints(() -> {
+            if (asked.incrementAndGet() == 1) {
+                throw new CompletionException(new TimeoutIOException("within 60000ms"));
+            }
+        });
+
+        assertThat(membership.checkpoint().join()).isInstanceOf(MembershipOutcome.Done.class);
+        assertThat(asked).hasValue(2);
+    }
+
+    @Test
+    void tellsWhoIsToLeadWhileLeadershipMoves() {
+        CompletableFuture<RaftClientReply> moved = new CompletableFuture<>();
+        Membership membership = membership(request -> moved);
+        assertThat(membership.successor()).isEmpty();
+
+        CompletableFuture<MembershipOutcome> outcome = membership.transfer(Optional.of("n2"));
+
+        assertThat(membership.successor()).contains(RaftPeerId.valueOf("n2"));
+        moved.completeExceptionally(new TransferLeadershipException("too late"));
+        assertThat(outcome.join()).isInstanceOf(MembershipOutcome.Refused.class);
+        assertThat(membership.successor()).isEmpty();
+    }
+}

@@ -1,0 +1,125 @@
+package io.peerlink.server.raft.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class LeadershipProofTest {
+    private final AtomicLong nanos = new AtomicLong();
+    private final LeadershipProof proof = new LeadershipProof(others -> others.size() >= 2, nanos::get);
+    private final Numbered n2 = new Numbered();
+    private final Numbered n3 = new Numbered();
+    private final Numbered n4 = new Numbered();
+
+    /** Requests to one follower. */
+    private static final class Numbered implements LeadershipProof.Follower {
+        private long next;
+
+        @Override
+        public long ask() {
+            return next;
+        }
+
+        /** Builds a request. */
+        private long build() {
+            return next++;
+        }
+    }
+
+    @BeforeEach
+    void fiveRouters() {
+        proof.add("n2", n2);
+        proof.add("n3", n3);
+        proof.add("n4", n4);
+    }
+
+    @Test
+    void aMajorityAcceptsWhatWasBuiltAfterTheQuestion() {
+        long early = n2.build();
+        CompletableFuture<Void> asked = proof.ask();
+
+        proof.accepted("n2", n2, early);
+        proof.accepted("n3", n3, n3.build());
+        assertThat(asked).isNotDone();
+        proof.accepted("n3", n3, n3.build());
+        assertThat(asked).as("one follower twice").isNotDone();
+        proof.accepted("n4", n4, n4.build());
+
+        assertThat(asked).isCompleted();
+    }
+
+    @Test
+    void nothingThatWasProvenAnswersTheNextQuestion() {
+        CompletableFuture<Void> first = proof.ask();
+        acceptAll();
+        assertThat(first).isCompleted();
+
+        assertThat(proof.ask()).isNotDone();
+    }
+
+    @Test
+    void whoAsksMeanwhileWaitsForTheNextRound() {
+        CompletableFuture<Void> first = proof.ask();
+        long early2 = n2.build();
+        long early3 = n3.build();
+        CompletableFuture<Void> second = proof.ask();
+        CompletableFuture<Void> third = proof.ask();
+
+        proof.accepted("n2", n2, early2);
+        proof.accepted("n3", n3, early3);
+        assertThat(first).isCompleted();
+        assertThat(second).isNotDone();
+        acceptAll();
+
+        assertThat(second).isCompleted();
+        assertThat(third).isCompleted();
+    }
+
+    @Test
+    void aFollowerThatIsCountedAnewAnswersForItselfOnly() {
+        long early = 0;
+        for (int i = 0; i < 5; i++) {
+            early = n2.build();
+        }
+        CompletableFuture<Void> asked = proof.ask();
+        proof.accepted("n3", n3, n3.build());
+        Numbered again = new Numbered();
+        proof.add("n2", again);
+
+        proof.accepted("n2", n2, early + 1);
+        assertThat(asked).isNotDone();
+        proof.accepted("n2", again, again.build());
+
+        assertThat(asked).isCompleted();
+    }
+
+    /** As when routers were removed that had been asked. */
+    @Test
+    void aRoundThatNobodyEndsHoldsNobodyUp() {
+        CompletableFuture<Void> first = proof.ask();
+        CompletableFuture<Void> second = proof.ask();
+        nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(LeadershipProof.LIMIT_MS));
+
+        CompletableFuture<Void> third = proof.ask();
+        acceptAll();
+
+        assertThat(first).isNotDone();
+        assertThat(second).isCompleted();
+        assertThat(third).isCompleted();
+    }
+
+    @Test
+    void aRouterAloneNeedsNobody() {
+        assertThat(new LeadershipProof(others -> true, nanos::get).ask()).isCompleted();
+    }
+
+    private void acceptAll() {
+        proof.accepted("n2", n2, n2.build());
+        proof.accepted("n3", n3, n3.build());
+        proof.accepted("n4", n4, n4.build());
+    }
+}

@@ -1,0 +1,28 @@
+package io.peerlink.server.raft.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.AwaitForSignal;
+import org.junit.jupiter.api.Test;
+
+final class StickySignalTest {
+    @Test
+    void signalsThatComeBeforeAWaitEndThatOneOnly() throws InterruptedException {
+        AwaitForSignal signal = new StickySignal();
+        signal.signal();
+        signal.signal();
+
+        assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isTrue();
+        assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isFalse();
+    }
+
+    /** With a Ratis that fails here, ours can go. */
+    @Test
+    void ratisDropsThem() throws InterruptedException {
+        AwaitForSignal signal = new AwaitForSignal("appender");
+        signal.signal();
+
+        assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isFalse();
+    }
+}

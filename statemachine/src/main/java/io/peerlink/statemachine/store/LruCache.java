@@ -1,0 +1,21 @@
+package io.peerlink.statemachine.store;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Keeps so many values, and drops the one that was not used for longest. Not thread-safe, also for reading. */
+final class LruCache<V> extends LinkedHashMap<RowKey, V> {
+    private static final long serialVersionUID = 1;
+
+    private final int sizeMax;
+
+    LruCache(int sizeMax) {
+        super(16, 0.75f, true);
+        this.sizeMax = sizeMax;
+    }
+
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<RowKey, V> eldest) {
+        return size() > sizeMax;
+    }
+}

@@ -1,0 +1,185 @@
+package io.peerlink.integration.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import io.peerlink.integration.support.ShellProcess;
+import io.peerlink.integration.support.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code peerlink bench} for a moment, for what it counts; how fast anything is, is not tested. */
+@Tag("parallel")
+@Tag("long")
+final class BenchIT {
+    private static final int OK = 0;
+    private static final int FAILED = 1;
+    private static final int USAGE = 2;
+    private static final Pattern HOME = Pattern.compile("peerlink-bench-[0-9]+");
+
+    @RegisterExtension
+    static final TestCluster CLUSTER = TestCluster.ofThree();
+
+    @TempDir
+    private Path data = Path.of("");
+
+    private JsonObject bench(boolean ownCluster, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("bench"));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--duration", "1s", "--warmup", "0s", "--no-progress", "--json"));
+        if (!ownCluster) {
+            command.addAll(List.of("--servers", String.join(",", CLUSTER.servers())));
+        }
+        try (ShellProcess bench = ShellProcess.start(CLUSTER.servers(), data, command.toArray(String[]::new))) {
+            assertThat(bench.end()).as("%s %s", bench.output(), bench.errors()).isEqualTo(OK);
+            JsonObject figures = figures(bench);
+            assertThat(figures.get("acknowledged").getAsLong()).isPositive();
+            assertThat(figures.get("errors").getAsLong()).isZero();
+            assertThat(figures.get("p50_us").getAsLong())
+                    .isPositive()
+                    .isLessThanOrEqualTo(figures.get("max_us").getAsLong());
+            return figures;
+        }
+    }
+
+    private static JsonObject figures(ShellProcess bench) {
+        List<String> lines = bench.output();
+        return new Gson().fromJson(lines.get(lines.size() - 1), JsonObject.class);
+    }
+
+    private static long number(JsonObject figures, String key) {
+        return figures.get(key).getAsLong();
+    }
+
+    @Test
+    void countsSendsAndFindsAllOfThemDeliveredAfterwards() {
+        JsonObject figures = bench(false, "send", "--senders", "3", "--clients", "2", "--in-flight", "20");
+        assertThat(number(figures, "delivered")).isEqualTo(number(figures, "acknowledged"));
+        assertThat(number(figures, "rate")).isEqualTo(number(figures, "acknowledged_rate"));
+        assertThat(figures.has("routers_cpu_ms"))
+                .as("the routers are not its own")
+                .isFalse();
+    }
+
+    @Test
+    void keepsAFixedRate() {
+        JsonObject figures = bench(false, "deliver", "--rate", "100", "--size", "500");
+        assertThat(number(figures, "delivered")).isEqualTo(number(figures, "acknowledged"));
+        assertThat(number(figures, "acknowledged")).isBetween(50L, 130L);
+    }
+
+    @Test
+    void countsADeliveryForEachMember() {
+        JsonObject figures = bench(false, "fanout", "--members", "3", "--away", "40", "--in-flight", "10");
+        assertThat(number(figures, "delivered")).isEqualTo(3 * number(figures, "acknowledged"));
+    }
+
+    @Test
+    void startsRoutersOfItsOwnAndDrawsThePicture() {
+        Path picture = data.resolve("latency.svg");
+        JsonObject figures = bench(true, "latency", "--plot", picture.toString());
+        assertThat(picture).isNotEmptyFile();
+        assertThat(figures.getAsJsonArray("routers")).hasSize(3);
+        assertThat(number(figures, "sync_p50_us")).isPositive();
+        assertThat(number(figures, "in_flight")).isEqualTo(1);
+        assertThat(number(figures, "routers_cpu_ms")).isPositive();
+    }
+
+    private ShellProcess start(String line) {
+        return ShellProcess.start(CLUSTER.servers(), data, line.split(" "));
+    }
+
+    @Test
+    void tellsEachSecondOnce() {
+        String load = "bench latency --duration 1s --warmup 1s --servers ";
+        try (ShellProcess bench = start(load + String.join(",", CLUSTER.servers()))) {
+            assertThat(bench.end()).isEqualTo(OK);
+            assertThat(bench.errors())
+                    .filteredOn(line -> line.endsWith(" in the last second"))
+                    .hasSize(2);
+        }
+    }
+
+    @Test
+    void failsIfMoreWasDueThanCouldLeave() {
+        String load = "bench send --rate 1000000 --size 4000 --duration 1s --warmup 0s --json --servers ";
+        try (ShellProcess bench = start(load + String.join(",", CLUSTER.servers()))) {
+            assertThat(bench.end()).isEqualTo(FAILED);
+            JsonObject figures = figures(bench);
+            assertThat(figures.get("good").getAsBoolean()).isFalse();
+            assertThat(number(figures, "held_back")).isPositive();
+            assertThat(number(figures, "lost")).isZero();
+        }
+    }
+
+    /** Where a bench keeps a router's data, by the command that it was started with. */
+    private static String home(ProcessHandle router) {
+        Matcher home = HOME.matcher(router.info().commandLine().orElse(""));
+        return home.find() ? home.group() : "";
+    }
+
+    private static String awaitHome(ShellProcess bench) {
+        return await("a router")
+                .atMost(Duration.ofSeconds(30))
+                .until(
+                        () -> bench.children().stream()
+                                .map(BenchIT::home)
+                                .findFirst()
+                                .orElse(""),
+                        found -> !found.isEmpty());
+    }
+
+    @Test
+    void leavesNoRouterBehindWhenItIsKilled() {
+        try (ShellProcess bench = start("bench send --duration 5m --no-progress")) {
+            String home = awaitHome(bench);
+            bench.kill();
+            await("its routers are gone")
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> ProcessHandle.allProcesses().map(BenchIT::home).noneMatch(home::equals));
+        }
+    }
+
+    @Test
+    void takesALeaderAwayAndLeavesNoRouterBehind() throws IOException {
+        Path earlier =
+                Files.writeString(data.resolve("earlier"), "{\"fault\":\"pause\",\"rate\":200,\"max_gap_ms\":1000}");
+        String line = "bench failover --tls --kills 1 --rate 200 --warmup 1s --no-progress --json --compare " + earlier;
+        try (ShellProcess bench = start(line)) {
+            String home = awaitHome(bench);
+            assertThat(bench.end()).as("%s %s", bench.output(), bench.errors()).isEqualTo(OK);
+            assertThat(ProcessHandle.allProcesses().map(BenchIT::home)).doesNotContain(home);
+            assertThat(bench.output())
+                    .contains("the earlier run was of another load: fault pause, now kill")
+                    .anyMatch(printed -> printed.matches("max_gap_ms +1000 +[0-9]+ +[0-9.]+ *"));
+            JsonObject figures = figures(bench);
+            assertThat(figures.keySet()).contains("rate", "p50_us", "p90_us", "p99_us", "p999_us", "errors");
+            assertThat(figures.getAsJsonArray("gaps_ms")).hasSize(1);
+            assertThat(figures.get("tls").getAsBoolean()).isTrue();
+            assertThat(number(figures, "max_us"))
+                    .as("what was due in the gap waited")
+                    .isGreaterThan(number(figures, "max_gap_ms") * 900);
+            assertThat(number(figures, "delivered")).isEqualTo(number(figures, "acknowledged"));
+        }
+    }
+
+    @Test
+    void saysWhatMayBeAskedFor() {
+        try (ShellProcess bench = ShellProcess.start(CLUSTER.servers(), data, "bench", "send", "--in-flight", "0")) {
+            assertThat(bench.end()).isEqualTo(USAGE);
+            assertThat(bench.errors()).contains("error: USAGE --in-flight must be 1 to 15000");
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.peerlink.integration.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.client.identity.Fingerprint;
+import io.peerlink.client.identity.KnownRouters;
+import io.peerlink.integration.support.Distribution;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code bin/cluster} on ports and in directories where TLS was spoken before, or was not. */
+@Tag("parallel")
+@Order(1)
+@Tag("long")
+final class ClusterScriptIT {
+    private static final int OK = 0;
+    private static final int CONFLICT = 4;
+    private static final int UNAVAILABLE = 5;
+    private static final long PATIENCE_SECONDS = 120;
+
+    @TempDir
+    private Path scratch;
+
+    private Path directory = Path.of("");
+    private int base;
+
+    @BeforeEach
+    void choosePorts() {
+        directory = scratch.resolve("cluster");
+        base = freeBase();
+    }
+
+    @AfterEach
+    void wipe() throws IOException, InterruptedException {
+        if (Files.exists(directory)) {
+            run("wipe");
+        }
+        assertThat(directory).doesNotExist();
+    }
+
+    /** Of ports where clients, routers and HTTP find nobody yet. */
+    private static int freeBase() {
+        return new Random()
+                .ints(20_000, 30_000)
+                .filter(ClusterScriptIT::isFree)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean isFree(int base) {
+        for (int beside : List.of(1, 2, 3, 11, 12, 13, 81, 82, 83)) {
+            try (ServerSocket socket = new ServerSocket(base + beside, 1, InetAddress.getLoopbackAddress())) {
+                assertThat(socket.isBound()).isTrue();
+            } catch (IOException e) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private record Ended(int status, String output) {}
+
+    private Ended run(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(arguments));
+        command.addAll(List.of("--dir", directory.getFileName().toString(), "--base-port", String.valueOf(base)));
+        return run("bin/cluster", command);
+    }
+
+    private Ended run(String script, List<String> arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(arguments);
+        command.add(0, Distribution.checkout().resolve(script).toString());
+        Path output = Files.createTempFile(scratch, "output", ".txt");
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.directory(scratch.toFile());
+        builder.environment().put("CDPATH", ".");
+        builder.environment().put("XDG_DATA_HOME", scratch.toString());
+        builder.environment().put("PEERLINK_LOCAL_CLUSTER", directory.toString());
+        Process process = builder.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS))
+                .as("%s ends", command)
+                .isTrue();
+        return new Ended(process.exitValue(), Files.readString(output));
+    }
+
+    private void assertStarts(boolean byTls, String... arguments) throws IOException, InterruptedException {
+        Ended started = run(arguments);
+        assertThat(started.status()).as(started.output()).isEqualTo(OK);
+        assertThat(started.output().contains("by TLS")).as(started.output()).isEqualTo(byTls);
+        assertThat(run("status").status()).isEqualTo(OK);
+    }
+
+    /** One story, as each start takes three routers. */
+    @Test
+    void tlsStaysUntilItIsWipedAndThenNobodyRemembersIt() throws IOException, InterruptedException {
+        assertStarts(true, "start", "--tls");
+        Ended registered =
+                run("bin/peerlink", List.of("--servers", "127.0.0.1:" + (base + 1), "--id", "tess", "register"));
+        assertThat(registered.status())
+                .as("it finds the authority by itself: " + registered.output())
+                .isEqualTo(OK);
+        assertThat(run("leader").output()).matches("[123]\n");
+        Ended moved = run(
+                "bin/cluster",
+                List.of("start", "--dir", directory.toString(), "--base-port", String.valueOf(base + 200)));
+        assertThat(moved.status()).as(moved.output()).isEqualTo(CONFLICT);
+        assertThat(run("leader").status()).as("nothing changed").isEqualTo(OK);
+        assertThat(run("stop").status()).isEqualTo(OK);
+        Ended nobody = run("leader");
+        assertThat(nobody.status()).isEqualTo(UNAVAILABLE);
+        assertThat(nobody.output()).startsWith("error: UNAVAILABLE no leader at 127.0.0.1:" + (base + 1));
+        assertStartsElsewhere();
+        Path ours = Files.writeString(directory.resolve("ours"), "was here before");
+        assertThat(run("wipe").status()).isEqualTo(OK);
+        try (Stream<Path> left = Files.list(directory)) {
+            assertThat(left).containsExactly(ours);
+        }
+        Files.delete(ours);
+
+        rememberOtherRouters();
+        assertStarts(false, "start");
+        Ended refused = run("start", "--tls");
+        assertThat(refused.status()).as(refused.output()).isEqualTo(CONFLICT);
+        assertThat(refused.output()).contains("error: CONFLICT router 1 runs without TLS", "bin/cluster stop");
+        assertThat(run("status").status()).as("nothing changed").isEqualTo(OK);
+    }
+
+    /** The old ports are closed, and Ratis remembers them. */
+    private void assertStartsElsewhere() throws IOException, InterruptedException {
+        List<Path> logs =
+                Stream.of("n1.log", "n2.log", "n3.log").map(directory::resolve).toList();
+        for (Path log : logs) {
+            Files.delete(log);
+        }
+        base = freeBase();
+        assertStarts(true, "start");
+        assertThat(run(
+                                "bin/peerlink",
+                                List.of("--servers", "127.0.0.1:" + (base + 1), "--id", "tess", "send", "tess", "x"))
+                        .status())
+                .isEqualTo(OK);
+        assertThat(logs).allSatisfy(log -> assertThat(log).content().doesNotContain("its port is closed"));
+    }
+
+    /** As if others had spoken TLS at these ports before. */
+    private void rememberOtherRouters() {
+        KnownRouters known = new KnownRouters(scratch.resolve("peerlink/known_routers"));
+        for (int i = 1; i <= 3; i++) {
+            known.remember(
+                    "127.0.0.1:" + (base + i),
+                    Fingerprint.of(new byte[] {(byte) i}).text());
+        }
+    }
+}

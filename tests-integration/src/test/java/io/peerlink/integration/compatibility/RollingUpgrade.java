@@ -1,0 +1,186 @@
+package io.peerlink.integration.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.client.admin.ClusterClient;
+import io.peerlink.client.admin.RouterInfo;
+import io.peerlink.integration.storage.CheckpointIT;
+import io.peerlink.integration.support.Distribution;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.snapshot.CheckpointFiles;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Upgrades three routers from the last release to this build, one at a time, while the release's client sends and receives.
+ *
+ * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
+ */
+final class RollingUpgrade {
+    private static final Duration WAIT = Duration.ofMinutes(2);
+    /** Small limits, so that a router which was down needs a checkpoint from a leader of the other version. */
+    private static final String CONFIG = """
+            raft { election-timeout-min = 1s, election-timeout-max = 2s }
+            raft { checkpoint-entries = 300, keep-entries = 0 }
+            """;
+
+    private final Path release = Path.of(Objects.requireNonNull(
+                    System.getProperty("peerlink.release"), "set -Dpeerlink.release to the release's distribution"))
+            .toAbsolutePath();
+    private final Path directory = Distribution.scratch().resolve("RollingUpgrade");
+    private final Path installed = directory.resolve("installed");
+    private final ClusterClient status = new ClusterClient(Duration.ofSeconds(10));
+    private final LocalCluster cluster;
+    private final Process load;
+
+    RollingUpgrade() throws IOException {
+        Files.deleteIfExists(installed);
+        CheckpointFiles.recreate(directory);
+        install(release);
+        cluster = LocalCluster.prepare(installed, directory.resolve("cluster"), 3, CONFIG);
+        cluster.start();
+        cluster.awaitLeader(WAIT);
+        load = startLoad();
+    }
+
+    @AfterEach
+    void stop() {
+        load.destroyForcibly();
+        cluster.close();
+    }
+
+    @Test
+    void losesNothingAndHaltsNoRouter() throws Exception {
+        LocalRouter first = cluster.routers().get(0);
+        LocalRouter second = cluster.routers().get(1);
+        LocalRouter last = cluster.routers().get(2);
+        lead(last);
+        restart(first, Distribution.home());
+        lead(first);
+
+        // An upgraded router leads two old ones, and can still be downgraded afterwards.
+        restart(second, release);
+        lead(last);
+        restart(first, release);
+        restart(first, Distribution.home());
+        lead(first);
+        restart(second, Distribution.home());
+        assertThat(status.logFormats(first.clientAddress()).inForce()).isEqualTo(Formats.BASELINE);
+
+        restart(last, Distribution.home());
+        for (LocalRouter router : cluster.routers()) {
+            await().atMost(WAIT)
+                    .until(() -> status.logFormats(router.clientAddress()).inForce() == Formats.NEWEST);
+        }
+        lead(last);
+        refusesToAddAnOldRouter();
+
+        load.getOutputStream().write('\n');
+        load.getOutputStream().flush();
+        assertThat(load.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        List<String> report = Files.readAllLines(directory.resolve("load.log"));
+        System.out.println(report.get(report.size() - 1));
+        assertThat(load.exitValue()).as("%s", report).isZero();
+        await("equal digests").atMost(WAIT).until(() -> {
+            List<RouterInfo> answers = cluster.digests();
+            return answers.size() == 3
+                    && answers.stream().map(RouterInfo::digest).distinct().count() == 1;
+        });
+        for (LocalRouter router : cluster.routers()) {
+            assertThat(Files.readString(router.log()))
+                    .doesNotContain("differs from the majority", "not that of any majority");
+        }
+    }
+
+    private void refusesToAddAnOldRouter() throws IOException {
+        install(release);
+        LocalRouter old = cluster.prepareRouter("n4");
+        old.join();
+        await().atMost(WAIT).until(() -> cluster.info(old, false).isPresent());
+        assertThatThrownBy(() ->
+                        admin().add(new RouterInfo.RouterAddress(old.id(), old.clientAddress(), old.raftAddress())))
+                .hasMessageContaining("n4 supports log format " + Formats.BASELINE);
+        old.kill();
+        cluster.forget(old);
+    }
+
+    private void restart(LocalRouter router, Path version) throws IOException {
+        router.stop();
+        LocalRouter leader = cluster.awaitLeader(WAIT);
+        long stoppedAt = log(leader).committed();
+        await("the leader purges what " + router.id() + " lacks")
+                .atMost(WAIT)
+                .until(() -> CheckpointIT.firstLogIndex(leader) > stoppedAt);
+        install(version);
+        router.start();
+        awaitProgressOnAll();
+    }
+
+    private void lead(LocalRouter router) {
+        await().atMost(WAIT)
+                .ignoreExceptions()
+                .until(() ->
+                        admin().transferLeadership(Optional.of(router.id())).equals(router.id()));
+        awaitProgressOnAll();
+    }
+
+    private void awaitProgressOnAll() {
+        long target = log(cluster.awaitLeader(WAIT)).committed() + 500;
+        for (LocalRouter router : cluster.routers()) {
+            await(router.id() + " applies new entries")
+                    .atMost(WAIT)
+                    .failFast(router.id() + " or the client halted", () -> !router.isRunning() || !load.isAlive())
+                    .until(() -> cluster.info(router, false)
+                            .filter(info -> info.log().applied() >= target)
+                            .isPresent());
+        }
+    }
+
+    private RouterInfo.LogState log(LocalRouter router) {
+        return status.router(router.clientAddress()).log();
+    }
+
+    private ClusterAdmin admin() {
+        return new ClusterAdmin(cluster.servers(), Duration.ofSeconds(30));
+    }
+
+    /** Routers that start from now on run this distribution. */
+    private void install(Path distribution) throws IOException {
+        Files.deleteIfExists(installed);
+        Files.createSymbolicLink(installed, distribution);
+    }
+
+    private Process startLoad() throws IOException {
+        String classPath = String.join(
+                File.pathSeparator,
+                Distribution.checkout()
+                        .resolve("tests-integration/target/test-classes")
+                        .toString(),
+                release.resolve("lib/*").toString());
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                classPath,
+                UpgradeLoad.class.getName()));
+        command.addAll(cluster.servers());
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("load.log").toFile())
+                .start();
+    }
+}

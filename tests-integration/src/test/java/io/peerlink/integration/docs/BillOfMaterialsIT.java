@@ -1,0 +1,118 @@
+package io.peerlink.integration.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+
+/** The distribution says what it ships, and under which licences. */
+final class BillOfMaterialsIT {
+    private static final Path DISTRIBUTION = Path.of("..", "bin", "target", "dist");
+
+    /** What may be shipped beside Apache-2.0 code. Of several licences of a library one must be among these. */
+    private static final Set<String> LICENCES = Set.of(
+            "Apache-2.0",
+            "MIT",
+            "BSD-2-Clause",
+            "BSD-3-Clause",
+            // JLine's POM names four clauses; its text has three.
+            "BSD-4-Clause",
+            "EPL-2.0",
+            "CC0-1.0",
+            "MIT-0",
+            // The text of MIT under another name.
+            "Bouncy Castle Licence",
+            // VectorGraphics2D, unmodified and replaceable in lib.
+            "GNU Library or Lesser General Public License (LGPL)");
+
+    private static final Pattern LINK = Pattern.compile("]\\(([^)]+)\\)");
+
+    /** Of the table in licenses/: the jar's name without its version, and a link. */
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)`.*" + LINK);
+
+    private static Stream<JsonObject> components() throws IOException {
+        JsonObject bill = JsonParser.parseString(Files.readString(DISTRIBUTION.resolve("SBOM.cdx.json")))
+                .getAsJsonObject();
+        return StreamSupport.stream(bill.getAsJsonArray("components").spliterator(), false)
+                .map(JsonElement::getAsJsonObject);
+    }
+
+    @Test
+    void everyJarIsOnTheBillAndNothingElse() throws IOException {
+        Set<String> listed = components()
+                .map(component -> component.get("name").getAsString() + "-"
+                        + component.get("version").getAsString() + ".jar")
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertThat(jars()).extracting(jar -> jar.getFileName().toString()).containsExactlyInAnyOrderElementsOf(listed);
+    }
+
+    @Test
+    void everyLicenceIsOneThatMayBeShipped() throws IOException {
+        assertThat(components())
+                .allSatisfy(component -> assertThat(licences(component))
+                        .as(component.get("name").getAsString())
+                        .anyMatch(LICENCES::contains));
+    }
+
+    /** Needs no bill, so it holds for quick builds too. */
+    @Test
+    void everyJarComesWithTheTextOfItsLicence() throws IOException {
+        Set<String> bare = new TreeSet<>();
+        for (Path jar : jars()) {
+            String name = jar.getFileName().toString();
+            if (!name.startsWith("peerlink-") && !carriesLicence(jar)) {
+                bare.add(name);
+            }
+        }
+        Path page = DISTRIBUTION.resolve("licenses").resolve("README.md");
+        String table = Files.readString(page);
+        ROW.matcher(table).results().forEach(row -> {
+            String name = String.valueOf(row.group(1)).replace("*", ".*") + "-\\d.*";
+            assertThat(bare.removeIf(jar -> jar.matches(name)))
+                    .as("a jar needs the row " + row.group())
+                    .isTrue();
+        });
+        assertThat(bare)
+                .as("jars without a licence and without a row in " + page)
+                .isEmpty();
+        assertThat(LINK.matcher(table).results().map(link -> page.resolveSibling(String.valueOf(link.group(1)))))
+                .allSatisfy(text -> assertThat(text).isNotEmptyFile());
+    }
+
+    private static Set<Path> jars() throws IOException {
+        try (Stream<Path> files = Files.walk(DISTRIBUTION.resolve("lib"))) {
+            return files.filter(file -> file.toString().endsWith(".jar")).collect(Collectors.toSet());
+        }
+    }
+
+    private static boolean carriesLicence(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.stream()
+                    .anyMatch(entry -> entry.getName().matches("(?i)(.*/)?(licen[sc]e|notice|copying)[^/]*")
+                            && !entry.getName().endsWith(".class"));
+        }
+    }
+
+    private static Set<String> licences(JsonObject component) {
+        Set<String> licences = new TreeSet<>();
+        if (component.has("licenses")) {
+            component.getAsJsonArray("licenses").forEach(each -> {
+                JsonObject licence = each.getAsJsonObject().getAsJsonObject("license");
+                licences.add(licence.get(licence.has("id") ? "id" : "name").getAsString());
+            });
+        }
+        return licences;
+    }
+}

@@ -1,0 +1,67 @@
+package io.peerlink.integration.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.integration.structure.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Links of all pages lead to files that exist, and to headings that these have. */
+final class LinksTest {
+    private static final Pattern LINK = Pattern.compile("]\\(([^):]+)\\)");
+
+    @Test
+    void everyLinkLeadsToAFileAndAHeading() throws IOException {
+        int links = 0;
+        for (Path page : pages()) {
+            String text = Files.readString(page);
+            List<MatchResult> found = LINK.matcher(text).results().toList();
+            for (MatchResult match : found) {
+                check(page, String.valueOf(match.group(1)));
+            }
+            links += found.size();
+        }
+        assertThat(links).isGreaterThan(100);
+    }
+
+    private static void check(Path page, String link) throws IOException {
+        String where = page + ": " + link;
+        int hash = link.indexOf('#');
+        String file = hash < 0 ? link : link.substring(0, hash);
+        Path target = file.isEmpty() ? page : page.resolveSibling(file);
+        assertThat(target).as(where).exists();
+        if (hash >= 0) {
+            String anchor = link.substring(hash + 1);
+            assertThat(anchors(target)).as(where).contains(anchor);
+        }
+    }
+
+    /** Of the page's headings, as GitHub makes them. */
+    private static Set<String> anchors(Path page) throws IOException {
+        Set<String> anchors = new TreeSet<>();
+        for (String line : Files.readAllLines(page)) {
+            if (line.startsWith("#")) {
+                String heading = line.replaceFirst("^#+ ", "").toLowerCase(Locale.ROOT);
+                String kept = heading.replaceAll("[^\\p{L}\\p{N}_ -]", "");
+                anchors.add(kept.replace(' ', '-'));
+            }
+        }
+        return anchors;
+    }
+
+    /** The README, docs/, and what each module says of itself. */
+    private static List<Path> pages() throws IOException {
+        try (Stream<Path> tree = Files.walk(Checkout.root(), 2)) {
+            return tree.filter(path -> path.toString().endsWith(".md")).toList();
+        }
+    }
+}

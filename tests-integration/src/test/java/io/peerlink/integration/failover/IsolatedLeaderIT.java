@@ -1,0 +1,71 @@
+package io.peerlink.integration.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.HistoryPage;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.admin.RouterInfo;
+import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestPeer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A leader that hears of no other router: for all it knows, they have another leader and have acknowledged more. */
+@Tag("long")
+final class IsolatedLeaderIT {
+    private static final int PAGE = 10;
+    /** Longer than clients put off their confirmations. */
+    private static final Duration QUIET = Duration.ofMillis(500);
+
+    /** So few ticks that hardly ever something is committed while nobody does anything. */
+    @RegisterExtension
+    static final TestCluster CLUSTER = TestCluster.ofThree().with("tick = 5s");
+
+    @Test
+    void answersNoQueryAndStepsDown() {
+        try (TestPeer alice = CLUSTER.peer("alice");
+                TestPeer bob = CLUSTER.peer("bob")) {
+            MessageId known = alice.sent("bob");
+            LocalRouter leader = CLUSTER.leader();
+            List<LocalRouter> followers = CLUSTER.routers().stream()
+                    .filter(router -> !router.id().equals(leader.id()))
+                    .toList();
+            awaitQuiet(leader);
+            CLUSTER.pause(followers.get(0));
+            // Proven by the other one; nothing is committed between this answer and the next question.
+            history(alice, known).join();
+            CLUSTER.pause(followers.get(1));
+
+            CompletableFuture<HistoryPage> unproven = history(alice, known);
+            await("the leader steps down")
+                    .atMost(TestCluster.PATIENCE)
+                    .until(() -> CLUSTER.info(leader).role() != RouterInfo.Role.LEADER);
+            assertThat(unproven).as("a query that nobody can prove").isNotDone();
+            await("clients look for another leader")
+                    .atMost(TestCluster.PATIENCE)
+                    .until(() -> alice.losses() > 0 && bob.losses() > 0);
+
+            followers.forEach(CLUSTER::resume);
+            assertThat(unproven.join().messages()).hasSize(1);
+        }
+    }
+
+    private static void awaitQuiet(LocalRouter leader) {
+        AtomicLong before = new AtomicLong();
+        await("nothing more is committed").pollInterval(QUIET).until(() -> {
+            long now = CLUSTER.info(leader).log().committed();
+            return before.getAndSet(now) == now;
+        });
+    }
+
+    private static CompletableFuture<HistoryPage> history(TestPeer peer, MessageId message) {
+        return peer.client().history(message.conversation(), 0, PAGE);
+    }
+}

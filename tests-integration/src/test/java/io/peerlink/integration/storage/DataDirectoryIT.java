@@ -1,0 +1,179 @@
+package io.peerlink.integration.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.cli.local.RouterPlacement;
+import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data directories that a router starts from, or says why not. */
+@Tag("parallel")
+final class DataDirectoryIT {
+    private static final int FAILED = 1;
+    private static final int USAGE = 2;
+    /** Not even by root. */
+    private static final Path NOT_WRITABLE = Path.of("/sys/kernel");
+
+    @TempDir
+    private Path scratch;
+
+    private LocalCluster single(String name, Path data) {
+        return LocalCluster.prepare(Distribution.home(), scratch.resolve(name), 1, "data-dir = \"" + data + "\"");
+    }
+
+    @Test
+    void aPlaceThatCannotBeOneIsNamed() throws IOException {
+        Path file = Files.writeString(scratch.resolve("file"), "x");
+        for (Path place : List.of(file, file.resolve("below"), Path.of("/proc/peerlink"), NOT_WRITABLE)) {
+            try (LocalCluster cluster = single("no-place", place)) {
+                LocalRouter router = cluster.routers().get(0);
+                router.start();
+                boolean below = place.startsWith(file);
+                assertThat(router.exitStatus()).as(place.toString()).isEqualTo(below ? USAGE : FAILED);
+                assertThat(Files.readString(router.log()))
+                        .contains(below ? "error: CONFIG " : "error: the router cannot start")
+                        .contains(place.toString());
+                cluster.delete();
+            }
+        }
+        assertThat(file).hasContent("x");
+    }
+
+    /** As after a start by hand as root: the router must not take itself for one that lost its disk. */
+    @Test
+    void aDirectoryThatItsUserMayNotEnterIsNotTakenForAnEmptyOne() throws IOException {
+        List<String> likeOthers = System.getProperty("user.name").equals("root")
+                ? List.of("setpriv", "--bounding-set", "-dac_override,-dac_read_search")
+                : List.of();
+        RouterPlacement place = new RouterPlacement(RouterPlacement.LOOPBACK.host(), likeOthers, Map.of());
+        Path data = Files.createDirectory(scratch.resolve("closed"));
+        try (LocalCluster cluster = LocalCluster.prepare(
+                Distribution.home(), scratch.resolve("not-entered"), List.of(place), "data-dir = \"" + data + "\"")) {
+            Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("---------"));
+            LocalRouter router = cluster.routers().get(0);
+            router.start();
+            assertThat(router.exitStatus()).isEqualTo(FAILED);
+            assertThat(Files.readString(router.log()))
+                    .contains("error: the router cannot start: cannot list " + data, "hint: ", "chown");
+        } finally {
+            Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
+    /** The build goes on without archives where a JVM makes none, so a rehearsal that fails would show in nothing but slow starts. */
+    @Test
+    void classesComeFromTheArchivesThatTheBuildMade() throws Exception {
+        Path loaded = scratch.resolve("loaded");
+        Map<String, String> logging = Map.of("PEERLINK_JAVA_OPTS", "-Xlog:class+load:file=" + loaded);
+        RouterPlacement place = new RouterPlacement(RouterPlacement.LOOPBACK.host(), List.of(), logging);
+        try (LocalCluster cluster =
+                LocalCluster.prepare(Distribution.home(), scratch.resolve("quick"), List.of(place), "")) {
+            cluster.start();
+            cluster.awaitLeader(TestCluster.PATIENCE);
+        }
+        assertComesFromAnArchive("io.peerlink.server.PeerLinkServer", loaded);
+
+        ProcessBuilder command = new ProcessBuilder(
+                Distribution.home().resolve("bin/peerlink").toString(), "cluster", "status", "--help");
+        command.environment().putAll(logging);
+        assertThat(command.redirectErrorStream(true)
+                        .redirectOutput(scratch.resolve("help").toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        assertComesFromAnArchive("io.peerlink.cli.PeerLinkCli", loaded);
+        for (String archive : List.of("peerlink-server.jsa", "peerlink.jsa")) {
+            assertThat(Files.getPosixFilePermissions(Distribution.home().resolve("lib/" + archive)))
+                    .as("%s is for whoever runs a router, not only for who built it", archive)
+                    .contains(PosixFilePermission.OTHERS_READ);
+        }
+    }
+
+    private static void assertComesFromAnArchive(String className, Path loaded) throws IOException {
+        try (Stream<String> lines = Files.lines(loaded)) {
+            assertThat(lines.filter(line -> line.contains(className + " source: ")))
+                    .as("where %s comes from; bin/target/rehearsal.log tells why there is no archive", className)
+                    .singleElement()
+                    .asString()
+                    .endsWith("shared objects file (top)");
+        }
+    }
+
+    /** Libraries that were unpacked there, 17 MB at each start, would be left by each router that is killed. */
+    @Test
+    void aRouterThatIsKilledLeavesNothingInTheTemporaryDirectory() throws IOException {
+        Path temporary = Files.createDirectory(scratch.resolve("temporary"));
+        Map<String, String> options = Map.of("PEERLINK_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
+        RouterPlacement place = new RouterPlacement(RouterPlacement.LOOPBACK.host(), List.of(), options);
+        try (LocalCluster cluster =
+                LocalCluster.prepare(Distribution.home(), scratch.resolve("killed"), List.of(place), "")) {
+            cluster.start();
+            cluster.awaitLeader(TestCluster.PATIENCE);
+            cluster.routers().get(0).kill();
+        }
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
+    void aLinkIsFollowed() throws IOException {
+        Path real = Files.createDirectory(scratch.resolve("real"));
+        Path link = Files.createSymbolicLink(scratch.resolve("link"), real);
+        try (LocalCluster cluster = single("linked", link)) {
+            cluster.start();
+            cluster.awaitLeader(TestCluster.PATIENCE);
+        }
+        assertThat(real.resolve("router.properties")).exists();
+        assertThat(link).isSymbolicLink();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(real.resolve("raft"))))
+                .as("messages are in it")
+                .isEqualTo("rwx------");
+    }
+
+    /** Else a link that leads to a new version would have routers that run load classes of both. */
+    @Test
+    void aRouterThatWasStartedThroughALinkRunsFromWhereItLed() throws IOException {
+        Path link = Files.createSymbolicLink(scratch.resolve("peerlink"), Distribution.home());
+        try (LocalCluster cluster = LocalCluster.prepare(link, scratch.resolve("through"), 1, "")) {
+            cluster.start();
+            cluster.awaitLeader(TestCluster.PATIENCE);
+            Path command =
+                    Path.of("/proc", String.valueOf(cluster.routers().get(0).pid()), "cmdline");
+            assertThat(Files.readString(command))
+                    .contains(Distribution.home().toRealPath().resolve("lib").toString())
+                    .doesNotContain(link.toString());
+        }
+    }
+
+    @Test
+    void oneIsForOneRouterAtATime() throws IOException {
+        Path data = scratch.resolve("data");
+        try (LocalCluster first = single("first", data);
+                LocalCluster second = single("second", data)) {
+            first.start();
+            first.awaitLeader(TestCluster.PATIENCE);
+            LocalRouter late = second.routers().get(0);
+            late.start();
+            await("it gives up").atMost(TestCluster.PATIENCE).until(() -> !late.isRunning());
+            assertThat(late.exitStatus()).isEqualTo(FAILED);
+            assertThat(Files.readString(late.log()))
+                    .contains("error: the router cannot start")
+                    .contains("is in use: this router runs already")
+                    .doesNotContain("\tat ");
+            assertThat(first.info(first.routers().get(0), false)).isPresent();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.peerlink.integration.support;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** A loopback TCP proxy. All its connections share one bandwidth limit towards the target, and the link stalls once. */
+public final class ThrottledLink implements AutoCloseable {
+    private static final int BUFFER_BYTES = 32 * 1024;
+
+    /** The link listens on this loopback address, on the same port as its target. */
+    private static final String HOST = "127.0.0.2";
+
+    private final InetAddress loopback = InetAddress.getLoopbackAddress();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ServerSocket listener = new ServerSocket();
+    private final int targetPort;
+    private final long bytesPerSecond;
+    private final long stallAtBytes;
+    private final Duration stall;
+    private long forwarded;
+    private long freeAtNanos = System.nanoTime();
+
+    public ThrottledLink(String target, long bytesPerSecond, long stallAtBytes, Duration stall) throws IOException {
+        this.targetPort = Integer.parseInt(target.substring(target.lastIndexOf(':') + 1));
+        this.bytesPerSecond = bytesPerSecond;
+        this.stallAtBytes = stallAtBytes;
+        this.stall = stall;
+        listener.setReceiveBufferSize(4 * BUFFER_BYTES);
+        listener.bind(new InetSocketAddress(HOST, targetPort));
+        threads.execute(this::accept);
+    }
+
+    public String address() {
+        return HOST + ":" + targetPort;
+    }
+
+    public synchronized long forwardedBytes() {
+        return forwarded;
+    }
+
+    private void accept() {
+        while (!listener.isClosed()) {
+            try {
+                Socket caller = listener.accept();
+                threads.execute(() -> connect(caller));
+            } catch (IOException | RejectedExecutionException e) {
+                // The link was closed.
+            }
+        }
+    }
+
+    private void connect(Socket caller) {
+        try (caller;
+                Socket target = new Socket(loopback, targetPort)) {
+            caller.setTcpNoDelay(true);
+            target.setTcpNoDelay(true);
+            threads.execute(() -> copy(target, caller, false));
+            copy(caller, target, true);
+        } catch (IOException | RejectedExecutionException e) {
+            // The caller sees a closed connection.
+        }
+    }
+
+    private void copy(Socket from, Socket to, boolean throttled) {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        try (from;
+                to) {
+            for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
+                if (throttled) {
+                    TimeUnit.NANOSECONDS.sleep(reserve(count));
+                }
+                to.getOutputStream().write(buffer, 0, count);
+            }
+        } catch (IOException | InterruptedException e) {
+            // One side or the link was closed; both sockets are closed now.
+        }
+    }
+
+    /** Returns the nanoseconds until the link has carried these bytes. */
+    private synchronized long reserve(int bytes) {
+        long now = System.nanoTime();
+        freeAtNanos = Math.max(freeAtNanos, now) + TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond;
+        if (forwarded < stallAtBytes && forwarded + bytes >= stallAtBytes) {
+            freeAtNanos += stall.toNanos();
+        }
+        forwarded += bytes;
+        return freeAtNanos - now;
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        threads.shutdownNow();
+    }
+}
