@@ -1,11 +1,11 @@
 package io.peerlink.client;
 
-/** When a received message counts as confirmed. */
+/** Determines when the client acknowledges a received message. Select it with {@link SubscribeOptions}. */
 public enum AckMode {
-    /** When the handler returned normally. */
+    /** The client acknowledges a message when the handler returns normally. */
     AUTO,
-    /** When the program called {@link IncomingMessage#ack()}. */
+    /** The application acknowledges each message by calling {@link IncomingMessage#ack()}. */
     MANUAL,
-    /** Never, and neither do receipts: it is only looked at, and all of it comes again to the next session. */
+    /** The client acknowledges neither messages nor receipts. The next session receives all of them again. */
     NEVER
 }

@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What the leader said when this client attached.
+ * The result of the session handshake with the leader. See {@link PeerLinkClient#attachment()}.
  *
- * @param peer this client's name
- * @param incarnation this client's number among all that ever attached as this peer; the same again after a reconnect
+ * @param peer this client's peer name
+ * @param incarnation identifies this client among all clients that have attached as this peer; stable across reconnects
  * @param router the leader's id
- * @param address where it was reached, host:port
- * @param term its Raft term
- * @param clusterId the cluster
- * @param registered whether this attach registered the name
- * @param inbox how much waits in the inbox
+ * @param address the address (host:port) at which the client reached the leader
+ * @param term the leader's Raft term
+ * @param clusterId the cluster's id
+ * @param registered true if this handshake registered the name
+ * @param inbox the state of the peer's inbox
  * @param limits the cluster's limits
- * @param routers client addresses (host:port) of all routers
+ * @param routers the client addresses (host:port) of all routers
  */
 public record Attachment(
         String peer,
@@ -34,19 +34,20 @@ public record Attachment(
     }
 
     /**
-     * The inbox at the moment of attaching.
+     * The state of the inbox at the time of the handshake.
      *
-     * @param cursor highest confirmed inbox sequence
-     * @param head highest inbox sequence
+     * @param cursor the highest acknowledged inbox sequence
+     * @param head the highest inbox sequence
      */
     public record Inbox(long cursor, long head) {}
 
     /**
      * The cluster's limits.
      *
-     * @param bodyBytesMax bytes in a body
-     * @param unsettledRequestsMax requests without an outcome on one stream
-     * @param ttlMax longest time to live
+     * @param bodyBytesMax the maximum size of a message body in bytes ({@code limits.body-bytes})
+     * @param unsettledRequestsMax the maximum number of requests in flight on one stream
+     *     ({@code limits.unsettled-requests})
+     * @param ttlMax the maximum time to live of a message ({@code limits.ttl})
      */
     public record Limits(int bodyBytesMax, int unsettledRequestsMax, Duration ttlMax) {}
 }

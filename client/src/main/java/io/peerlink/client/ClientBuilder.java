@@ -19,7 +19,13 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a client needs. Not thread-safe; each setter returns this. */
+/**
+ * Configures and creates a {@link PeerLinkClient}. Obtain one from {@link PeerLinkClient#builder()}. Only
+ * {@link #identity} is required.
+ *
+ * <p>Every setter returns this builder. Setters for timeouts and limits throw {@link IllegalArgumentException} unless
+ * the value is positive. The builder is not thread-safe.
+ */
 public final class ClientBuilder {
     /** See {@code Subscribe.credit} in the protocol. Given back in quarters, a larger one would never be, and deliveries stop. */
     private static final int CREDIT_MAX = 1_000_000;
@@ -48,15 +54,21 @@ public final class ClientBuilder {
 
     ClientBuilder() {}
 
-    /** Where routers listen for clients, each host:port. Default: the local three. Others are learned from the leader. */
+    /**
+     * Sets the routers to contact first. The client learns the other routers from the leader. The default is
+     * {@code localhost:7401}, {@code localhost:7402} and {@code localhost:7403}.
+     *
+     * @param hostPort the routers' client addresses, each as host:port
+     * @throws IllegalArgumentException if no address is given, or one is not host:port with a port from 1 to 65535
+     */
     public ClientBuilder servers(String... hostPort) {
         return servers(List.of(hostPort));
     }
 
     /**
-     * As {@link #servers(String...)}.
+     * Sets the routers to contact first, like {@link #servers(String...)}.
      *
-     * @throws IllegalArgumentException if there is none, or one is not host:port with a port from 1 to 65535
+     * @throws IllegalArgumentException if the list is empty, or an address is not host:port with a port from 1 to 65535
      */
     public ClientBuilder servers(List<String> hostPort) {
         if (hostPort.isEmpty()) {
@@ -67,81 +79,96 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** How routers are told from others in their place. Default: plain text, no TLS. */
+    /** Sets whether the client uses TLS and how it verifies routers. The default is {@link RouterTrust#plainText()}. */
     public ClientBuilder trust(RouterTrust routers) {
         trust = routers;
         return this;
     }
 
     /**
-     * Whether its connections are its own. Default false: up to 50 clients of the JVM that were given the same {@link #trust} use one together,
-     * which costs clients and routers much less. One that moves so much that others would wait for it should have its own.
+     * Gives this client a dedicated connection. By default, up to 50 clients in the JVM with an equal {@link #trust}
+     * share one connection, which is much cheaper for both clients and routers. Use a dedicated connection for a client
+     * whose traffic would delay the others.
      */
     public ClientBuilder ownConnection(boolean own) {
         ownConnection = own;
         return this;
     }
 
-    /** Who this client is. Required. */
+    /** Sets the peer name and key with which the client authenticates. Required. */
     public ClientBuilder identity(Identity who) {
         identity = who;
         return this;
     }
 
-    /** Whether an unknown name is registered with this identity's key. Default true. */
+    /**
+     * Sets whether the client registers its name, with this identity's key, if the name is unused. The default is true.
+     */
     public ClientBuilder registerIfUnknown(boolean register) {
         registerIfUnknown = register;
         return this;
     }
 
-    /** The code with which an unknown name is registered, where the cluster asks for one, or a locked name is taken over. */
+    /** Sets the invite code, which is needed to register in an invite-only cluster or to unlock a locked name. */
     public ClientBuilder inviteCode(String code) {
         inviteCode = code;
         return this;
     }
 
-    /** How long {@link PeerLinkClient#connect} waits, and how long one attempt at one server may take. Default 10 s. */
+    /**
+     * Sets how long {@link PeerLinkClient#connect} waits, and how long one connection attempt to one router may take.
+     * The default is 10 seconds.
+     */
     public ClientBuilder connectTimeout(Duration limit) {
         connectTimeout = positive(limit);
         return this;
     }
 
     /**
-     * How long the leader may be silent while something is outstanding before the client leaves it. It looks for another
-     * leader in parallel from half of this on. Default 2 s.
+     * Sets how long the leader may stay silent while a response is outstanding before the client disconnects from it.
+     * After half of this time, the client starts to look for another leader in parallel. The default is 2 seconds.
      */
     public ClientBuilder ackTimeout(Duration limit) {
         ackTimeout = positive(limit);
         return this;
     }
 
-    /** How long a send or query may stay without outcome before its future fails, and how long it waits for room. Default 60 s. */
+    /**
+     * Sets how long a request or query may wait for its outcome before its future fails. The same timeout limits how
+     * long a send blocks when the send window is full. The default is 60 seconds.
+     */
     public ClientBuilder requestTimeout(Duration limit) {
         requestTimeout = positive(limit);
         return this;
     }
 
-    /** How many sends may be without outcome. Default 1,000. */
+    /** Sets the size of the send window: the maximum number of sends that await an outcome. The default is 1,000. */
     public ClientBuilder maxInFlight(int requests) {
         maxInFlight = (int) positive(requests);
         return this;
     }
 
-    /** How many body bytes may be without outcome; one message always fits. Default 8 MiB. */
+    /**
+     * Sets the maximum total body size of the sends that await an outcome. A single message is always accepted, even if
+     * it is larger. The default is 8 MiB.
+     */
     public ClientBuilder maxBufferedBytes(long bytes) {
         maxBufferedBytes = positive(bytes);
         return this;
     }
 
-    /** What a send does at these limits. Default BLOCK. */
+    /**
+     * Sets what a send does when {@link #maxInFlight} or {@link #maxBufferedBytes} is reached. The default is
+     * {@link OverflowPolicy#BLOCK}.
+     */
     public ClientBuilder onFull(OverflowPolicy policy) {
         onFull = policy;
         return this;
     }
 
     /**
-     * How many deliveries may be on the way or waiting for the handler. Default 1,000; more than 1,000,000 count as that, as routers
-     * take no more.
+     * Sets the prefetch limit: the maximum number of deliveries that are in flight or waiting for the handler. The
+     * default is 1,000. Larger values than 1,000,000, the routers' maximum, are capped.
      */
     public ClientBuilder credit(int deliveries) {
         credit = (int) Math.min(positive(deliveries), CREDIT_MAX);
@@ -149,8 +176,11 @@ public final class ClientBuilder {
     }
 
     /**
-     * How many body bytes may be in flight or waiting for the handler; the last message may exceed it. Default 8 MiB. A message stops
-     * counting when the handler returns, so with {@link AckMode#MANUAL} only {@link #credit} limits what the program itself holds.
+     * Sets the maximum total body size of the messages that are in flight or waiting for the handler. The last message
+     * may exceed it. The default is 8 MiB.
+     *
+     * <p>A message stops counting when the handler returns. With {@link AckMode#MANUAL}, only {@link #credit} limits
+     * the messages that the application still holds.
      */
     public ClientBuilder maxPrefetchBytes(long bytes) {
         prefetchBytes = positive(bytes);
@@ -158,41 +188,49 @@ public final class ClientBuilder {
     }
 
     /**
-     * Where handlers, listeners and futures run; at most three tasks of a client at a time, each in order, and beside them one for
-     * each answer to a question. The program owns it; it must have threads of its own, since the one that hands over serves the
-     * network of several clients, and one to spare if callbacks wait for answers. Default: daemon threads that all clients of the
-     * JVM share.
+     * Sets the executor that runs handlers and listeners and completes futures. By default, all clients in the JVM
+     * share a pool of daemon threads.
+     *
+     * <p>A client uses the executor for three ordered queues, each of which runs one task at a time, and for one more
+     * task per query response. The executor must not run tasks on the calling thread, because that thread handles
+     * network I/O for several clients. If callbacks block on queries, it needs a spare thread to complete them. The
+     * application owns the executor and shuts it down.
      */
     public ClientBuilder callbackExecutor(Executor executor) {
         callbackExecutor = executor;
         return this;
     }
 
-    /** Who hears of connects and losses. Default: the log, where only a refusal for good is a warning. */
+    /**
+     * Sets the listener for connection events. By default, the client logs a permanent rejection at WARN and all other
+     * events at DEBUG.
+     */
     public ClientBuilder connectionListener(ConnectionListener listener) {
         connectionListener = listener;
         return this;
     }
 
-    /** Who hears of handler failures and the like. Default: the log. */
+    /** Sets the listener for handler failures and other asynchronous errors. By default, the client logs them. */
     public ClientBuilder errorListener(ErrorListener listener) {
         errorListener = listener;
         return this;
     }
 
-    /** Remembers across restarts what was handled. Default: nothing does. */
+    /** Sets a store that records the last handled message across restarts. By default there is none. */
     public ClientBuilder cursorStore(CursorStore store) {
         cursorStore = store;
         return this;
     }
 
     /**
-     * Turns end-to-end encryption on: this client publishes a key, opens what comes sealed, and can send
-     * {@link OutgoingMessage#sealed}. Without: it can do neither. What this peer published from another machine is replaced, unless
-     * that machine's key lies here too: new messages can then be opened here only.
+     * Enables end-to-end encryption. The client publishes an encryption key, decrypts sealed messages, and can send
+     * {@link OutgoingMessage#sealed} messages. It is disabled by default.
      *
-     * @param directory where its encryption key (beside the identity's, made if there is none), the keys of peers that it met
-     *     and the list of messages that it opened are kept; {@link Identity#defaultDirectory} with the command line
+     * <p>The published key replaces one that this peer published from another machine, unless that machine's key is
+     * also in the directory. After a replacement, only this machine can decrypt new messages.
+     *
+     * @param directory stores the encryption key (next to the identity key; generated if missing), the pinned keys of
+     *     other peers, and the list of decrypted messages. The command line uses {@link Identity#defaultDirectory}.
      */
     public ClientBuilder endToEnd(Path directory) {
         endToEndDirectory = directory;
@@ -201,8 +239,8 @@ public final class ClientBuilder {
     }
 
     /**
-     * As {@link #endToEnd}, on a machine that the peer does not live on: a key that it published from another one stays, and what
-     * is sealed goes on being readable there.
+     * Enables end-to-end encryption like {@link #endToEnd}, but does not replace a key that this peer published from
+     * another machine. Use it on a secondary machine, so that the primary one can still decrypt new messages.
      */
     public ClientBuilder endToEndVisiting(Path directory) {
         endToEndDirectory = directory;
@@ -210,25 +248,28 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Program and version, for the router's log. */
+    /** Sets the application's name and version, which the router logs. The default is {@code peerlink-java}. */
     public ClientBuilder agent(String program) {
         agent = program;
         return this;
     }
 
     /**
-     * Starts a client; it connects in the background.
+     * Creates the client, which starts to connect in the background. Call {@link PeerLinkClient#connect()} to wait for
+     * the connection.
      *
-     * @throws IllegalStateException if no identity was given
-     * @throws PeerLinkException BAD_IDENTITY if end-to-end encryption is on and its key cannot be read or made
+     * @throws IllegalStateException if no identity is set
+     * @throws PeerLinkException BAD_IDENTITY if end-to-end encryption is enabled and its key cannot be read or created
      */
     public PeerLinkClient build() {
         return build(Platform.system(trust, ownConnection));
     }
 
     /**
-     * As {@link #build()}, with time, thread and connections from elsewhere. Give a {@link #callbackExecutor} too, or handlers
-     * run on threads of their own all the same.
+     * <b>Internal:</b> not part of the SDK's API, and may change in any release. Applications use {@link #build()}.
+     *
+     * <p>Creates a client with the given clock, session thread and channels, for simulation and tests. Callbacks still
+     * run on the shared threads unless {@link #callbackExecutor} is also set.
      */
     public PeerLinkClient build(Platform platform) {
         Identity who = identity;

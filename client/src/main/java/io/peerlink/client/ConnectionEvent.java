@@ -1,23 +1,31 @@
 package io.peerlink.client;
 
-/** What happened to the connection. */
+/** A change in the client's connection, reported to the {@link ConnectionListener}. */
 public sealed interface ConnectionEvent {
-    /** The search for the leader begins, at start or after a loss. */
+    /** The client has started to look for the leader, at startup or after losing the connection. */
     record Connecting() implements ConnectionEvent {}
 
-    /** Attached to a leader. */
+    /**
+     * The client has attached to the leader.
+     *
+     * @param attachment the result of the handshake
+     */
     record Attached(Attachment attachment) implements ConnectionEvent {}
 
     /**
-     * The leader was lost; the client searches on by itself and nothing is forgotten.
+     * The client has lost its connection to the leader. It reconnects automatically and keeps all pending requests.
      *
-     * @param reason for people
+     * @param reason a human-readable description
      */
     record Lost(String reason) implements ConnectionEvent {}
 
-    /** A router refused for good; the client gives up and everything pending fails with {@code error}. */
+    /**
+     * A router has rejected the client permanently. The client stops reconnecting.
+     *
+     * @param error the rejection, with which all pending operations fail
+     */
     record Refused(PeerLinkException error) implements ConnectionEvent {}
 
-    /** The program closed the client. The last one. */
+    /** The application has closed the client. This is the last event. */
     record Closed() implements ConnectionEvent {}
 }

@@ -1,8 +1,11 @@
 package io.peerlink.client;
 
-/** Hears what happens to the connection. */
+/**
+ * Receives connection events, for example to show the connection status or to raise an alert when the client is
+ * rejected. Register it with {@link ClientBuilder#connectionListener}.
+ */
 @FunctionalInterface
 public interface ConnectionListener {
-    /** One event, in order, one at a time, on the callback executor. What it throws goes to the log. */
+    /** Called for each event, in order and one at a time, on the callback executor. Exceptions are logged. */
     void onEvent(ConnectionEvent event);
 }

@@ -1,13 +1,16 @@
 package io.peerlink.client;
 
-/** How a client stands to its cluster. */
+/** The state of a client's connection. See {@link PeerLinkClient#state()}. */
 public enum ConnectionState {
-    /** Looking for the leader. */
+    /** The client is looking for the leader. */
     CONNECTING,
-    /** Attached to the leader. */
+    /** The client is attached to the leader. */
     ATTACHED,
-    /** A router refused for good; see the event or {@link PeerLinkClient#connect}. */
+    /**
+     * A router has rejected the client permanently. {@link ConnectionEvent.Refused} and {@link PeerLinkClient#connect}
+     * report the reason.
+     */
     REFUSED,
-    /** Closed by the program. */
+    /** The application has closed the client. */
     CLOSED
 }

@@ -6,28 +6,40 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
- * Follows one sent message. Receipts update it while the client is subscribed. While one of its futures is open, the client also polls the
- * message's status, so the future completes without a subscription or after another session took the receipt. {@link #states} and
- * {@link #onChange} alone cause no polling; for the full truth ask {@link PeerLinkClient#status}.
- * Thread-safe. Callbacks run on the callback executor.
+ * Tracks the delivery of one sent message. Obtain it from {@link PeerLinkClient#track}.
+ *
+ * <p>Receipts update the tracker while the client is subscribed. While one of its futures is incomplete, the client
+ * also polls the message's status, so the future completes even without a subscription or after another session
+ * consumed the receipt. {@link #states} and {@link #onChange} do not trigger polling; {@link PeerLinkClient#status}
+ * returns the authoritative status.
+ *
+ * <p>Trackers are thread-safe. Callbacks run on the callback executor.
  */
 public interface DeliveryTracker {
-    /** The message. */
+    /** Returns the id of the tracked message. */
     MessageId id();
 
-    /** The latest state by peer; a peer nothing was heard of is absent. A snapshot. */
+    /** Returns a snapshot of each recipient's latest known state. Recipients without a known state are absent. */
     Map<String, Receipt.Kind> states();
 
     /**
-     * When {@code peer} confirmed the message. Fails with RECIPIENT_LEFT or MESSAGE_EXPIRED if it never will, with UNKNOWN_NAME
-     * if the peer is not a recipient, with UNKNOWN_MESSAGE if the routers do not have the message, with CLIENT_CLOSED
-     * at close, and with the refusal if the routers refuse this client for good.
+     * Returns a future for the time at which {@code peer} acknowledged the message. The future fails with:
+     *
+     * <ul>
+     *   <li>RECIPIENT_LEFT or MESSAGE_EXPIRED if the message will never be delivered to the peer;
+     *   <li>UNKNOWN_NAME if the peer is not a recipient;
+     *   <li>UNKNOWN_MESSAGE if the routers do not have the message;
+     *   <li>CLIENT_CLOSED if the client is closed;
+     *   <li>the router's error if it rejects this client permanently.
+     * </ul>
      */
     CompletableFuture<Instant> delivered(String peer);
 
-    /** When {@code peer} marked it read; fails like {@link #delivered}. */
+    /**
+     * Returns a future for the time at which {@code peer} marked the message as read. It fails like {@link #delivered}.
+     */
     CompletableFuture<Instant> read(String peer);
 
-    /** Calls {@code listener} with (peer, new state) for every change from now on. */
+    /** Registers a listener that receives the peer's name and its new state for every later change. */
     void onChange(BiConsumer<String, Receipt.Kind> listener);
 }

@@ -1,27 +1,38 @@
 package io.peerlink.client;
 
-/** How a message stands to end-to-end encryption: whether routers could read it, and whether it is its sender's. */
+/** The result of decrypting and verifying a received message. Check {@link #isReadable()} before using the body. */
 public enum Encryption {
-    /** It came in plain text: routers could read it, and could have written it. */
+    /** The message was not encrypted. Routers could have read or forged it. */
     NONE,
-    /** Sealed for this peer, and signed with the key that is remembered of its sender (or was seen for the first time). */
+    /** The message was decrypted, and is signed with the sender's pinned key. The first key seen is pinned. */
     VERIFIED,
-    /** As VERIFIED, but in a history, and signed with a key of the sender's from before the user accepted another. */
+    /**
+     * Like {@link #VERIFIED}, but signed with a key that was pinned before the user accepted a new one. Occurs only in
+     * history.
+     */
     FORMER_KEY,
-    /** Signed with another key than is remembered of the sender. Not opened; accept the key, then read it in the history. */
+    /**
+     * The message is signed with a key other than the sender's pinned key, and was not decrypted. Accept the new key
+     * with {@link PeerLinkClient#acceptKeys}, then read the message from the history.
+     */
     KEY_CHANGED,
-    /** Not signed by its sender, or made for another place: another recipient, conversation or cluster. Not opened. */
+    /**
+     * The message is not signed by its sender, or was sealed for another recipient, conversation or cluster. It was not
+     * decrypted.
+     */
     FORGED,
-    /** Genuine, but seen before at another place in the conversation: somebody delivers it again. Not opened. */
+    /** The message is authentic, but was already seen at another position in the conversation. It was not decrypted. */
     REPLAYED,
-    /** Sealed for a key that this client does not have. */
+    /** The message was encrypted for a key that this client does not have. */
     NO_KEY,
-    /** No sealed message that this version understands. */
+    /** The body is not a sealed message in a format that this version supports. */
     UNREADABLE,
-    /** Sealed, and this client does not open such: end-to-end encryption is off, or its files cannot be read or written. */
+    /**
+     * The message was not decrypted, because end-to-end encryption is disabled or its files cannot be read or written.
+     */
     NOT_OPENED;
 
-    /** Whether the body is what the sender wrote; otherwise it is the bytes as they came. */
+    /** Returns true if the body is plaintext, and false if it holds the raw bytes of a sealed message. */
     public boolean isReadable() {
         return this == NONE || this == VERIFIED || this == FORMER_KEY;
     }

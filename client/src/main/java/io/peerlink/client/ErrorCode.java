@@ -1,180 +1,201 @@
 package io.peerlink.client;
 
 /**
- * Why something failed. The first part mirrors the router's codes by name; the second part arises in this library.
- * Programs decide by this code; texts are for people.
+ * Identifies the cause of a {@link PeerLinkException}. Programs should branch on the code, because message texts may
+ * change.
+ *
+ * <p>Most codes mirror the router's codes of the same name; the others originate in the SDK. Keys such as
+ * {@code limits.body-bytes} refer to the router's configuration.
  */
 public enum ErrorCode {
-    /** A frame did not fit the protocol; a fault of this library or of the router. */
+    /** A frame violated the protocol. This indicates a bug in the SDK or the router. */
     PROTOCOL_VIOLATION,
-    /** The router does not speak this library's protocol version. */
+    /** The router does not support the SDK's protocol version. */
     UNSUPPORTED_VERSION,
-    /** The router did not accept the signature over its challenge. */
+    /** The router rejected the signature of its challenge. */
     BAD_SIGNATURE,
-    /** The name is registered with another key. */
+    /** The name is registered with a different key. */
     WRONG_KEY,
-    /** Nobody registered this name, and {@code registerIfUnknown} is off. */
+    /** The name is not registered, and {@link ClientBuilder#registerIfUnknown} is false. */
     NOT_REGISTERED,
     /** The name belongs to another peer or to a group. */
     NAME_TAKEN,
-    /** The router forgot this client's numbering; handled inside the library. */
+    /** The router no longer knows this client's request numbering. The SDK handles this internally. */
     UNKNOWN_INCARNATION,
     /** Another connection took over this session. */
     SESSION_REPLACED,
-    /** A query came without a valid session; the library retries these. */
+    /** A query had no valid session. The SDK retries it. */
     UNAUTHENTICATED,
     /** The public key is not an Ed25519 key. */
     BAD_KEY,
-    /** The peer has as many sessions as it may have. */
+    /** The peer has reached its session limit ({@code limits.sessions-per-peer}). */
     TOO_MANY_SESSIONS,
-    /** Nobody may register at this cluster. */
+    /** The cluster does not accept registrations ({@code access.registration}). */
     REGISTRATION_CLOSED,
-    /** Only who has an invite may register; see {@link ClientBuilder#inviteCode}. */
+    /** Registration requires an invite. See {@link ClientBuilder#inviteCode}. */
     INVITE_NEEDED,
-    /** The invite was never made, is used, expired or revoked, or is for another name. */
+    /** The invite is unknown, used, expired, revoked, or issued for another name. */
     INVITE_INVALID,
 
-    /** Not a legal name: {@code [a-z0-9][a-z0-9._-]{0,63}}. */
+    /** The name does not match {@code [a-z0-9][a-z0-9._-]{0,63}}. */
     BAD_NAME,
     /** No peer or group has this name. */
     UNKNOWN_NAME,
-    /** The group exists already. */
+    /** The group already exists. */
     GROUP_EXISTS,
-    /** The name is a peer where a group is needed. */
+    /** The operation needs a group, but the name belongs to a peer. */
     NOT_A_GROUP,
-    /** You are not a member of the group. */
+    /** This peer is not a member of the group. */
     NOT_A_MEMBER,
-    /** You, or whom you would invite, are a member of the group already. */
+    /** This peer, or the peer being invited, is already a member of the group. */
     ALREADY_A_MEMBER,
-    /** The name is a group where a peer is needed. */
+    /** The operation needs a peer, but the name belongs to a group. */
     NOT_A_PEER,
-    /** You are a member of as many groups as you may be. */
+    /** This peer has reached its limit of group memberships ({@code limits.groups-per-peer}). */
     TOO_MANY_GROUPS,
-    /** The group has as many members as it may have. */
+    /** The group has reached its member limit ({@code limits.members-per-group}). */
     GROUP_FULL,
-    /** You, or whom you would invite, are banned from the group. */
+    /** This peer, or the peer being invited, is banned from the group. */
     BANNED,
-    /** The group is private and you were not invited. */
+    /** The group is private, and this peer has no invitation. */
     NOT_INVITED,
-    /** Your role in the group does not allow this. */
+    /** This peer's role in the group does not permit the operation. */
     ROLE_TOO_LOW,
-    /** You may only read in this group. */
+    /** This peer is a reader in the group and cannot send to it. */
     READ_ONLY,
     /** The group would be left without an owner. */
     LAST_OWNER,
-    /** You block as many peers as you may. */
+    /** This peer's block list is full ({@code limits.blocked-per-peer}). */
     TOO_MANY_BLOCKED,
-    /** The peer that this is about is not a member of the group. */
+    /** The target peer is not a member of the group. */
     PEER_NOT_A_MEMBER,
-    /** As many are invited as a group may have members, or as many invitations wait for the peer as may, or as many by you. */
+    /**
+     * A limit on pending invitations is reached: for the group ({@code limits.members-per-group}), for the invited peer
+     * ({@code limits.invitations-per-peer}), or from this peer to the invited one (a tenth of the latter).
+     */
     TOO_MANY_INVITED,
-    /** As many are banned as a group may have members. */
+    /** The group's ban list is full ({@code limits.members-per-group}). */
     TOO_MANY_BANNED,
-    /** Nobody removes, bans or blocks itself, or hands a group over to itself. */
+    /** A peer cannot remove, ban or block itself, or hand a group over to itself. */
     NOT_YOURSELF,
 
-    /** The body is larger than the cluster's limit. */
+    /** The body exceeds the cluster's size limit ({@code limits.body-bytes}). */
     BODY_TOO_LARGE,
-    /** The content type is too long or has illegal characters. */
+    /** The content type is longer than 127 characters or is not visible ASCII. */
     BAD_CONTENT_TYPE,
     /** A request sequence was used for two different requests. */
     SEQUENCE_CONFLICT,
-    /** A request sequence was skipped; handled inside the library. */
+    /** A request sequence was skipped. The SDK handles this internally. */
     SEQUENCE_GAP,
-    /** The outcome of this request was forgotten. */
+    /** The router has discarded the outcome of this request. */
     SEQUENCE_FORGOTTEN,
-    /** The time to live is out of range. */
+    /** The time to live is not between 1 second and {@code limits.ttl}. */
     BAD_TTL,
-    /** The router does not know this kind of request. */
+    /** The router does not support this kind of request. */
     BAD_REQUEST,
-    /** Too many requests without an outcome on one stream. */
+    /** One stream has too many requests in flight ({@code limits.unsettled-requests}). */
     WINDOW_EXCEEDED,
-    /** You send faster than a peer may, or register faster than an address may. Nothing was done; try again later. */
+    /**
+     * The peer exceeded its send rate ({@code limits.sends-per-second}), or its address exceeded the registration rate
+     * ({@code limits.registrations-per-second}). The request was not applied; retry later.
+     */
     RATE_LIMITED,
-    /** Your messages go to more recipients a second than a peer may cause. Nothing was sent; try again later. */
+    /**
+     * The peer's messages cause too many deliveries ({@code limits.deliveries-per-second}). The message was not sent;
+     * retry later.
+     */
     FANOUT_LIMITED,
-    /** As many messages wait for the recipient as may wait. Nothing was sent; send again when it has read some. */
+    /**
+     * The recipient's inbox is full ({@code limits.inbox-messages}). The message was not sent; retry after the
+     * recipient has received some messages.
+     */
     INBOX_FULL,
-    /** The bodies that wait for the recipient are as large as they may be together. As {@link #INBOX_FULL}. */
+    /** Like {@link #INBOX_FULL}, but for the total size of the bodies in the inbox ({@code limits.inbox-bytes}). */
     INBOX_BYTES_FULL,
 
-    /** The router did not take the encryption key to publish. */
+    /** The router rejected the encryption key that the client tried to publish. */
     BAD_ENCRYPTION_KEY,
 
-    /** A confirmation covered entries that do not exist. */
+    /** An acknowledgement covered inbox entries that do not exist. */
     CURSOR_BEYOND_HEAD,
-    /** Only delivered messages can be marked read. */
+    /** Only delivered messages can be marked as read. */
     NOT_DELIVERED,
-    /** A confirmation without a subscription. */
+    /** The client sent an acknowledgement without a subscription. */
     NOT_SUBSCRIBED,
 
-    /** No such message, or you are neither its sender nor a recipient. */
+    /** The message does not exist, or this peer is neither its sender nor a recipient. */
     UNKNOWN_MESSAGE,
-    /** No such conversation, or you are not part of it. */
+    /** The conversation does not exist, or this peer is not a participant. */
     UNKNOWN_CONVERSATION,
-    /** You may not see this. */
+    /** This peer is not permitted to read the data. */
     NOT_PERMITTED,
-    /** The text is not a message id or not a conversation. */
+    /** The text is not a valid message id or conversation id. */
     BAD_ID,
 
-    /** The router is not the leader; the library moves on by itself. */
+    /** The router is not the leader. The SDK redirects automatically. */
     NOT_LEADER,
-    /** The router has too much work waiting. */
+    /** The router has too much queued work. Back off and retry. */
     OVERLOADED,
-    /** The router is going down. */
+    /** The router is shutting down. */
     SHUTTING_DOWN,
-    /** The request may or may not have been carried out. */
+    /** The request may or may not have been applied. */
     OUTCOME_UNKNOWN,
-    /** A fault of the router. */
+    /** An internal error occurred. If a router reported it, the router's log has the details. */
     INTERNAL,
-    /** Too little room on the router's disk for new messages. */
+    /** The router has too little free disk space to accept new messages ({@code disk-free-min}). */
     STORAGE_LOW,
 
-    /** No router of the cluster has this id. */
+    /** The cluster has no router with this id. */
     UNKNOWN_ROUTER,
-    /** The cluster has, or had, a router with this id, or has one with this address. */
+    /** The id or address belongs to a current member, or the id belonged to a former member. */
     ROUTER_EXISTS,
-    /** The id or an address of a router is not well-formed. */
+    /** The router id or address is malformed. */
     BAD_ROUTER,
-    /** A router that is needed for an administrative change does not answer. */
+    /** A router that an administrative change needs does not respond. */
     ROUTER_UNREACHABLE,
-    /** An administrative change would be unsafe, or another one is under way. */
+    /** An administrative change would be unsafe, or another one is in progress. */
     CHANGE_REFUSED,
-    /** Only an operator may do this, with a key that the router's configuration lists. */
+    /** The call needs an operator key that is listed in the router's configuration. */
     OPERATOR_NEEDED,
 
-    /** No leader could be reached in time. Nothing was sent. */
+    /** No leader was reachable within the timeout. Nothing was sent. */
     UNAVAILABLE,
-    /** This client object was closed. Nothing was sent. */
+    /** The client is closed. Nothing was sent. */
     CLIENT_CLOSED,
-    /** As many sends as allowed are under way. Nothing was sent. */
+    /**
+     * The send window is full ({@link ClientBuilder#maxInFlight} or {@link ClientBuilder#maxBufferedBytes}). Nothing
+     * was sent.
+     */
     WINDOW_FULL,
-    /** The servers belong to another cluster than when this client started, or they returned to an earlier state. */
+    /** The routers belong to a different cluster than when this client started, or the cluster was rolled back. */
     CLUSTER_CHANGED,
     /** The recipient left the group before delivery. */
     RECIPIENT_LEFT,
-    /** The message waited longer than its time to live. */
+    /** The message's time to live ended before delivery. */
     MESSAGE_EXPIRED,
-    /** A key file is missing, damaged, or readable by others. */
+    /** A key file is missing, corrupt, or readable by other users. */
     BAD_IDENTITY,
-    /** The calling thread was interrupted while it waited. */
+    /** The calling thread was interrupted while waiting. */
     INTERRUPTED,
-    /** Who answered at a router's address showed a certificate that this client does not trust. Nothing was sent. */
+    /** The server presented a certificate that this client does not trust. Nothing was sent. */
     UNTRUSTED_ROUTER,
-    /** One side speaks TLS and the other does not. Nothing was sent. */
+    /** One side uses TLS and the other does not. Nothing was sent. */
     TLS_MISMATCH,
-    /** The recipient's identity key is not the one that is remembered. Nothing was sent; see {@code acceptKeys}. */
+    /**
+     * The recipient's identity key differs from its pinned key. Nothing was sent. See
+     * {@link PeerLinkClient#acceptKeys}.
+     */
     PEER_KEY_CHANGED,
-    /** The recipient published no key to encrypt with. Nothing was sent. */
+    /** The recipient has not published an encryption key. Nothing was sent. */
     NO_ENCRYPTION_KEY,
-    /** The recipient's key to encrypt with is not signed by the recipient. Nothing was sent. */
+    /** The recipient's encryption key is not signed by the recipient. Nothing was sent. */
     FORGED_KEY,
-    /** The router gave a code that this version of the library does not know. */
+    /** The router returned a code that this version of the SDK does not know. */
     UNKNOWN,
     /** The request needs a log format that some routers do not support yet. Retry after they are upgraded. */
     UPGRADE_PENDING;
 
-    /** Whether it says that whoever answered cannot be talked to as this client wants to. */
+    /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {
         return this == UNTRUSTED_ROUTER || this == TLS_MISMATCH;
     }

@@ -1,19 +1,26 @@
 package io.peerlink.client;
 
-/** Hears errors that no future can carry. Called on the callback executor. */
+/**
+ * Receives asynchronous errors that do not belong to a future. Register it with {@link ClientBuilder#errorListener}.
+ * All methods are called on the callback executor.
+ */
 public interface ErrorListener {
-    /** The handler threw; the message will be given to it again. */
+    /** Called when the {@link MessageHandler} throws. The client will pass the message to the handler again. */
     void handlerFailed(IncomingMessage message, Throwable error);
 
     /**
-     * This session fell too far behind another session of the peer. Called in inbox order, before the handler gets the next message. By
-     * default it calls {@link #failed} with {@link ErrorCode#UNKNOWN_MESSAGE}.
+     * Called when this session has fallen too far behind another session of the peer and missed entries. The call is
+     * made in inbox order, before the handler receives the next message. The default implementation calls
+     * {@link #failed} with {@link ErrorCode#UNKNOWN_MESSAGE}.
      */
     default void deliveryGap(DeliveryGap gap) {
         failed(new PeerLinkException(
                 ErrorCode.UNKNOWN_MESSAGE, gap.message(), "Read the missed messages from the history.", false));
     }
 
-    /** Anything else: a receipt listener that threw, a cursor that could not be stored, an error frame of the router. */
+    /**
+     * Called for all other errors, such as an exception from a receipt listener, a failure of the {@link CursorStore},
+     * or an error frame from the router.
+     */
     void failed(PeerLinkException error);
 }

@@ -3,10 +3,11 @@ package io.peerlink.client;
 import java.time.Instant;
 
 /**
- * A group that this peer may join and has not. Leaving it declines.
+ * A pending invitation to a group. Accept it with {@link PeerLinkClient#joinGroup}, or decline it with
+ * {@link PeerLinkClient#leaveGroup}.
  *
- * @param group its name
- * @param by who invited
- * @param at when
+ * @param group the group's name
+ * @param by the peer that sent the invitation
+ * @param at the time of the invitation
  */
 public record GroupInvitation(String group, String by, Instant at) {}

@@ -3,10 +3,10 @@ package io.peerlink.client;
 import java.time.Instant;
 
 /**
- * A member of a group.
+ * A member of a group. See {@link PeerLinkClient#members}.
  *
- * @param peer its name
- * @param since when it joined
- * @param role what it may do
+ * @param peer the member's name
+ * @param since the time at which it joined
+ * @param role its role in the group
  */
 public record GroupMember(String peer, Instant since, GroupRole role) {}

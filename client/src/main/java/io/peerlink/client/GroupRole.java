@@ -1,14 +1,14 @@
 package io.peerlink.client;
 
-/** What a member of a group may do; each may do what those before it may. */
+/** A member's permissions in a group. Each role includes the permissions of the roles declared before it. */
 public enum GroupRole {
-    /** Only receives. */
+    /** Can only receive. */
     READER,
-    /** Sends and receives; what who joins is. */
+    /** Can send and receive. A peer that joins gets this role. */
     MEMBER,
-    /** Invites, removes, bans those below, makes them readers or members. */
+    /** Can invite peers, and can remove, ban and change the role of readers and members. */
     ADMIN,
-    /** Everything, to everybody. */
+    /** Can perform any operation on any member. */
     OWNER;
 
     /** As the public protocol has it. */

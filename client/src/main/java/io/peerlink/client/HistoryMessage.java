@@ -9,7 +9,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A message read from a conversation's history. Thread-safe; looking into a sealed one for the first time takes a millisecond. */
+/**
+ * A message from {@link PeerLinkClient#history}. Thread-safe. A sealed message is decrypted on first access, which
+ * takes about a millisecond.
+ */
 public final class HistoryMessage {
     private final Messages run;
     private final int place;
@@ -37,43 +40,45 @@ public final class HistoryMessage {
         return known;
     }
 
-    /** The message's name. */
+    /** Returns the message's id. */
     public MessageId id() {
         return new MessageId(run.getConversation(), run.getFirstSequence() + place);
     }
 
-    /** The sender's name. */
+    /** Returns the sender's name. */
     public String from() {
         return run.getSender();
     }
 
-    /** The group it was sent to; empty for a direct message. */
+    /** Returns the group that the message was sent to, or empty for a direct message. */
     public Optional<String> group() {
         return Optional.of(run.getGroup()).filter(name -> !name.isEmpty());
     }
 
-    /** When it was accepted. */
+    /** Returns the time at which the leader accepted the message. */
     public Instant sentAt() {
         return Instant.ofEpochMilli(run.getSentAtMs());
     }
 
-    /** A copy of the body; of a sealed message that cannot be read, the bytes as they came. */
+    /** Returns a copy of the body. For a sealed message that cannot be decrypted, returns the raw bytes. */
     public byte[] body() {
         return opened().body().toByteArray();
     }
 
-    /** The body as UTF-8 text; empty if it is sealed and cannot be read. */
+    /** Returns the body as UTF-8 text, or an empty string for a sealed message that cannot be decrypted. */
     public String text() {
         return opened().text();
     }
 
-    /** The content type; {@link OutgoingMessage#TEXT} if the sender gave none. */
+    /** Returns the content type, or {@link OutgoingMessage#TEXT} if the sender set none. */
     public String contentType() {
         String type = opened().contentType();
         return type.isEmpty() ? OutgoingMessage.TEXT : type;
     }
 
-    /** Whether it was sealed, and if it cannot be read why not. What this peer sealed itself can be read here too. */
+    /**
+     * Returns the result of decryption and verification. A peer can also decrypt the messages that it sealed itself.
+     */
     public Encryption encryption() {
         return opened().encryption();
     }

@@ -3,10 +3,11 @@ package io.peerlink.client;
 import java.util.List;
 
 /**
- * A page of a conversation, oldest first.
+ * One page of a conversation's history.
  *
- * @param messages the messages
- * @param more true if there are older ones: ask again with {@code before} = the first message's sequence
+ * @param messages the messages, oldest first
+ * @param more true if there are older messages. To fetch them, pass the first message's sequence as {@code before} to
+ *     {@link PeerLinkClient#history}.
  */
 public record HistoryPage(List<HistoryMessage> messages, boolean more) {
     /** Copies the list. */

@@ -4,60 +4,69 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A message for this peer. Thread-safe. */
+/** A received message, as passed to the {@link MessageHandler}. Thread-safe. */
 public interface IncomingMessage {
-    /** The message's name. */
+    /** Returns the message's id. */
     MessageId id();
 
-    /** The sender's name. */
+    /** Returns the sender's name. */
     String from();
 
-    /** The group it was sent to; empty for a direct message. */
+    /** Returns the group that the message was sent to, or empty for a direct message. */
     Optional<String> group();
 
-    /** The conversation it belongs to. */
+    /** Returns the id of the message's conversation. */
     String conversation();
 
-    /** When it was accepted, by the leader's clock. */
+    /** Returns the time at which the leader accepted the message, by the leader's clock. */
     Instant sentAt();
 
     /**
-     * When its time to live ends, by the leader's clock; {@link Instant#MAX} if that is unknown. The client does not start the handler on a
-     * message after this time. If the time passes while the handler runs, or before the confirmation is committed, the sender may see
-     * EXPIRED although the message was handled.
+     * Returns the end of the message's time to live by the leader's clock, or {@link Instant#MAX} if it is unknown. The
+     * client does not start the handler after this time. If the time passes while the handler runs, or before the
+     * acknowledgement is committed, the sender may see EXPIRED although the message was handled.
      */
     default Instant expiresAt() {
         return Instant.MAX;
     }
 
-    /** A copy of the body; of a sealed message that cannot be read, the bytes as they came. */
+    /** Returns a copy of the body. For a sealed message that cannot be decrypted, returns the raw bytes. */
     byte[] body();
 
-    /** The body as UTF-8 text, in which malformed parts become U+FFFD; empty if it is sealed and cannot be read. */
+    /**
+     * Returns the body as UTF-8 text, with U+FFFD in place of malformed bytes. Returns an empty string for a sealed
+     * message that cannot be decrypted.
+     */
     String text();
 
-    /** The content type; {@link OutgoingMessage#TEXT} if the sender gave none. */
+    /** Returns the content type, or {@link OutgoingMessage#TEXT} if the sender set none. */
     String contentType();
 
-    /** Whether it was sealed for this peer, and if it cannot be read why not. Such a message is confirmed as any other. */
+    /**
+     * Returns the result of decryption and verification. A message that cannot be decrypted is acknowledged like any
+     * other.
+     */
     Encryption encryption();
 
-    /** Its place in this peer's inbox; rises, with holes. */
+    /** Returns the message's position in this peer's inbox. Positions increase but are not consecutive. */
     long inboxSequence();
 
     /**
-     * True if it is known that it was here before: an earlier call of the handler threw; or it is sealed, and this peer opened a
-     * delivery of it on this machine before, in this process or another. Usual after a crash or a lost connection, and with several
-     * sessions of one peer; but a router can do it, too. False does not tell that a plain message is new.
+     * Returns true if the message is known to be a redelivery. That is the case if the handler threw on it before, or
+     * if it is sealed and any process of this peer on this machine has already decrypted a delivery of it.
+     *
+     * <p>Redeliveries are normal after a crash or a lost connection, and when a peer has several sessions. A router can
+     * also cause one deliberately. For an unencrypted message, false does not prove that the message is new.
      */
     boolean redelivered();
 
     /**
-     * Confirms this message (in {@link AckMode#MANUAL}; otherwise it does nothing). The sender sees DELIVERED once this
-     * and all earlier messages are confirmed. Any order, any thread; again: no effect.
+     * Acknowledges the message in {@link AckMode#MANUAL}; does nothing in other modes. The sender sees DELIVERED once
+     * this message and all earlier ones are acknowledged. Messages can be acknowledged in any order and from any
+     * thread. Idempotent.
      */
     void ack();
 
-    /** As {@link PeerLinkClient#markRead(MessageId)} for this message. */
+    /** Marks the conversation as read up to this message. See {@link PeerLinkClient#markRead(MessageId)}. */
     CompletableFuture<ReadMark> markRead();
 }

@@ -6,8 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * What owners and admins do to a group of theirs. Asking for what is so already is fine. Futures fail with UNKNOWN_NAME,
- * NOT_A_GROUP, NOT_A_MEMBER, ROLE_TOO_LOW, and what stands at each method. Thread-safe.
+ * Administers a group as its owner or admin. Obtain it from {@link PeerLinkClient#manage}. Thread-safe.
+ *
+ * <p>Requesting a state that already holds succeeds, except where a method lists an error for it. Every future can fail
+ * with UNKNOWN_NAME, NOT_A_GROUP, NOT_A_MEMBER or ROLE_TOO_LOW.
  */
 public final class ManagedGroup {
     private final String name;
@@ -18,22 +20,31 @@ public final class ManagedGroup {
         this.change = change;
     }
 
-    /** Its name, in lower case. */
+    /** Returns the group's name in lower case. */
     public String name() {
         return name;
     }
 
-    /** Lets a peer join, once. It is not told; {@link PeerLinkClient#invitations} tells it. Fails with BANNED, ALREADY_A_MEMBER, TOO_MANY_INVITED. */
+    /**
+     * Allows a peer to join once. The peer is not notified; it finds the invitation with
+     * {@link PeerLinkClient#invitations}. Fails with BANNED, ALREADY_A_MEMBER or TOO_MANY_INVITED.
+     */
     public CompletableFuture<GroupChange> invite(String peer) {
         return change(peer, ChangeGroup.newBuilder().setInvite(ChangeGroup.Invite.getDefaultInstance()));
     }
 
-    /** Ends a membership or an invitation: what the peer has not received is not owed to it. Fails with PEER_NOT_A_MEMBER, NOT_YOURSELF. */
+    /**
+     * Ends a peer's membership or invitation. The group's undelivered messages to the peer are dropped. Fails with
+     * PEER_NOT_A_MEMBER or NOT_YOURSELF.
+     */
     public CompletableFuture<GroupChange> remove(String peer) {
         return change(peer, ChangeGroup.newBuilder().setRemove(ChangeGroup.Remove.getDefaultInstance()));
     }
 
-    /** As {@link #remove}, and keeps the peer from coming back; it need not be a member. */
+    /**
+     * Removes a peer like {@link #remove} and prevents it from joining again. The peer need not be a member. Fails with
+     * TOO_MANY_BANNED or NOT_YOURSELF.
+     */
     public CompletableFuture<GroupChange> ban(String peer) {
         return change(
                 peer,
@@ -41,12 +52,12 @@ public final class ManagedGroup {
                         .setRemove(ChangeGroup.Remove.newBuilder().setBan(true)));
     }
 
-    /** Lets a banned peer come again. */
+    /** Lifts a peer's ban. */
     public CompletableFuture<GroupChange> unban(String peer) {
         return change(peer, ChangeGroup.newBuilder().setUnban(ChangeGroup.Unban.getDefaultInstance()));
     }
 
-    /** Gives a member another role. Fails with PEER_NOT_A_MEMBER, LAST_OWNER. */
+    /** Changes a member's role. Fails with PEER_NOT_A_MEMBER or LAST_OWNER. */
     public CompletableFuture<GroupChange> setRole(String peer, GroupRole role) {
         return change(
                 peer,
@@ -54,7 +65,10 @@ public final class ManagedGroup {
                         .setSetRole(ChangeGroup.SetRole.newBuilder().setRole(role.protocol())));
     }
 
-    /** Makes another member owner and the caller, an owner, an admin, in one step. Fails with PEER_NOT_A_MEMBER, NOT_YOURSELF. */
+    /**
+     * Atomically makes another member an owner and demotes the calling owner to admin. Fails with PEER_NOT_A_MEMBER or
+     * NOT_YOURSELF.
+     */
     public CompletableFuture<GroupChange> handOver(String peer) {
         return change(
                 peer,
@@ -64,7 +78,7 @@ public final class ManagedGroup {
                                 .setHandOver(true)));
     }
 
-    /** Ends the group. What was sent is still delivered; the name stays taken. For owners. */
+    /** Deletes the group; owners only. Messages already sent are still delivered. The name can never be reused. */
     public CompletableFuture<GroupChange> delete() {
         return change("", ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance()));
     }

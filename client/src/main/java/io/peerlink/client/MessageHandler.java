@@ -1,19 +1,20 @@
 package io.peerlink.client;
 
-/** Receives messages. */
+/** Processes received messages. Register it with {@link PeerLinkClient#subscribe}. */
 @FunctionalInterface
 public interface MessageHandler {
     /**
-     * One message. Called in inbox order, one at a time, on the callback executor. It may call the client, blocking sends
-     * included, but must not wait for a {@code markRead} of the very message it is handling: that one waits for the
-     * handler to return.
+     * Handles one message. Calls are made in inbox order, one at a time, on the callback executor. The handler can call
+     * the client, including the blocking {@link PeerLinkClient#send}. It must not wait for {@code markRead} of the
+     * message that it is handling, because that future completes only after the handler returns.
      *
-     * <p>If it throws: the {@link ErrorListener} is told, the message stays unconfirmed, nothing later is delivered, and
-     * the same message comes again after a pause (0.1 s doubling to 5 s), until it expires. A program that wants to give
-     * up on a message catches its exceptions itself.
+     * <p>The client skips a prefetched message that has expired or whose group this peer has left. It learns of a leave
+     * from the router, so the handler may still receive the message while that report is in flight or the client is
+     * disconnected.
      *
-     * <p>The client skips a prefetched message that has expired, or whose group this peer has left. It learns of a leave from the router, so
-     * the handler may still get the message while that report is in flight or the client is disconnected.
+     * @throws Exception to have the message redelivered. The client notifies the {@link ErrorListener}, leaves the
+     *     message unacknowledged and holds back all later messages. It retries with a backoff that doubles from 0.1 to
+     *     5 seconds, until the message expires. To skip a message, catch the exception in the handler.
      */
     void onMessage(IncomingMessage message) throws Exception;
 }

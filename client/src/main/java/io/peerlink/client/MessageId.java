@@ -3,14 +3,19 @@ package io.peerlink.client;
 import java.util.Locale;
 
 /**
- * A message's name: its conversation and its place there. As text: {@code alice~bob/17}, {@code team/3}.
+ * Identifies a message by its conversation and its position in it. The text form is {@code alice~bob/17} or
+ * {@code team/3}.
  *
  * @param conversation the group's name, or both peers' names in ascending order joined by {@code ~}. Status queries and
- *     {@link PeerLinkClient#markRead(MessageId)} also accept the other peer's name
- * @param sequence the place in the conversation, from 1
+ *     {@link PeerLinkClient#markRead(MessageId)} also accept the other peer's name.
+ * @param sequence the position in the conversation, starting at 1
  */
 public record MessageId(String conversation, long sequence) {
-    /** Checks both parts. Names of any case are the same name. */
+    /**
+     * Validates the id and converts the conversation to lower case.
+     *
+     * @throws PeerLinkException BAD_ID unless {@link #isLegal} accepts the arguments
+     */
     public MessageId {
         if (!isLegal(conversation, sequence)) {
             throw bad(conversation + "/" + sequence);
@@ -19,9 +24,9 @@ public record MessageId(String conversation, long sequence) {
     }
 
     /**
-     * Reads {@code CONVERSATION/SEQUENCE}.
+     * Parses the text form {@code CONVERSATION/SEQUENCE}.
      *
-     * @throws PeerLinkException BAD_ID if the text is no message id
+     * @throws PeerLinkException BAD_ID if the text is not a message id
      */
     public static MessageId parse(String text) {
         int slash = text.indexOf('/');
@@ -35,7 +40,7 @@ public record MessageId(String conversation, long sequence) {
         }
     }
 
-    /** Whether the two make a message id. */
+    /** Returns true if the conversation is not empty and has no slash, and the sequence is at least 1. */
     public static boolean isLegal(String conversation, long sequence) {
         return !conversation.isEmpty() && conversation.indexOf('/') < 0 && sequence >= 1;
     }

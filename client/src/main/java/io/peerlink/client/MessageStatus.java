@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The truth about one message.
+ * The authoritative delivery status of a message. See {@link PeerLinkClient#status}.
  *
- * @param id the message
- * @param sender who sent it
- * @param log where it stands in the routers' log
- * @param sentAt when it was accepted
- * @param expiresAt when it stops waiting
- * @param recipients one line per recipient, by name
+ * @param id the message's id
+ * @param sender the sender's name
+ * @param log the Raft log entry that carried the message
+ * @param sentAt the time at which the leader accepted the message
+ * @param expiresAt the end of its time to live
+ * @param recipients the status for each recipient, sorted by name
  */
 public record MessageStatus(
         MessageId id,
@@ -27,34 +27,34 @@ public record MessageStatus(
     }
 
     /**
-     * An entry of the routers' log; zeros if it was not noted.
+     * A position in the Raft log. Both values are 0 if the position was not recorded.
      *
-     * @param term of the leader that wrote it
-     * @param index the same on every router
+     * @param term the term of the leader that wrote the entry
+     * @param index the entry's index, which is the same on every router
      */
     public record LogPlace(long term, long index) {}
 
-    /** How far a message got at one recipient. */
+    /** The delivery state of a message for one recipient. */
     public enum State {
-        /** Safe with the routers, not yet confirmed by the recipient. */
+        /** The routers have stored the message, and the recipient has not acknowledged it yet. */
         SENT,
-        /** Confirmed. */
+        /** The recipient acknowledged the message. */
         DELIVERED,
-        /** Marked read. */
+        /** The recipient marked the message as read. */
         READ,
         /** The recipient left the group before delivery. */
         LEFT,
-        /** It waited too long. */
+        /** The message's time to live ended before delivery. */
         EXPIRED
     }
 
     /**
-     * One recipient.
+     * The status of a message for one recipient.
      *
-     * @param peer its name
-     * @param state how far the message got
-     * @param at since when
-     * @param deliveredAt when it was confirmed, if it was
+     * @param peer the recipient's name
+     * @param state the current state
+     * @param at the time at which the message reached that state
+     * @param deliveredAt the time at which the recipient acknowledged the message; empty if it has not
      */
     public record RecipientStatus(String peer, State state, Instant at, Optional<Instant> deliveredAt) {}
 }

@@ -7,9 +7,12 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A message to send, to a peer or a group. Immutable; the body is copied on the way in. */
+/**
+ * A message to send to a peer or a group with {@link PeerLinkClient#send} or {@link PeerLinkClient#sendAsync}.
+ * Immutable. The name, content type and size are validated when the message is sent.
+ */
 public final class OutgoingMessage {
-    /** What an absent content type stands for. */
+    /** The default content type. */
     public static final String TEXT = "text/plain; charset=utf-8";
 
     private static final int NAME_LENGTH_MAX = 64;
@@ -29,56 +32,71 @@ public final class OutgoingMessage {
         this.sealed = sealed;
     }
 
-    /** A text message in UTF-8. {@code to} is a peer's or a group's name. */
+    /**
+     * Creates a UTF-8 text message.
+     *
+     * @param to the name of a peer or a group
+     * @param text the body
+     */
     public static OutgoingMessage text(String to, String text) {
         return new OutgoingMessage(fold(to), text.getBytes(StandardCharsets.UTF_8), "", Optional.empty(), false);
     }
 
-    /** Any bytes. {@code contentType}: up to 127 visible ASCII characters; empty stands for UTF-8 text. */
+    /**
+     * Creates a binary message.
+     *
+     * @param to the name of a peer or a group
+     * @param body the body, which is copied
+     * @param contentType up to 127 visible ASCII characters; an empty string means {@link #TEXT}
+     */
     public static OutgoingMessage bytes(String to, byte[] body, String contentType) {
         String type = contentType.equals(TEXT) ? "" : contentType;
         return new OutgoingMessage(fold(to), body.clone(), type, Optional.empty(), false);
     }
 
-    /** The same message with a limit on how long it may wait for its recipients; without: the cluster's maximum. */
+    /**
+     * Returns a copy with a time to live, after which the message expires for recipients that have not received it.
+     *
+     * @param limit from 1 second to the cluster's maximum ({@code limits.ttl}), which is also the default
+     */
     public OutgoingMessage withTtl(Duration limit) {
         return new OutgoingMessage(to, body, contentType, Optional.of(limit), sealed);
     }
 
     /**
-     * The same message encrypted for its recipient, which must be a peer: routers see who writes to whom, when, and how much,
-     * but not what. Only for a client with {@link ClientBuilder#endToEnd}.
+     * Returns a copy that will be encrypted end to end. Routers see the sender, recipient, time and size, but not the
+     * content. The recipient must be a peer, and the client must be built with {@link ClientBuilder#endToEnd}.
      */
     public OutgoingMessage sealed() {
         return new OutgoingMessage(to, body, contentType, ttl, true);
     }
 
-    /** Whether it is to be encrypted for its recipient. */
+    /** Returns true if the message will be encrypted end to end. */
     public boolean isSealed() {
         return sealed;
     }
 
-    /** The recipient's name, in lower case. */
+    /** Returns the recipient's name in lower case. */
     public String to() {
         return to;
     }
 
-    /** A copy of the body. */
+    /** Returns a copy of the body. */
     public byte[] body() {
         return body.clone();
     }
 
-    /** Bytes in the body. */
+    /** Returns the size of the body in bytes. */
     public int size() {
         return body.length;
     }
 
-    /** The content type; {@link #TEXT} if none was given. */
+    /** Returns the content type, or {@link #TEXT} if none was set. */
     public String contentType() {
         return contentType.isEmpty() ? TEXT : contentType;
     }
 
-    /** How long it may wait; empty: the cluster's maximum. */
+    /** Returns the time to live, or empty if the cluster's maximum applies. */
     public Optional<Duration> ttl() {
         return ttl;
     }
@@ -113,7 +131,7 @@ public final class OutgoingMessage {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** Without the body: bodies do not belong into logs. */
+    /** Omits the body, so that the result is safe to log. */
     @Override
     public String toString() {
         return "OutgoingMessage[to=" + to + ", " + body.length + " bytes]";

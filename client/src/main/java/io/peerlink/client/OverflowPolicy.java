@@ -1,9 +1,9 @@
 package io.peerlink.client;
 
-/** What a send does when as much as allowed is under way. */
+/** Determines what a send does when the send window is full. See {@link ClientBuilder#onFull}. */
 public enum OverflowPolicy {
-    /** The caller waits, at most the request time-out; then as FAIL. */
+    /** The caller blocks until there is room. After the request timeout, the send fails as with {@link #FAIL}. */
     BLOCK,
-    /** The future fails at once with WINDOW_FULL. */
+    /** The future fails immediately with WINDOW_FULL. */
     FAIL
 }

@@ -3,18 +3,21 @@ package io.peerlink.client;
 import java.util.Optional;
 
 /**
- * A peer's keys, as the routers show them and as this client remembers them. Routers can lie: compare fingerprints or the safety
- * number with the peer over another way.
+ * A peer's keys as reported by the routers, compared with the key that this client has pinned. A compromised router can
+ * report a false key, so compare the fingerprint or the safety number with the peer over another channel.
  *
- * @param peer whose
- * @param fingerprint of its identity key
- * @param remembered the fingerprint that counts here; empty if the peer was not met yet
- * @param receivesSealed whether it published a key to encrypt with, signed with its identity key
- * @param safetyNumber 60 digits in groups of five over both peers' names and keys: the same on both sides, if nobody is in between
+ * @param peer the peer's name
+ * @param fingerprint the fingerprint of the identity key that the routers report
+ * @param remembered the fingerprint of the pinned key; empty if no key is pinned yet
+ * @param receivesSealed true if the peer has published an encryption key signed with its identity key
+ * @param safetyNumber 60 digits in groups of five, derived from both peers' names and keys. Both peers see the same
+ *     number unless there is a man in the middle.
  */
 public record PeerKeys(
         String peer, String fingerprint, Optional<String> remembered, boolean receivesSealed, String safetyNumber) {
-    /** Whether another key is remembered: it may be a new device, or somebody in the peer's place. */
+    /**
+     * Returns true if the reported key differs from the pinned key, which indicates a new device or an impersonator.
+     */
     public boolean isChanged() {
         return remembered.filter(known -> !known.equals(fingerprint)).isPresent();
     }

@@ -8,219 +8,275 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One session of one peer. It finds the leader among the servers, follows it when it changes, and sends again what has no
- * outcome: a send is never forgotten and never done twice.
+ * A connection to a PeerLink cluster as one peer. Use it to send and receive messages, manage groups and query delivery
+ * status. Create it with {@link #builder()}.
  *
- * <p>Thread-safe. Futures complete, and handlers and listeners run, on the callback executor, never on a network thread.
- * Every future completes: with a value, or with a {@link PeerLinkException}.
+ * <p>The client finds the leader among the configured servers and follows leader changes. After a reconnect it resends
+ * every request that has no outcome yet. The routers deduplicate resends, so a send is neither lost nor applied twice.
  *
- * <p>Code that runs there may block on {@link #send} and on questions such as {@link #status}, but not on what is queued behind it:
- * what follows a send's future not on the future of the next send, and a handler or receipt listener not on a
- * {@link DeliveryTracker}. Use {@code thenCompose} there.
+ * <p><b>Errors.</b> Every future completes, either with a value or with a {@link PeerLinkException}. "Fails with" in a
+ * method's description lists the {@link ErrorCode} values specific to that method.
+ *
+ * <p><b>Threading.</b> The client is thread-safe. Handlers and listeners run, and futures complete, on the callback
+ * executor and never on a network thread. A callback can block on {@link #send} and on queries such as {@link #status}.
+ * Callbacks run in order, so a callback must not block on a later one: a send's callback must not wait for a later
+ * send's future, and a handler or receipt listener must not wait for a {@link DeliveryTracker}. Use {@code thenCompose}
+ * instead.
  */
 public interface PeerLinkClient extends AutoCloseable {
-    /** Starts with the defaults of {@link ClientBuilder}. */
+    /** Returns a builder with default settings. */
     static ClientBuilder builder() {
         return new ClientBuilder();
     }
 
-    /** This peer's name, in lower case. */
+    /** Returns this peer's name in lower case. */
     String name();
 
     /**
-     * Waits for the first attach, at most the connect time-out. If that fails, this client is over: build another one to try again.
+     * Blocks until the client is attached, for at most the connect timeout. After a failure the client is unusable;
+     * build a new one to retry.
      *
-     * @return this
-     * @throws PeerLinkException as {@link #awaitAttached}; INTERRUPTED
+     * @return this client
+     * @throws PeerLinkException in the same cases as {@link #awaitAttached}
      */
     PeerLinkClient connect();
 
     /**
-     * Waits until attached; returns at once if it is.
+     * Blocks until the client is attached. Returns immediately if it already is.
      *
-     * @throws PeerLinkException a definite refusal (WRONG_KEY, NAME_TAKEN, NOT_REGISTERED, BAD_NAME and others that are not
-     *     retryable), UNAVAILABLE after {@code limit} (the client goes on searching), or CLIENT_CLOSED
+     * @param limit the maximum time to wait
+     * @throws PeerLinkException the router's error if it rejects the client permanently (for example WRONG_KEY,
+     *     NAME_TAKEN, NOT_REGISTERED or BAD_NAME); UNAVAILABLE after {@code limit}, in which case the client keeps
+     *     trying; CLIENT_CLOSED; or INTERRUPTED
      */
     Attachment awaitAttached(Duration limit);
 
-    /** How the client stands to its cluster now. */
+    /** Returns the current connection state. */
     ConnectionState state();
 
-    /** What the leader said at the last attach; empty before the first one. */
+    /** Returns the result of the latest handshake, or empty before the first one. */
     Optional<Attachment> attachment();
 
     /**
-     * Sends. Messages of one client keep the order of the calls. Returns at once unless the window is full and the policy
-     * is BLOCK. Works while disconnected: the message waits.
+     * Sends a message asynchronously. The messages of one client are sent in call order. While the client is
+     * disconnected, it buffers them. This method blocks only if the send window is full and the policy is
+     * {@link OverflowPolicy#BLOCK}.
      *
-     * <p>The future fails with the router's refusal; BAD_NAME, BAD_CONTENT_TYPE or BODY_TOO_LARGE; WINDOW_FULL (nothing was sent); UNAVAILABLE if no leader
-     * was found within the request time-out (nothing was sent); OUTCOME_UNKNOWN if it was sent and the request time-out
-     * passed, or the routers forgot this session: then it may or may not have arrived; CLIENT_CLOSED. Of a sealed message also
-     * with PEER_KEY_CHANGED, NO_ENCRYPTION_KEY, FORGED_KEY, NOT_A_PEER (a group); then nothing was sent.
+     * <p>The future completes once the message is on the disks of a majority of routers. It fails with:
      *
-     * @throws IllegalStateException if the message is to be sealed, and this client was built without {@link ClientBuilder#endToEnd}
+     * <ul>
+     *   <li>the router's error if it rejects the message;
+     *   <li>BAD_NAME, BAD_CONTENT_TYPE or BODY_TOO_LARGE if the message is invalid;
+     *   <li>WINDOW_FULL if the send window is full (nothing was sent);
+     *   <li>UNAVAILABLE if no leader was found within the request timeout (nothing was sent);
+     *   <li>OUTCOME_UNKNOWN if the message was sent, and then the request timed out or the routers no longer knew the
+     *       session (the message may or may not have been accepted);
+     *   <li>CLIENT_CLOSED if the client is closed;
+     *   <li>for a sealed message, PEER_KEY_CHANGED, NO_ENCRYPTION_KEY, FORGED_KEY, or NOT_A_PEER if the recipient is a
+     *       group (nothing was sent).
+     * </ul>
+     *
+     * @throws IllegalStateException if the message is sealed and the client was built without
+     *     {@link ClientBuilder#endToEnd}
      */
     CompletableFuture<SendReceipt> sendAsync(OutgoingMessage message);
 
     /**
-     * The blocking twin of {@link #sendAsync}. Safe in handlers, also with a callback executor of one thread.
+     * Sends a message like {@link #sendAsync} and blocks until the outcome arrives. It is safe to call from a handler,
+     * even with a single-threaded callback executor.
      *
-     * @throws PeerLinkException as the future of {@link #sendAsync}; INTERRUPTED (the send goes on)
+     * @throws PeerLinkException for the failures of {@link #sendAsync}, or INTERRUPTED, which does not cancel the send
      */
     SendReceipt send(OutgoingMessage message);
 
-    /** Creates a group with this peer as its first member and owner. Fails with GROUP_EXISTS, NAME_TAKEN, BAD_NAME. */
+    /**
+     * Creates a public group with this peer as its first member and owner. Fails with GROUP_EXISTS, NAME_TAKEN or
+     * BAD_NAME.
+     */
     CompletableFuture<GroupChange> createGroup(String group);
 
-    /** As {@link #createGroup}, and only who was invited may join. */
+    /** Creates a group that only invited peers can join. Otherwise like {@link #createGroup}. */
     CompletableFuture<GroupChange> createPrivateGroup(String group);
 
-    /** Joins a group. Fails with UNKNOWN_NAME, NOT_A_GROUP, ALREADY_A_MEMBER, NOT_INVITED, BANNED. */
+    /** Joins a group. Fails with UNKNOWN_NAME, NOT_A_GROUP, ALREADY_A_MEMBER, NOT_INVITED or BANNED. */
     CompletableFuture<GroupChange> joinGroup(String group);
 
     /**
-     * Leaves a group: its undelivered messages are no longer owed to this peer. Or declines an invitation to it. Fails with
-     * NOT_A_MEMBER, LAST_OWNER.
+     * Leaves a group, or declines an invitation to it. The group's undelivered messages to this peer are dropped. Fails
+     * with NOT_A_MEMBER or LAST_OWNER.
      */
     CompletableFuture<GroupChange> leaveGroup(String group);
 
-    /** For what owners and admins do to a group. Asks nothing yet. */
+    /** Returns a handle for administering a group as its owner or admin. This call does not contact the router. */
     ManagedGroup manage(String group);
 
-    /** Groups that this peer was invited to and has neither joined nor declined, by name. */
+    /** Returns this peer's pending group invitations, sorted by group name. */
     CompletableFuture<List<GroupInvitation>> invitations();
 
     /**
-     * Takes no direct messages or invitations of a peer, who is told UNKNOWN_NAME as if nobody were here. Groups go on. Fails with
-     * TOO_MANY_BLOCKED.
+     * Blocks direct messages and invitations from a peer. That peer gets UNKNOWN_NAME, as if this one did not exist.
+     * Group messages are not blocked. Fails with TOO_MANY_BLOCKED.
      */
     CompletableFuture<Void> block(String peer);
 
-    /** Takes a peer's messages again. */
+    /** Removes a peer from the block list. */
     CompletableFuture<Void> unblock(String peer);
 
-    /** Whom this peer blocks, by name. */
+    /** Returns the names of the blocked peers, sorted. */
     CompletableFuture<List<String>> blocked();
 
     /**
-     * Gives this peer's name another key; its other sessions end with WRONG_KEY. Once it is done, close this client and start one
-     * with {@code next}: this one keeps its connection, but cannot attach again. If this fails with anything but a refusal, as with
-     * OUTCOME_UNKNOWN, the new key may count or not: keep both, whichever attaches is it.
+     * Replaces this peer's identity key. The peer's other sessions end with WRONG_KEY. This client stays connected but
+     * cannot reconnect, so close it afterwards and build a new one with {@code next}.
+     *
+     * <p>If the call fails without a definite rejection, for example with OUTCOME_UNKNOWN, either key may be the valid
+     * one. Keep both and use the one that attaches.
+     *
+     * @param next an identity with the same name and the new key
      */
     CompletableFuture<Void> rotateKey(Identity next);
 
     /**
-     * Marks a conversation read up to this message. If the message was just received, this waits until its confirmation
-     * went out; so inside a handler take the future but do not wait for it. Fails with NOT_DELIVERED.
+     * Marks a conversation as read up to the given message. For a message that was just received, the future completes
+     * only after the client has sent its acknowledgement, so a handler must not wait for it. Fails with NOT_DELIVERED.
      */
     CompletableFuture<ReadMark> markRead(MessageId upTo);
 
     /**
-     * Marks everything read that was confirmed so far or has been given to the handler.
+     * Marks as read all messages of a conversation that were acknowledged or passed to the handler.
      *
-     * @param conversation the other peer's name, a group's name, or a conversation id such as alice~bob
+     * @param conversation the other peer's name, a group's name, or a conversation id such as {@code alice~bob}
      */
     CompletableFuture<ReadMark> markRead(String conversation);
 
-    /** Adds a receipt listener. Receipts flow while subscribed (see {@link SubscribeOptions#onlyReceipts()}). */
+    /**
+     * Adds a receipt listener. Receipts arrive only while the client is subscribed; see {@link #subscribeToReceipts()}.
+     */
     void onReceipt(ReceiptListener listener);
 
     /**
-     * Follows one sent message, with or without a subscription. The last 100,000 trackers are kept; older ones hear no more
-     * and their open futures fail with OUTCOME_UNKNOWN.
+     * Returns a tracker for a sent message. It works with or without a subscription. The client keeps the latest
+     * 100,000 trackers. Older ones stop receiving updates, and their incomplete futures fail with OUTCOME_UNKNOWN.
      */
     DeliveryTracker track(MessageId id);
 
-    /** Receives with {@link SubscribeOptions#auto()}. */
+    /** Subscribes with {@link SubscribeOptions#auto()}. See {@link #subscribe(SubscribeOptions, MessageHandler)}. */
     default Subscription subscribe(MessageHandler handler) {
         return subscribe(SubscribeOptions.auto(), handler);
     }
 
-    /** Receives with {@link SubscribeOptions#onlyReceipts()}: for {@link #onReceipt} and {@link #track}. */
+    /**
+     * Subscribes to receipts only, for {@link #onReceipt} and {@link #track}. See
+     * {@link SubscribeOptions#onlyReceipts()}.
+     */
     default Subscription subscribeToReceipts() {
         return subscribe(SubscribeOptions.onlyReceipts(), message -> {});
     }
 
     /**
-     * Receives: first what waited, then live. One subscription per client; it survives reconnects. Repeats are dropped.
+     * Starts to receive messages: first the backlog, then new ones. A client can subscribe only once. The subscription
+     * survives reconnects, and the client drops duplicates. A message on which the handler always throws blocks all
+     * later messages until it expires.
      *
-     * <p>Clients with one peer's name share its inbox, not the work: each gets all that comes while it is subscribed, and what one
-     * confirms waits for none of them. A client may lag 24 hours behind the fastest one, or {@code retention.history} if that is shorter;
-     * beyond that it gets {@link ErrorListener#deliveryGap}. A message on which the handler always throws holds up those behind it until it
-     * expires.
+     * <p>Clients with the same peer name share one inbox, but they are not competing consumers. Each receives
+     * everything that arrives while it is subscribed. Once one of them acknowledges an entry, the entry is no longer
+     * pending for any of them. A client can lag behind the fastest one by 24 hours, or by {@code retention.history} if
+     * that is shorter. Beyond that it gets {@link ErrorListener#deliveryGap}.
      *
-     * @throws IllegalStateException if this client has subscribed before
+     * @throws IllegalStateException if this client has already subscribed
      */
     Subscription subscribe(SubscribeOptions options, MessageHandler handler);
 
-    /** What became of a message, for all its recipients. Fails with UNKNOWN_MESSAGE. */
+    /** Returns the delivery status of a message for all its recipients. Fails with UNKNOWN_MESSAGE. */
     CompletableFuture<MessageStatus> status(MessageId id);
 
-    /** As {@link #status}, with only those recipients that have not confirmed it. */
+    /** Like {@link #status}, but lists only the recipients that have not acknowledged the message. */
     CompletableFuture<MessageStatus> whoLacks(MessageId id);
 
-    /** What waits for this peer; or, with another peer's name, what this peer sent it and it has not confirmed. */
+    /**
+     * Returns a summary of unacknowledged messages.
+     *
+     * @param peer empty for the messages in this peer's inbox, or another peer's name for the messages that this peer
+     *     sent to it
+     */
     CompletableFuture<PendingMessages> pending(Optional<String> peer);
 
     /**
-     * A page of a conversation's history, oldest first. Fails with UNKNOWN_CONVERSATION.
+     * Returns one page of a conversation's history, oldest first. Fails with UNKNOWN_CONVERSATION.
      *
-     * @param conversation the other peer's name, a group's name, or a conversation id such as alice~bob
-     * @param before only messages with a lower sequence; 0 for the newest
-     * @param limit at most this many, up to 1,000
+     * @param conversation the other peer's name, a group's name, or a conversation id such as {@code alice~bob}
+     * @param before return only messages with a lower sequence; 0 starts at the newest message
+     * @param limit the maximum number of messages, up to 1,000; 0 means 100
+     * @throws IllegalArgumentException if {@code before} or {@code limit} is negative
      */
     CompletableFuture<HistoryPage> history(String conversation, long before, int limit);
 
     /**
-     * The id of the conversation with a peer or in a group, as it appears in a {@link MessageId}. Does not ask whether
-     * there is such a peer.
+     * Resolves the name of a peer or group to the conversation id used in a {@link MessageId}. It does not check that
+     * the peer exists.
      */
     CompletableFuture<String> conversation(String with);
 
-    /** The groups this peer is a member of, by name. */
+    /** Returns the names of this peer's groups, sorted. */
     CompletableFuture<List<String>> groups();
 
-    /** The members of a group, by name; for members only. Fails with NOT_A_MEMBER, UNKNOWN_NAME. */
+    /** Returns the members of a group, sorted by name. Fails with NOT_A_MEMBER or UNKNOWN_NAME. */
     CompletableFuture<List<GroupMember>> members(String group);
 
     /**
-     * Completes once the routers have this client's key for sealed messages, without which nobody can send it any.
+     * Returns a future that completes once the routers have this client's encryption key. Other peers cannot send it
+     * sealed messages before that.
      *
-     * @throws IllegalStateException if it was built without {@link ClientBuilder#endToEnd}; so do the next two
+     * @throws IllegalStateException if the client was built without {@link ClientBuilder#endToEnd}
      */
     CompletableFuture<Void> keyPublished();
 
-    /** What the routers show of a peer's keys, beside what is remembered. Fails with UNKNOWN_NAME, NOT_A_PEER. */
+    /**
+     * Returns a peer's keys as reported by the routers, together with the pinned key. Fails with UNKNOWN_NAME or
+     * NOT_A_PEER.
+     *
+     * @throws IllegalStateException if the client was built without {@link ClientBuilder#endToEnd}
+     */
     CompletableFuture<PeerKeys> keys(String peer);
 
     /**
-     * Remembers the key that the routers show of a peer, in place of the one before. Fails with PEER_KEY_CHANGED if it is not
-     * the one with this fingerprint.
+     * Pins the identity key that the routers report for a peer, replacing the previous one. Fails with PEER_KEY_CHANGED
+     * if the reported key does not have the given fingerprint.
+     *
+     * @param peer the peer's name
+     * @param fingerprint the expected {@link PeerKeys#fingerprint()}, verified with the peer over another channel
+     * @throws IllegalStateException if the client was built without {@link ClientBuilder#endToEnd}
      */
     CompletableFuture<PeerKeys> acceptKeys(String peer, String fingerprint);
 
-    /** Sends and other requests without an outcome. */
+    /** Returns the number of sends and other requests that await an outcome. */
     int unsettled();
 
     /**
-     * Waits for the running handler call, unless that call is the caller. Then waits until everything sent so far has an outcome and
-     * everything handled so far is confirmed to the router. To shut down, close the subscription, drain, then close the client. Later sends
-     * stay possible, and are not waited for. Ends when the session is refused for good: then everything without an outcome has failed.
+     * Blocks until pending work is finished. It first waits for a running handler call, unless the handler is the
+     * caller. It then waits until all earlier requests have an outcome and all handled messages are acknowledged to the
+     * router. Later sends are allowed, but are not waited for. The wait also ends if the router rejects the client
+     * permanently, which fails all pending requests.
      *
-     * @return false if {@code limit} passed first
+     * <p>For a graceful shutdown, close the subscription, call this method, and then close the client.
+     *
+     * @param limit the maximum time to wait
+     * @return false if the wait timed out
+     * @throws PeerLinkException INTERRUPTED if the thread is interrupted
      */
     boolean drain(Duration limit);
 
-    /** When the last frame of the leader came in; empty while not attached. */
+    /** Returns the time at which the last frame from the leader arrived, or empty while the client is not attached. */
     Optional<Instant> lastHeard();
 
     /**
-     * Ends the session: confirms what was handled, tells the router, and fails whatever has no outcome (OUTCOME_UNKNOWN if it
-     * was sent, CLIENT_CLOSED if not). Does not wait for outcomes or a running handler; call {@link #drain} first. Idempotent.
+     * Acknowledges the handled messages and ends the session. Pending requests fail with OUTCOME_UNKNOWN if they were
+     * sent, and with CLIENT_CLOSED otherwise. This method does not wait for outcomes or a running handler; call
+     * {@link #drain} first. Idempotent.
      */
     @Override
     void close();
 
-    /** As {@link #close}, without waiting: completes when the session is over, within about a second. */
+    /** Closes the client like {@link #close}, without blocking. The future completes within about a second. */
     CompletableFuture<Void> closeAsync();
 }

@@ -1,6 +1,9 @@
 package io.peerlink.client;
 
-/** The one exception of this library. Futures fail with it directly, never wrapped in another of ours. */
+/**
+ * Reports a failed SDK operation, with an error code, a message and a hint. Blocking calls throw it. Futures fail with
+ * it directly; the SDK does not wrap it in another exception of its own.
+ */
 public final class PeerLinkException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -9,10 +12,12 @@ public final class PeerLinkException extends RuntimeException {
     private final String hint;
 
     /**
-     * @param code what programs decide by
-     * @param message what failed and why, for people
-     * @param hint what to do about it; may be empty
-     * @param retryable whether the same call may succeed later, unchanged
+     * Creates an exception.
+     *
+     * @param code the error code
+     * @param message a human-readable description
+     * @param hint a suggested fix; may be empty
+     * @param retryable true if the same call may succeed later
      */
     public PeerLinkException(ErrorCode code, String message, String hint, boolean retryable) {
         super(message);
@@ -21,7 +26,7 @@ public final class PeerLinkException extends RuntimeException {
         this.retryable = retryable;
     }
 
-    /** Same, with a cause. */
+    /** Creates an exception with a cause. */
     public PeerLinkException(ErrorCode code, String message, String hint, boolean retryable, Throwable cause) {
         super(message, cause);
         this.code = code;
@@ -29,22 +34,22 @@ public final class PeerLinkException extends RuntimeException {
         this.retryable = retryable;
     }
 
-    /** What programs decide by. */
+    /** Returns the error code. Programs should branch on it instead of the message. */
     public ErrorCode code() {
         return code;
     }
 
-    /** True: the same call may succeed later, unchanged. False: it will fail again. */
+    /** Returns true if the same call may succeed later, and false if it will fail again. */
     public boolean retryable() {
         return retryable;
     }
 
-    /** What to do about it; may be empty. */
+    /** Returns a suggested fix, or an empty string. */
     public String hint() {
         return hint;
     }
 
-    /** With code and hint: often this line of a stack trace is all that anybody sees. */
+    /** Includes the code and the hint, so that they appear in stack traces. */
     @Override
     @SuppressWarnings("OverrideThrowableToString") // The message stays alone for who shows code and hint beside it.
     public String toString() {

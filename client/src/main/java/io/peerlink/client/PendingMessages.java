@@ -3,11 +3,11 @@ package io.peerlink.client;
 import java.util.List;
 
 /**
- * Messages that a peer has not confirmed.
+ * A summary of the messages that a peer has not acknowledged. See {@link PeerLinkClient#pending}.
  *
- * @param count how many; a lower bound if {@code more}
- * @param more true if counting stopped early
- * @param oldest the oldest of them
+ * @param count the number of messages; a lower bound if {@code more} is true
+ * @param more true if the router stopped counting early
+ * @param oldest the oldest of the messages
  */
 public record PendingMessages(long count, boolean more, List<Entry> oldest) {
     /** Copies the list. */
@@ -16,10 +16,10 @@ public record PendingMessages(long count, boolean more, List<Entry> oldest) {
     }
 
     /**
-     * One waiting message.
+     * One unacknowledged message.
      *
-     * @param id the message
-     * @param sender who sent it
+     * @param id the message's id
+     * @param sender the sender's name
      */
     public record Entry(MessageId id, String sender) {}
 }

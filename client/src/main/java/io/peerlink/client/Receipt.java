@@ -3,31 +3,31 @@ package io.peerlink.client;
 import java.time.Instant;
 
 /**
- * What became of messages that this peer sent: its own messages in {@code conversation} with
- * {@code fromSequence <= sequence <= upToSequence}. Messages that are LEFT or EXPIRED for that peer stay so: a later
- * DELIVERED or READ range that spans them does not concern them.
+ * Reports a state change of the messages that this peer sent in {@code conversation} with {@code fromSequence <=
+ * sequence <= upToSequence}. LEFT and EXPIRED are final for a recipient: a later DELIVERED or READ range that spans
+ * such a message does not apply to it.
  *
- * @param kind what happened
- * @param peer the recipient it happened at
- * @param conversation the conversation
- * @param fromSequence lowest message sequence, inclusive
- * @param upToSequence highest message sequence, inclusive
- * @param at when, by the leader's clock
+ * @param kind the new state
+ * @param peer the recipient
+ * @param conversation the conversation's id
+ * @param fromSequence the lowest message sequence, inclusive
+ * @param upToSequence the highest message sequence, inclusive
+ * @param at the time of the change, by the leader's clock
  */
 public record Receipt(Kind kind, String peer, String conversation, long fromSequence, long upToSequence, Instant at) {
-    /** What can become of a message at one recipient. */
+    /** The state that a message has reached for one recipient. */
     public enum Kind {
-        /** The peer's client confirmed it. */
+        /** The recipient's client acknowledged the message. */
         DELIVERED,
-        /** The peer marked it read. */
+        /** The recipient marked the message as read. */
         READ,
-        /** The peer left the group before delivery. Final. */
+        /** The recipient left the group before delivery. This state is final. */
         LEFT,
-        /** It waited longer than its time to live. Final. */
+        /** The message's time to live ended before delivery. This state is final. */
         EXPIRED
     }
 
-    /** Whether the range spans this message. */
+    /** Returns true if the message is in this receipt's conversation and range. */
     public boolean spans(MessageId id) {
         return id.sequence() >= fromSequence && id.sequence() <= upToSequence && conversation.equals(id.conversation());
     }

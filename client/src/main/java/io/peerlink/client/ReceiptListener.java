@@ -1,11 +1,15 @@
 package io.peerlink.client;
 
-/** Hears every receipt, also for messages sent before a restart or by another session of the same peer. */
+/**
+ * Receives all of the peer's receipts, including those for messages sent before a restart or by another session.
+ * Register it with {@link PeerLinkClient#onReceipt}.
+ */
 @FunctionalInterface
 public interface ReceiptListener {
     /**
-     * One receipt range, in inbox order, on the callback executor; never at the same time as the message handler. It
-     * may come again after a restart. What it throws goes to the {@link ErrorListener} and is not repeated.
+     * Called for each receipt in inbox order, on the callback executor, and never concurrently with the message
+     * handler. A receipt may be redelivered after a restart. Exceptions go to the {@link ErrorListener}, and the call
+     * is not retried.
      */
     void onReceipt(Receipt receipt);
 }

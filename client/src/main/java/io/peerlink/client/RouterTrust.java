@@ -13,15 +13,19 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** How a client tells a router from somebody in its place. Immutable, thread-safe. */
+/**
+ * Determines whether a client uses TLS and how it verifies a router's certificate. Pass it to
+ * {@link ClientBuilder#trust}. Immutable and thread-safe.
+ */
 public sealed interface RouterTrust {
-    /** No TLS: for loopback, and for a network that is trusted like the machine. */
+    /** No TLS. Use it only on loopback or on a fully trusted network. */
     record PlainText() implements RouterTrust {}
 
     /**
-     * TLS: a router shows a certificate of one of these authorities that names the host which was called.
+     * TLS with certificate authorities. A router's certificate must be issued by one of them and must name the host
+     * that the client connects to.
      *
-     * @param certificates the authorities' own
+     * @param certificates the trusted CA certificates
      */
     record Authorities(List<X509Certificate> certificates) implements RouterTrust {
         /** Copies the list. */
@@ -31,21 +35,22 @@ public sealed interface RouterTrust {
     }
 
     /**
-     * TLS: the certificate that a router shows the first time is remembered, and has to be the same from then on.
+     * TLS with trust on first use. The client pins the first certificate that each router presents and rejects any
+     * other.
      *
-     * @param known the memory
+     * @param known the store of pinned certificates
      */
     record FirstSight(KnownRouters known) implements RouterTrust {}
 
-    /** No TLS. */
+    /** Returns the configuration without TLS. */
     static RouterTrust plainText() {
         return new PlainText();
     }
 
     /**
-     * TLS with the authority of a PEM file, which is read now.
+     * Returns a TLS configuration that trusts the CA certificates in a PEM file. The file is read immediately.
      *
-     * @throws IllegalArgumentException if it cannot be read or holds no certificate
+     * @throws IllegalArgumentException if the file cannot be read or contains no certificate
      */
     static RouterTrust authority(Path file) {
         try (InputStream in = new ByteArrayInputStream(UserText.pem(Files.readAllBytes(file)))) {
@@ -63,16 +68,21 @@ public sealed interface RouterTrust {
         }
     }
 
-    /** TLS with what is seen first; {@code file} is made if it is missing. */
+    /**
+     * Returns a TLS configuration with trust on first use.
+     *
+     * @param file stores the pinned certificates and is created if missing; see {@link KnownRouters#defaultFile()}
+     */
     static RouterTrust firstSight(Path file) {
         return new FirstSight(new KnownRouters(file));
     }
 
     /**
-     * Whether a redirect may lead to a router that is not known otherwise. Certificates of an authority are as good there as
-     * anywhere. At first sight whoever answers would be believed, so it must have been seen. Without TLS there is nothing to tell by.
+     * Returns true if the client may follow a redirect to an address that it does not otherwise know. With trust on
+     * first use, the address must already be pinned, because the client would trust any server there. With a CA, the
+     * certificate is verified as usual. Without TLS, there is nothing to verify.
      *
-     * @param address host:port
+     * @param address the redirect target as host:port
      */
     default boolean followsTo(String address) {
         return !(this instanceof FirstSight seen) || seen.known().holds(address);

@@ -3,10 +3,10 @@ package io.peerlink.client;
 import java.time.Instant;
 
 /**
- * SENT: the message is on the disks of a majority of routers.
+ * The result of a successful send. The message is SENT: it is on the disks of a majority of routers.
  *
- * @param id its name for status, history and receipts
- * @param sentAt the leader's time stamp, to the millisecond
- * @param recipients how many peers it is for; 0 for a group without other members
+ * @param id the message's id, as used in status queries, history and receipts
+ * @param sentAt the time at which the leader accepted the message, with millisecond precision
+ * @param recipients the number of recipients; 0 for a group with no other members
  */
 public record SendReceipt(MessageId id, Instant sentAt, int recipients) {}

@@ -1,30 +1,32 @@
 package io.peerlink.client;
 
 /**
- * How to receive.
+ * Options for {@link PeerLinkClient#subscribe(SubscribeOptions, MessageHandler)}.
  *
- * @param ackMode when a message counts as confirmed
- * @param receiptsOnly only receipts, no messages; those behind a message that waits come again to the next session
+ * @param ackMode when the client acknowledges a message
+ * @param receiptsOnly true to receive only receipts. Receipts that follow a pending message in the inbox are
+ *     redelivered to the next session.
  */
 public record SubscribeOptions(AckMode ackMode, boolean receiptsOnly) {
-    /** Messages and receipts, confirmed when the handler returned. */
+    /** Receives messages and receipts, and acknowledges each message when the handler returns. */
     public static SubscribeOptions auto() {
         return new SubscribeOptions(AckMode.AUTO, false);
     }
 
-    /** Messages and receipts, confirmed by {@link IncomingMessage#ack()}. */
+    /** Receives messages and receipts. The application acknowledges each message with {@link IncomingMessage#ack()}. */
     public static SubscribeOptions manual() {
         return new SubscribeOptions(AckMode.MANUAL, false);
     }
 
-    /** Messages and receipts, of which nothing is confirmed; for a look at what waits. */
+    /** Receives messages and receipts without acknowledging them. Use it to inspect the inbox. */
     public static SubscribeOptions peek() {
         return new SubscribeOptions(AckMode.NEVER, false);
     }
 
     /**
-     * Receipts only; for a program that sends and leaves the messages to another one, or to later. Receipts that it was given come to no
-     * other one; a program that only looks takes {@link AckMode#NEVER} with them.
+     * Receives only receipts and leaves messages in the inbox. Use it in an application that only sends. The receipts
+     * are acknowledged, so later sessions do not receive them. To inspect receipts without consuming them, use
+     * {@code new SubscribeOptions(AckMode.NEVER, true)}.
      */
     public static SubscribeOptions onlyReceipts() {
         return new SubscribeOptions(AckMode.AUTO, true);

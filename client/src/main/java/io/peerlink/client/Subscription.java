@@ -1,16 +1,16 @@
 package io.peerlink.client;
 
-/** A running subscription. It survives reconnects. Thread-safe. */
+/** An active subscription, returned by {@link PeerLinkClient#subscribe}. It survives reconnects. Thread-safe. */
 public interface Subscription extends AutoCloseable {
-    /** Highest inbox sequence up to which everything is confirmed by this client. */
+    /** Returns the inbox sequence up to which this client has acknowledged all entries. */
     long confirmed();
 
-    /** Deliveries received and not yet handled. */
+    /** Returns the number of deliveries that were received but not yet handled. */
     int waiting();
 
     /**
-     * Stops delivery: the handler is not called again (a call under way ends normally), what was handled is confirmed, the
-     * rest stays with the router for the next client that subscribes. Returns at once; idempotent.
+     * Stops delivery. A running handler call finishes normally, and there are no further calls. Handled messages are
+     * acknowledged; the others stay in the inbox for the next subscriber. Returns immediately. Idempotent.
      */
     @Override
     void close();

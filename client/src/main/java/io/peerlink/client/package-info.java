@@ -1,8 +1,10 @@
 /**
- * The Java SDK: attach as a peer, send, receive, and learn what became of every message.
+ * The PeerLink Java SDK: send and receive messages as a peer, and track their delivery. Start with
+ * {@link io.peerlink.client.PeerLinkClient}.
  *
- * <p>Start at {@link io.peerlink.client.PeerLinkClient}. Public signatures use JDK types only. The sub-packages are the
- * stations of a message: {@code outbox} and {@code session} on the way out, {@code inbox} on the way in.
+ * <p>The API consists of this package, {@code io.peerlink.client.admin} and {@code io.peerlink.client.identity}, except
+ * for the types and methods marked as internal. All other packages are internal. Apart from internal methods and
+ * {@code Fingerprint}, API signatures use only SDK and JDK types.
  */
 @NullMarked
 package io.peerlink.client;

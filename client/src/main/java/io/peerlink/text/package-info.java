@@ -1,4 +1,8 @@
-/** Decodes the text that users hand to the router, the command line and the SDK. Not part of the SDK's API. */
+/**
+ * <b>Internal:</b> not part of the SDK's API, and may change in any release.
+ *
+ * <p>Decodes the text that users pass to the router, the command line and the SDK.
+ */
 @NullMarked
 package io.peerlink.text;
 

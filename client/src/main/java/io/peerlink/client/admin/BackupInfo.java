@@ -6,17 +6,17 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * What a backup is: the content of its {@code backup.json}.
+ * Describes a backup. The same information is stored in the backup's {@code backup.json}.
  *
- * @param clusterId whose state it is
- * @param routerId who made it
- * @param version of that router
- * @param tableFormat layout of the tables
- * @param term of the last log entry in it
- * @param index of the last log entry in it
- * @param digest SHA-256 over all tables, in hex
- * @param files sizes and checksums
- * @param takenAt when
+ * @param clusterId the id of the cluster that was backed up
+ * @param routerId the router that took the backup
+ * @param version that router's software version
+ * @param tableFormat the version of the table layout
+ * @param term the term of the last log entry in the backup
+ * @param index the index of the last log entry in the backup
+ * @param digest the SHA-256 of all tables, in hex
+ * @param files the backup's files
+ * @param takenAt the time of the backup
  */
 public record BackupInfo(
         String clusterId,
@@ -34,15 +34,15 @@ public record BackupInfo(
     }
 
     /**
-     * One file.
+     * One file of a backup.
      *
-     * @param name plain, without a directory
-     * @param sizeBytes its size
-     * @param crc32c its checksum
+     * @param name the file name, without a directory
+     * @param sizeBytes the size in bytes
+     * @param crc32c the CRC-32C of the contents
      */
     public record File(String name, long sizeBytes, int crc32c) {}
 
-    /** The size of all files. */
+    /** Returns the total size of all files in bytes. */
     public long sizeBytes() {
         return files.stream().mapToLong(File::sizeBytes).sum();
     }

@@ -37,8 +37,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Changes a running cluster. What only the leader can do is done there, wherever it is; calls block. A refusal changes
- * nothing; {@link ErrorCode#OUTCOME_UNKNOWN} means that it may or may not be done. Thread-safe.
+ * Administers a running cluster: membership, leadership, invites, checkpoints and backups. It finds the leader
+ * automatically for the operations that need it.
+ *
+ * <p>All methods block and report failures as {@link PeerLinkException}. A rejected call changes nothing. After
+ * {@link ErrorCode#OUTCOME_UNKNOWN}, the change may or may not have been applied. Thread-safe.
  */
 public final class ClusterAdmin {
     private static final long POLL_MS = 100;
@@ -58,26 +61,29 @@ public final class ClusterAdmin {
     private final Channels channels;
     private final Optional<Identity> operator;
 
-    /** As {@link #ClusterAdmin(List, Duration, RouterTrust)}, in plain text. */
+    /** Creates a client without TLS or an operator key. See {@link #ClusterAdmin(List, Duration, RouterTrust)}. */
     public ClusterAdmin(List<String> servers, Duration timeout) {
         this(servers, timeout, RouterTrust.plainText());
     }
 
     /**
-     * @param servers client addresses of some of the cluster's routers, each host:port
-     * @param timeout for finding the leader, and for all that does not copy data
-     * @param trust how routers are told from others in their place
-     * @throws IllegalArgumentException if one of the servers is not host:port with a port from 1 to 65535
+     * Creates a client without an operator key.
+     *
+     * @param servers the client addresses (host:port) of some of the cluster's routers
+     * @param timeout the timeout for finding the leader, and for every call that does not copy data
+     * @param trust how to verify routers
+     * @throws IllegalArgumentException if an address is not host:port with a port from 1 to 65535
      */
     public ClusterAdmin(List<String> servers, Duration timeout, RouterTrust trust) {
         this(servers, timeout, trust, Optional.empty());
     }
 
     /**
-     * As {@link #ClusterAdmin(List, Duration, RouterTrust)}.
+     * Creates a client that authenticates as an operator. See {@link #ClusterAdmin(List, Duration, RouterTrust)} for
+     * the other parameters.
      *
-     * @param operator whose key proves the calls; without one only a router that this machine alone reaches, and that lists no
-     *     operators, takes them (OPERATOR_NEEDED)
+     * @param operator the key that signs each call. Without one, calls fail with OPERATOR_NEEDED unless the router
+     *     listens on loopback only and has no operators configured.
      */
     public ClusterAdmin(List<String> servers, Duration timeout, RouterTrust trust, Optional<Identity> operator) {
         servers.forEach(Endpoint::of);
@@ -90,17 +96,22 @@ public final class ClusterAdmin {
         this.operator = operator;
     }
 
-    /** Adds a router that runs and waits to be added; returns the members once it votes. */
+    /**
+     * Adds a router that is running and waiting to join. Blocks until it has caught up and become a voter, for up to 10
+     * minutes or the configured timeout, whichever is longer.
+     *
+     * @return the members after the change
+     */
     public List<RouterAddress> add(RouterAddress router) {
         return change(ChangeMembersRequest.newBuilder().setAdd(protocol(router)).build());
     }
 
-    /** Removes a router; returns the members that are left. */
+    /** Removes a router and returns the remaining members. */
     public List<RouterAddress> remove(String routerId) {
         return change(ChangeMembersRequest.newBuilder().setRemove(routerId).build());
     }
 
-    /** Adds one router and removes another in one step; returns the members. */
+    /** Adds one router and removes another in a single step, and returns the members after the change. */
     public List<RouterAddress> replace(String oldRouterId, RouterAddress router) {
         return change(ChangeMembersRequest.newBuilder()
                 .setReplace(Replacement.newBuilder().setOldRouterId(oldRouterId).setReplacement(protocol(router)))
@@ -118,9 +129,9 @@ public final class ClusterAdmin {
     }
 
     /**
-     * Lets another router lead.
+     * Transfers leadership to another router.
      *
-     * @param routerId empty: the follower that has been in step longest
+     * @param routerId the new leader; if empty, the follower that has been in sync the longest
      * @return the new leader's id
      */
     public String transferLeadership(Optional<String> routerId) {
@@ -132,10 +143,10 @@ public final class ClusterAdmin {
     }
 
     /**
-     * Makes a code that lets whoever has it register once.
+     * Creates a single-use registration invite.
      *
-     * @param name the only name that it is for; empty: any that is free
-     * @param ttl from a minute to 365 days
+     * @param name restricts the invite to this name; if empty, it is valid for any unused name
+     * @param ttl how long the invite is valid, from 1 minute to 365 days
      */
     public InviteCode createInvite(Optional<String> name, Duration ttl) {
         String code = InviteCode.random();
@@ -149,7 +160,7 @@ public final class ClusterAdmin {
         return new InviteCode(code, Instant.ofEpochMilli(expiresAtMs));
     }
 
-    /** Invites that were not used; some may have expired. The codes are known to nobody but their holders. */
+    /** Returns the unused invites, which may include expired ones. Routers store only the hashes of the codes. */
     public List<InviteInfo> invites() {
         return invites(INVITES_PAGE);
     }
@@ -178,9 +189,9 @@ public final class ClusterAdmin {
     }
 
     /**
-     * Makes a code good for nothing. Fails with INVITE_INVALID if there is no such invite.
+     * Revokes an invite. Fails with INVITE_INVALID if it does not exist.
      *
-     * @param codeOrHash the code, or the SHA-256 in hex under which {@link #invites} lists it
+     * @param codeOrHash the code, or its SHA-256 in hex as returned by {@link #invites}
      */
     public void revokeInvite(String codeOrHash) {
         RevokeInviteRequest request = RevokeInviteRequest.newBuilder()
@@ -190,8 +201,12 @@ public final class ClusterAdmin {
     }
 
     /**
-     * Takes its key from a peer, at once, and ends its sessions; whoever has the code may give it another one. Inbox, groups and
-     * history stay. Fails with UNKNOWN_NAME.
+     * Revokes a peer's lost or stolen key immediately and ends its sessions. The peer keeps its inbox, groups and
+     * history. Fails with UNKNOWN_NAME.
+     *
+     * @param peer the peer's name
+     * @param ttl how long the returned code is valid
+     * @return a code whose holder can register a new key for the name
      */
     public InviteCode lockPeer(String peer, Duration ttl) {
         String code = InviteCode.random();
@@ -206,9 +221,9 @@ public final class ClusterAdmin {
     }
 
     /**
-     * Makes a checkpoint of one router's state now.
+     * Takes a checkpoint of one router's state now.
      *
-     * @param hostPort where it listens for clients
+     * @param hostPort the router's client address
      * @return the log index that the checkpoint covers
      */
     public long checkpoint(String hostPort) {
@@ -217,21 +232,22 @@ public final class ClusterAdmin {
     }
 
     /**
-     * Writes the cluster's state to disk here: the files of a checkpoint made for this, then {@code backup.json}. It comes from
-     * the leader, which first proves that it is still that, so everything that was acknowledged before the call is in it.
+     * Downloads a backup from the leader: the files of a new checkpoint, followed by {@code backup.json}. The leader
+     * first confirms its leadership, so the backup contains everything that was acknowledged before the call.
      *
-     * @param directory to be made, or empty
-     * @throws UncheckedIOException if it cannot be written
+     * @param directory a local directory that is empty or does not exist yet
+     * @throws UncheckedIOException if the directory cannot be written
      */
     public BackupInfo backup(Path directory) {
         return onLeader(leader -> backup(leader, BackupRequest.getDefaultInstance(), directory));
     }
 
     /**
-     * As {@link #backup}, but what this one router has applied, leader or not: it may lag behind what was acknowledged. {@link
-     * BackupInfo#index} tells how far it was.
+     * Downloads a backup like {@link #backup}, but from a specific router, which need not be the leader. The backup may
+     * lack acknowledged changes; {@link BackupInfo#index} is the last log index that it contains.
      *
-     * @param hostPort where the router listens for clients
+     * @param hostPort the router's client address
+     * @param directory a local directory that is empty or does not exist yet
      */
     public BackupInfo backupOf(String hostPort, Path directory) {
         return backup(hostPort, BackupRequest.newBuilder().setMayLag(true).build(), directory);
@@ -248,8 +264,11 @@ public final class ClusterAdmin {
     }
 
     /**
-     * The leader's client address. Waits for a leader up to the timeout. If the leader answers at one of the given servers,
-     * that address is returned: the address that the leader advertises may be unreachable behind a port mapping.
+     * Returns the leader's client address, waiting up to the timeout for a leader. If the leader responds at one of the
+     * configured servers, that address is returned, because its advertised address may be unreachable behind a port
+     * mapping.
+     *
+     * @throws PeerLinkException UNAVAILABLE if no leader is found in time
      */
     public String leaderAddress() {
         long deadline = System.nanoTime() + timeout.toNanos();

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Asks routers how they are; any router answers about itself, leader or not. Thread-safe; calls block. */
+/**
+ * Reads the status of individual routers, for monitoring. Every router, leader or not, reports its own state. Each call
+ * opens its own connection and blocks. Thread-safe.
+ */
 public final class ClusterClient implements AutoCloseable {
     /** The log format of a router that reports none. */
     private static final int UNREPORTED_FORMAT = 10;
@@ -31,20 +34,31 @@ public final class ClusterClient implements AutoCloseable {
     private final Channels channels;
     private final Optional<Identity> operator;
 
-    /** Each call opens a connection of its own and takes at most {@code timeout}. In plain text. */
+    /**
+     * Creates a client without TLS or an operator key.
+     *
+     * @param timeout the timeout of each call
+     */
     public ClusterClient(Duration timeout) {
         this(timeout, RouterTrust.plainText());
     }
 
-    /** As {@link #ClusterClient(Duration)}, to routers that are trusted so. */
+    /**
+     * Creates a client without an operator key.
+     *
+     * @param timeout the timeout of each call
+     * @param trust how to verify routers
+     */
     public ClusterClient(Duration timeout, RouterTrust trust) {
         this(timeout, trust, Optional.empty());
     }
 
     /**
-     * As {@link #ClusterClient(Duration, RouterTrust)}.
+     * Creates a client that authenticates as an operator.
      *
-     * @param operator who asks what only operators may ask, where routers want to know
+     * @param timeout the timeout of each call
+     * @param trust how to verify routers
+     * @param operator the key that signs calls restricted to operators
      */
     public ClusterClient(Duration timeout, RouterTrust trust, Optional<Identity> operator) {
         this.timeout = timeout;
@@ -53,10 +67,11 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Who leads, by this router's word; anybody may ask.
+     * Returns the leader as known to one router. Needs no operator key.
      *
-     * @param hostPort where it listens for clients
-     * @throws io.peerlink.client.PeerLinkException UNAVAILABLE if it does not answer in time, or its refusal
+     * @param hostPort the router's client address
+     * @throws io.peerlink.client.PeerLinkException UNAVAILABLE if the router does not respond in time, or the router's
+     *     error
      */
     public Leadership leadership(String hostPort) {
         GetLeaderResponse answer =
@@ -66,27 +81,27 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * How this router is.
+     * Returns a router's status.
      *
-     * @param hostPort where it listens for clients
-     * @throws io.peerlink.client.PeerLinkException UNAVAILABLE if it does not answer in time; OPERATOR_NEEDED where only operators
-     *     may ask; or another refusal
+     * @param hostPort the router's client address
+     * @throws io.peerlink.client.PeerLinkException UNAVAILABLE if the router does not respond in time, OPERATOR_NEEDED
+     *     if it requires an operator key, or another error from the router
      */
     public RouterInfo router(String hostPort) {
         return ask(hostPort, GetRouterRequest.getDefaultInstance());
     }
 
-    /** As {@link #router}, with how busy it is. */
+    /** Like {@link #router}, but includes load statistics. */
     public RouterInfo routerWithLoad(String hostPort) {
         return ask(hostPort, GetRouterRequest.newBuilder().setWithLoad(true).build());
     }
 
-    /** As {@link #router}, with a digest over its whole state; slow on a large one. */
+    /** Like {@link #router}, but includes a digest of the router's whole state. This is slow if the state is large. */
     public RouterInfo routerWithDigest(String hostPort) {
         return ask(hostPort, GetRouterRequest.newBuilder().setWithDigest(true).build());
     }
 
-    /** The log formats of this router. Fails as {@link #router} does. */
+    /** Returns a router's log formats. Fails like {@link #router}. */
     public LogFormats logFormats(String hostPort) {
         GetRouterResponse answer = getRouter(hostPort, GetRouterRequest.getDefaultInstance());
         return new LogFormats(
@@ -176,7 +191,7 @@ public final class ClusterClient implements AutoCloseable {
         };
     }
 
-    /** Nothing to release today; here so that programs need not change when connections are kept. */
+    /** Does nothing, because this client keeps no connections open. Call it anyway, since a later version may. */
     @Override
     public void close() {}
 }

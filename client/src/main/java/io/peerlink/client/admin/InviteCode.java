@@ -10,9 +10,10 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * A new code, and until when it is good. Whoever has it may use it, so it is shown to nobody else.
+ * A new invite code. Anyone who has the code can use it, so treat it as a secret.
  *
- * @param code to be given to {@link io.peerlink.client.ClientBuilder#inviteCode}
+ * @param code the value for {@link io.peerlink.client.ClientBuilder#inviteCode}
+ * @param expiresAt the time at which the code expires
  */
 public record InviteCode(String code, Instant expiresAt) {
     /** For tools that look for leaked secrets. */
@@ -47,7 +48,7 @@ public record InviteCode(String code, Instant expiresAt) {
                 false);
     }
 
-    /** Without the code. */
+    /** Omits the code, so that the result is safe to log. */
     @Override
     public String toString() {
         return "InviteCode[until " + expiresAt + "]";

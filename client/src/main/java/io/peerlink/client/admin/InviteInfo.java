@@ -5,12 +5,14 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * An invite that was not used.
+ * An unused invite. See {@link ClusterAdmin#invites()}.
  *
- * @param codeHash SHA-256 of the code, in hex
- * @param name the only name that it is for; empty: any that is free
- * @param operator who made it; "loopback" where routers did not ask
- * @param unlocks for a name that was locked
+ * @param codeHash the SHA-256 of the code, in hex
+ * @param name the name that the invite is restricted to; empty if it is valid for any unused name
+ * @param createdAt the time at which the invite was created
+ * @param expiresAt the time at which it expires
+ * @param operator the operator who created it, or "loopback" if no operator key was required
+ * @param unlocks true if the invite unlocks a locked name
  */
 public record InviteInfo(
         String codeHash, String name, Instant createdAt, Instant expiresAt, String operator, boolean unlocks) {

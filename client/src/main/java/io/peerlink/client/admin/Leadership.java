@@ -3,18 +3,18 @@ package io.peerlink.client.admin;
 import java.util.Optional;
 
 /**
- * Who leads, by one router's word.
+ * One router's view of the cluster's leadership. See {@link ClusterClient#leadership}.
  *
- * @param routerId who answered
- * @param ready true if that router leads and serves
- * @param leader the leader it knows of
+ * @param routerId the id of the responding router
+ * @param ready true if that router is the leader and is serving clients
+ * @param leader the leader that it knows, if any
  */
 public record Leadership(String routerId, boolean ready, Optional<Leader> leader) {
     /**
-     * The leader.
+     * Identifies the leader.
      *
-     * @param routerId its id
-     * @param address where it listens for clients; empty if unknown
+     * @param routerId the leader's id
+     * @param address its client address; empty if unknown
      */
     public record Leader(String routerId, String address) {}
 }

@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How one router is, by its own account.
+ * The status that a router reports about itself. See {@link ClusterClient#router}.
  *
- * @param routerId its id
- * @param clusterId its cluster
- * @param version its version
+ * @param routerId the router's id
+ * @param clusterId the cluster's id
+ * @param version the router's software version
  * @param role its Raft role
- * @param ready true on a leader that serves
+ * @param ready true if it is the leader and is serving clients
  * @param term its Raft term
- * @param leader the leader it knows of
- * @param log its place in the log
- * @param sessions attached sessions
- * @param uptime since its start
- * @param disk that holds its data
- * @param clock its clock when it answered
- * @param routers all routers of the cluster
- * @param digest over its whole state, if asked for
- * @param load how busy it is, if asked for
+ * @param leader the leader that it knows, if any
+ * @param log its Raft log indexes
+ * @param sessions the number of attached sessions
+ * @param uptime the time since it started
+ * @param disk the disk that holds its data
+ * @param clock its clock at the time of the response
+ * @param routers all members of the cluster
+ * @param digest the digest of its state, if requested
+ * @param load its load statistics, if requested
  */
 public record RouterInfo(
         String routerId,
@@ -47,62 +47,63 @@ public record RouterInfo(
 
     /** A Raft role. */
     public enum Role {
-        /** Serves clients. */
+        /** The router serves clients. */
         LEADER,
-        /** A backup. */
+        /** The router replicates the leader's log. */
         FOLLOWER,
-        /** Asking for votes. */
+        /** The router is requesting votes. */
         CANDIDATE,
-        /** Not up yet. */
+        /** The router is still starting. */
         STARTING,
-        /** A role this library does not know. */
+        /** The router reported a role that this version of the SDK does not know. */
         UNKNOWN
     }
 
     /**
-     * Raft log indexes.
+     * A router's Raft log indexes.
      *
-     * @param committed safe on a majority
-     * @param applied in this router's state
-     * @param checkpoint in its newest checkpoint; 0 for none
+     * @param committed the last entry known to be stored on a majority
+     * @param applied the last entry applied to this router's state
+     * @param checkpoint the last entry in its newest checkpoint; 0 if it has none
      */
     public record LogState(long committed, long applied, long checkpoint) {}
 
     /**
-     * Room on a disk, in bytes.
+     * Disk space in bytes.
      *
-     * @param free left for the router
-     * @param total its size
+     * @param free the space available to the router
+     * @param total the size of the disk
      */
     public record Disk(long free, long total) {}
 
     /**
-     * How busy a router is.
+     * A router's load statistics.
      *
-     * @param requests that sessions sent to it since its start
-     * @param deliveries messages and receipts that it pushed since its start
-     * @param backlog messages and receipts that wait in all inboxes, as of some seconds ago
-     * @param commitP99 what 99 of 100 of its latest log entries took to be safe and applied; zero if it led none
-     * @param residentBytes memory of its process; 0 if not known
+     * @param requests the requests received from sessions since the router started
+     * @param deliveries the messages and receipts pushed since the router started
+     * @param backlog the unacknowledged messages and receipts in all inboxes; a few seconds old
+     * @param commitP99 the 99th percentile of the time to commit and apply recent log entries; zero if the router has
+     *     committed none as leader
+     * @param residentBytes the resident memory of the process; 0 if unknown
      */
     public record Load(long requests, long deliveries, long backlog, Duration commitP99, long residentBytes) {}
 
     /**
-     * A router of the cluster.
+     * The id and addresses of a cluster member.
      *
-     * @param routerId its id
-     * @param clientAddress host:port for clients
-     * @param raftAddress host:port for routers
+     * @param routerId the router's id
+     * @param clientAddress the address (host:port) for clients
+     * @param raftAddress the address (host:port) for other routers
      */
     public record RouterAddress(String routerId, String clientAddress, String raftAddress) {}
 
     /**
-     * Digests over the state, SHA-256 in hex.
+     * SHA-256 digests of a router's state, in hex.
      *
-     * @param hex over all tables, to compare routers
-     * @param content over what peers have and see: not the log's position, nor sessions and the answers kept for them. A refused
-     *     request does not change it
-     * @param index the last log index they include
+     * @param hex the digest of all tables, for comparing routers
+     * @param content the digest of the data visible to peers. It excludes the log position, sessions and their stored
+     *     outcomes, so a rejected request does not change it.
+     * @param index the last log index that the digests include
      */
     public record StateDigest(String hex, String content, long index) {}
 }

@@ -1,4 +1,7 @@
-/** How routers are: for operators. Needs no identity. */
+/**
+ * Monitoring ({@link io.peerlink.client.admin.ClusterClient}) and administration
+ * ({@link io.peerlink.client.admin.ClusterAdmin}) of a cluster. These clients do not attach as a peer.
+ */
 @NullMarked
 package io.peerlink.client.admin;
 

@@ -1,4 +1,8 @@
-/** Where the program's own code runs. */
+/**
+ * <b>Internal:</b> not part of the SDK's API, and may change in any release.
+ *
+ * <p>Executors that run the application's callbacks.
+ */
 @NullMarked
 package io.peerlink.client.callback;
 

@@ -1,4 +1,8 @@
-/** Locates the user's directories for keys and state. */
+/**
+ * <b>Internal:</b> not part of the SDK's API, and may change in any release.
+ *
+ * <p>Locates the user's directories for keys and state.
+ */
 @NullMarked
 package io.peerlink.client.home;
 

@@ -12,18 +12,18 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a certificate or a public key is recognised by.
+ * The SHA-256 fingerprint of a certificate or public key.
  *
- * @param bytes SHA-256 of its DER encoding; empty: there is none
+ * @param bytes the SHA-256 of the DER encoding; empty for {@link #NONE}
  */
 public record Fingerprint(ByteString bytes) {
     private static final HexFormat HEX = HexFormat.ofDelimiter(":").withUpperCase();
     private static final Pattern TEXT = Pattern.compile("SHA256:[0-9A-F]{2}(:[0-9A-F]{2}){31}");
 
-    /** Of a connection without TLS. */
+    /** The empty fingerprint of a connection without TLS. */
     public static final Fingerprint NONE = new Fingerprint(ByteString.EMPTY);
 
-    /** Of a certificate. */
+    /** Returns the fingerprint of a certificate. */
     public static Fingerprint of(Certificate certificate) {
         try {
             return of(certificate.getEncoded());
@@ -32,7 +32,7 @@ public record Fingerprint(ByteString bytes) {
         }
     }
 
-    /** Of what has this encoding. */
+    /** Returns the fingerprint of a DER-encoded certificate or public key. */
     public static Fingerprint of(byte[] encoded) {
         try {
             return new Fingerprint(
@@ -42,7 +42,11 @@ public record Fingerprint(ByteString bytes) {
         }
     }
 
-    /** What the other side of a TLS session showed; {@link #NONE} without one. */
+    /**
+     * Returns the fingerprint of the remote side's certificate, or {@link #NONE} if {@code session} is null.
+     *
+     * @throws IllegalStateException if the remote side presented no certificate
+     */
     public static Fingerprint shownIn(@Nullable SSLSession session) {
         if (session == null) {
             return NONE;
@@ -59,7 +63,7 @@ public record Fingerprint(ByteString bytes) {
         return TEXT.matcher(text).matches();
     }
 
-    /** As openssl prints it, behind the algorithm: bytes in hex, with colons. */
+    /** Returns "SHA256:" followed by the colon-separated hex bytes, as OpenSSL prints them. */
     public String text() {
         return "SHA256:" + HEX.formatHex(bytes.toByteArray());
     }

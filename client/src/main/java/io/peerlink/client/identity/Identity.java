@@ -16,11 +16,15 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A peer's name and its key pair. The private key never leaves this object but into its key file. Immutable,
+ * A peer's name and Ed25519 key pair. Pass it to {@link io.peerlink.client.ClientBuilder#identity}; most applications
+ * obtain it from {@link #loadOrCreate}. The private key is never exposed, except in its key file. Immutable and
  * thread-safe.
+ *
+ * <p>Names are case-insensitive. Methods that load, create or look up a key throw a {@link PeerLinkException} with
+ * BAD_NAME if the name is invalid.
  */
 public final class Identity {
-    /** Of an Ed25519 key as X.509 SubjectPublicKeyInfo in DER. */
+    /** The length of an Ed25519 public key, encoded as X.509 SubjectPublicKeyInfo in DER. */
     public static final int PUBLIC_KEY_BYTES = 44;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -37,8 +41,8 @@ public final class Identity {
     }
 
     /**
-     * {@code $XDG_DATA_HOME/peerlink}, or {@code ~/.local/share/peerlink}. The home directory is {@code user.home} if
-     * that is an existing directory, and {@code $HOME} otherwise.
+     * Returns the default directory for keys: {@code $XDG_DATA_HOME/peerlink}, or else {@code ~/.local/share/peerlink}.
+     * The home directory is {@code user.home} if that is an existing directory, and {@code $HOME} otherwise.
      *
      * @throws PeerLinkException BAD_IDENTITY if neither is an absolute path
      */
@@ -46,30 +50,34 @@ public final class Identity {
         return UserDirectories.ofProcess().requireData();
     }
 
-    /** Whether routers may call a peer or a group so: they tell names in lower case. */
+    /**
+     * <b>Internal:</b> not part of the SDK's API. Returns true if {@code name} is a valid peer or group name in the
+     * lower-case form that routers send.
+     */
     public static boolean isToldName(String name) {
         return LOWER_NAME.matcher(name).matches();
     }
 
-    /** Whether there is a key file for this name. */
+    /** Returns true if {@code <directory>/keys/<name>.pem} exists. */
     public static boolean exists(Path directory, String name) {
         return Files.exists(KeyFile.path(directory, checkedName(name)));
     }
 
     /**
-     * Reads {@code <directory>/keys/<name>.pem}.
+     * Loads an identity from {@code <directory>/keys/<name>.pem}.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it is missing, damaged, or readable by others; BAD_NAME
+     * @throws PeerLinkException BAD_IDENTITY if the file is missing, corrupt, or readable by other users
      */
     public static Identity load(Path directory, String name) {
         return KeyFile.read(KeyFile.path(directory, checkedName(name)), checkedName(name));
     }
 
     /**
-     * Reads the key file, or makes a new key and writes it (file 0600, directories 0700, complete or not at all). Of
-     * several processes that make one at once all get the same.
+     * Loads an identity like {@link #load}, or generates one if the key file does not exist. The file is written
+     * atomically with mode 0600, in directories with mode 0700. Processes that create it concurrently all get the same
+     * key.
      *
-     * @throws PeerLinkException as {@link #load}; BAD_IDENTITY if it cannot be written
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be loaded or written
      */
     public static Identity loadOrCreate(Path directory, String name) {
         String folded = checkedName(name);
@@ -81,10 +89,10 @@ public final class Identity {
     }
 
     /**
-     * The key that is to follow: reads {@code <directory>/keys/next/<name>.pem}, or makes it. It counts once {@link #adoptNext} has
-     * put it in the place of the present one.
+     * Loads or generates the replacement key for a key rotation, in {@code <directory>/keys/next/<name>.pem}. Pass it
+     * to {@link io.peerlink.client.PeerLinkClient#rotateKey}, and then call {@link #adoptNext}.
      *
-     * @throws PeerLinkException as {@link #loadOrCreate}
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be loaded or written
      */
     public static Identity loadOrCreateNext(Path directory, String name) {
         String folded = checkedName(name);
@@ -95,22 +103,22 @@ public final class Identity {
         return KeyFile.read(file, folded);
     }
 
-    /** Whether a following key was made and not adopted. */
+    /** Returns true if a replacement key exists that has not been adopted yet. */
     public static boolean existsNext(Path directory, String name) {
         return Files.exists(KeyFile.nextPath(directory, checkedName(name)));
     }
 
     /**
-     * Puts the following key in the place of the present one, which is gone then; at once or not at all.
+     * Atomically replaces the current key file with the replacement key. The old key is lost.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be moved
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be moved
      */
     public static void adoptNext(Path directory, String name) {
         String folded = checkedName(name);
         SecretFile.replace(KeyFile.nextPath(directory, folded), KeyFile.path(directory, folded));
     }
 
-    /** A new key that is kept in no file; for tests and short-lived programs. */
+    /** Generates an identity that exists only in memory, for tests and short-lived programs. */
     public static Identity generate(String name) {
         try {
             KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
@@ -121,17 +129,21 @@ public final class Identity {
         }
     }
 
-    /** The name, in lower case. */
+    /** Returns the peer's name in lower case. */
     public String name() {
         return name;
     }
 
-    /** The public key, X.509 SubjectPublicKeyInfo in DER. */
+    /** Returns a copy of the public key, encoded as X.509 SubjectPublicKeyInfo in DER. */
     public byte[] publicKey() {
         return publicKey.clone();
     }
 
-    /** An Ed25519 signature over {@code bytes}. */
+    /**
+     * Returns the Ed25519 signature of {@code bytes}.
+     *
+     * @throws PeerLinkException BAD_IDENTITY if the private key is unusable
+     */
     public byte[] sign(byte[] bytes) {
         try {
             Signature signature = Signature.getInstance("Ed25519");
@@ -143,7 +155,12 @@ public final class Identity {
         }
     }
 
-    /** Whether {@code signature} over {@code bytes} is of the private key to this public one (X.509, DER). */
+    /**
+     * Returns true if {@code signature} is a valid Ed25519 signature of {@code bytes}. Returns false for a malformed
+     * key or signature.
+     *
+     * @param publicKey the signer's key, encoded like {@link #publicKey()}
+     */
     public static boolean verify(byte[] publicKey, byte[] bytes, byte[] signature) {
         try {
             Signature verifier = Signature.getInstance("Ed25519");
@@ -172,7 +189,7 @@ public final class Identity {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** Without any key. */
+    /** Omits the keys, so that the result is safe to log. */
     @Override
     public String toString() {
         return "Identity[" + name + "]";

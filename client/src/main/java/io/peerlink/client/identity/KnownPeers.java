@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The identity keys of other peers, as they were seen first and as the user accepted them since: a file of lines
- * {@code peer key}, which only its owner may read (0600). A peer's last line counts; the ones before are its former keys. Other
- * processes write the file too: it is read again whenever it has grown. Thread-safe.
+ * <b>Internal:</b> not part of the SDK's API. Stores the pinned identity keys of other peers: the first key seen, and
+ * any that the user accepted later.
  *
- * <p>Not by cluster: its id is what routers say it is, and with another one they would make everybody a stranger.
+ * <p>The file has mode 0600 and consists of {@code peer key} lines. A peer's last line is its current key; earlier
+ * lines are its former keys. Other processes also write the file, so it is reloaded whenever it grows. Thread-safe.
+ *
+ * <p>Keys are not scoped by cluster id. Routers report that id, so they could otherwise reset all pins by changing it.
  */
 public final class KnownPeers {
     /** Some 100,000 peers; a file beyond it is not ours. */
@@ -26,15 +28,15 @@ public final class KnownPeers {
 
     private long bytesRead;
 
-    /** How a key stands to what is remembered of a peer. */
+    /** The result of comparing a key with a peer's pinned keys. */
     public enum Standing {
-        /** Nothing is remembered of the peer. */
+        /** The peer has no pinned key. */
         NEW,
-        /** It is the one. */
+        /** The key is the pinned key. */
         KNOWN,
-        /** It was the one before the user accepted another. */
+        /** The key was pinned before the user accepted another. */
         FORMER,
-        /** Another one is remembered. */
+        /** A different key is pinned. */
         OTHER
     }
 
@@ -43,7 +45,7 @@ public final class KnownPeers {
     }
 
     /**
-     * How the key stands to what is remembered.
+     * Compares a key with the peer's pinned keys.
      *
      * @throws PeerLinkException BAD_IDENTITY if the file cannot be read
      */
@@ -60,9 +62,9 @@ public final class KnownPeers {
     }
 
     /**
-     * The key that counts; empty if nothing is remembered.
+     * Returns the peer's pinned key, or empty if it has none.
      *
-     * @throws PeerLinkException BAD_IDENTITY if the file cannot be read, or holds something else
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be read or is corrupt
      */
     public synchronized Optional<byte[]> key(String peer) {
         List<String> known = known(peer);
@@ -76,9 +78,9 @@ public final class KnownPeers {
     }
 
     /**
-     * Remembers the key if nothing is remembered of the peer; never overrides.
+     * Pins the key if the peer has no pinned key yet.
      *
-     * @return how it stands then: never NEW
+     * @return the key's standing afterwards; never NEW
      * @throws PeerLinkException BAD_IDENTITY if the file cannot be read or written
      */
     public synchronized Standing rememberIfNew(String peer, byte[] key) {
@@ -97,10 +99,9 @@ public final class KnownPeers {
     }
 
     /**
-     * Remembers a key that is the user's own or that the user accepted, in place of the one before; from now on it is the one that
-     * counts.
+     * Pins the user's own key, or a key that the user accepted, in place of the previous one.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be written
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be written
      */
     public synchronized void accept(String peer, byte[] key) {
         if (standing(peer, key) != Standing.KNOWN) {

@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates that routers showed when they were seen first: a file of lines {@code host:port fingerprint}, which only its
- * owner may read (0600). Read each time, as other processes write it too. Thread-safe.
+ * Stores the router certificates pinned by trust on first use; see {@link io.peerlink.client.RouterTrust#firstSight}.
+ * The file has mode 0600 and consists of {@code host:port fingerprint} lines. Other processes also write it, so every
+ * lookup reads it again. Thread-safe.
  */
 public final class KnownRouters {
     /** Much more than any user has; a file beyond it is not ours. */
@@ -16,21 +17,22 @@ public final class KnownRouters {
 
     private final LineFile file;
 
+    /** Creates a store backed by {@code file}, which is created on the first write. */
     public KnownRouters(Path file) {
         this.file = new LineFile(file, "routers", BYTES_MAX);
     }
 
-    /** {@code known_routers} beside the keys. */
+    /** Returns the file {@code known_routers} in {@link Identity#defaultDirectory()}. */
     public static Path defaultFile() {
         return Identity.defaultDirectory().resolve("known_routers");
     }
 
-    /** Where they are kept. */
+    /** Returns the absolute path of the file. */
     public Path file() {
         return file.path();
     }
 
-    /** Whether it is the same file: clients with equal trust share connections. */
+    /** Two stores are equal if they use the same file. Clients with equal trust settings share connections. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof KnownRouters known && file().equals(known.file());
@@ -42,12 +44,12 @@ public final class KnownRouters {
     }
 
     /**
-     * What this router showed when it was seen first; empty if it was not seen yet. A line that a crash tore before the end of the
-     * address says nothing of any router.
+     * Returns a router's pinned fingerprint, or empty if it has none. A line that a crash truncated within the address
+     * is ignored.
      *
-     * @param address host:port
-     * @throws PeerLinkException BAD_IDENTITY if the file cannot be read, or what it holds of this router is no fingerprint: as that
-     *     cannot be compared, and to forget that the router was seen would be less safe
+     * @param address the router's address as host:port
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be read or the router's entry is corrupt. Ignoring a
+     *     corrupt entry would silently unpin the router.
      */
     public Optional<String> fingerprint(String address) {
         String begin = address + " ";
@@ -66,19 +68,19 @@ public final class KnownRouters {
     }
 
     /**
-     * Whether the router was seen, even if what is known of it is damaged.
+     * Returns true if the file has an entry for the router, even a corrupt one.
      *
-     * @param address host:port
+     * @param address the router's address as host:port
      */
     public boolean holds(String address) {
         return file.lines().stream().anyMatch(line -> line.startsWith(address + " "));
     }
 
     /**
-     * Remembers a router that was not seen yet.
+     * Pins a fingerprint unless the router already has one.
      *
-     * @return what is known of it now: the first line counts
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be written
+     * @return the router's pinned fingerprint afterwards; the first entry wins
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be written
      */
     public String remember(String address, String fingerprint) {
         return file.locked(() -> {

@@ -24,8 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A list in a file that only its owner may read (0600). Several processes may add lines at the same time. Immutable,
- * thread-safe, also on a thread that is interrupted: it reads and writes by streams, as a channel would close instead.
+ * <b>Internal:</b> not part of the SDK's API. A line-oriented file with mode 0600 to which several processes can append
+ * concurrently.
+ *
+ * <p>Instances are immutable and thread-safe. They also work on an interrupted thread, because they use streams; an
+ * interrupt would close a channel.
  */
 public final class LineFile {
     private static final Logger LOGGER = LoggerFactory.getLogger(LineFile.class);
@@ -37,24 +40,26 @@ public final class LineFile {
     private final long bytesMax;
 
     /**
-     * Which file there is, and how far it has grown.
+     * The identity and size of the file at one point in time.
      *
-     * @param bytes in it; 0 if there is none
-     * @param key of the file; null if there is none, or the file system gives none
+     * @param bytes the size; 0 if the file does not exist
+     * @param key the file system's key; null if the file does not exist or the file system has no keys
      */
     public record Extent(long bytes, @Nullable Object key) {
-        /** Of no file. */
+        /** The extent of a file that does not exist. */
         public static final Extent NONE = new Extent(0, null);
 
-        /** Whether this is the same file as then, or the first one, with at most more lines. */
+        /** Returns true if the file has at most been created or appended to since {@code then}. */
         public boolean continues(Extent then) {
             return then.bytes == 0 || (Objects.equals(key, then.key) && bytes >= then.bytes);
         }
     }
 
     /**
-     * @param what it is a list of, for people
-     * @param bytesMax a file beyond it is not ours
+     * Creates an accessor without opening the file.
+     *
+     * @param what the kind of entries, for error messages
+     * @param bytesMax the maximum size; a larger file is rejected
      */
     public LineFile(Path file, String what, long bytesMax) {
         this.file = file.toAbsolutePath();
@@ -67,9 +72,9 @@ public final class LineFile {
     }
 
     /**
-     * All lines; none if there is no file.
+     * Returns all lines, or an empty list if the file does not exist.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be read
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be read
      */
     public List<String> lines() {
         try {
@@ -93,9 +98,9 @@ public final class LineFile {
     }
 
     /**
-     * How far it has grown.
+     * Returns the file's current identity and size.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be looked at
+     * @throws PeerLinkException BAD_IDENTITY if its attributes cannot be read
      */
     public Extent extent() {
         try {
@@ -109,11 +114,11 @@ public final class LineFile {
     }
 
     /**
-     * What stands between these places. Bytes that are no ASCII become other characters.
+     * Returns the lines in a byte range. Non-ASCII bytes are replaced.
      *
-     * @param from in bytes, the start of a line
-     * @param to in bytes
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be read, or is too large
+     * @param from the offset of the start of a line
+     * @param to the end offset, exclusive
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be read or is too large
      */
     public List<String> lines(long from, long to) {
         try (FileInputStream in = new FileInputStream(file.toFile())) {
@@ -130,9 +135,9 @@ public final class LineFile {
     }
 
     /**
-     * Puts the file beside its place, as {@code .NAME.old}, so that a new list begins.
+     * Renames the file to {@code .NAME.old}, so that the next append starts a new one.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be moved
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be moved
      */
     public void setAside() {
         Path old = beside("old");
@@ -145,9 +150,9 @@ public final class LineFile {
     }
 
     /**
-     * Does this while no other instance, in this process or another, is in here for the same file. Not to be nested.
+     * Runs an action while holding a lock on the file that excludes all threads and processes. Not reentrant.
      *
-     * @throws PeerLinkException BAD_IDENTITY if the file system cannot lock
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be locked
      */
     public <T> T locked(Supplier<T> action) {
         synchronized (JVM_LOCK) {
@@ -179,10 +184,10 @@ public final class LineFile {
     }
 
     /**
-     * Adds a line at the end; not to what a crash left of another one.
+     * Appends a line. If a crash left a partial last line, that line is terminated first.
      *
-     * @param durable whether it has to be there after a power cut
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be written
+     * @param durable true to fsync the line
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be written
      */
     public void append(String line, boolean durable) {
         boolean isNew = durable && !Files.exists(file);
@@ -211,9 +216,9 @@ public final class LineFile {
     }
 
     /**
-     * Takes these lines for all that were there. A line that another process adds meanwhile, and not {@link #locked}, may be lost.
+     * Replaces the contents atomically. A line that another process appends without {@link #locked} may be lost.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be written
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be written
      */
     public void replace(List<String> lines) {
         Path next = beside("new");

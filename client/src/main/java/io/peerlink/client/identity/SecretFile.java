@@ -27,7 +27,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Key files: only their owner may read them (0600, in directories of 0700), and they are there complete or not at all. */
+/**
+ * <b>Internal:</b> not part of the SDK's API. Reads and atomically writes key files, with mode 0600 in directories with
+ * mode 0700.
+ */
 public final class SecretFile {
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> OTHERS = EnumSet.of(
@@ -39,9 +42,9 @@ public final class SecretFile {
     private SecretFile() {}
 
     /**
-     * The text of a key file.
+     * Returns the contents of a key file.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it is missing, or others may read or write it
+     * @throws PeerLinkException BAD_IDENTITY if the file is missing, or other users can read or write it
      */
     public static String read(Path file) {
         try {
@@ -60,7 +63,7 @@ public final class SecretFile {
         }
     }
 
-    /** What to say of one that does not hold what it should. */
+    /** Returns the exception for a corrupt key file. */
     public static PeerLinkException damaged(Path file, Exception cause) {
         return bad("the key file " + file + " is damaged", "Restore it from a backup.", cause);
     }
@@ -92,7 +95,7 @@ public final class SecretFile {
     }
 
     /**
-     * The other files beside this one with such names, by name.
+     * Returns the other files in the same directory whose names match the pattern, sorted by name.
      *
      * @throws PeerLinkException BAD_IDENTITY if the directory cannot be read
      */
@@ -121,7 +124,7 @@ public final class SecretFile {
         }
     }
 
-    /** Makes it and what lacks above it, for its owner only; all of it is there after a power cut. */
+    /** Creates a directory and its missing parents with mode 0700, and fsyncs them. */
     public static void createDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
@@ -148,13 +151,13 @@ public final class SecretFile {
         }
     }
 
-    /** A new file that is its owner's alone, to be written. */
+    /** Creates a file with mode 0600 and opens it for writing. */
     public static FileChannel create(Path file) throws IOException {
         return FileChannel.open(
                 file, EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnly(file));
     }
 
-    /** Writes a new file that is its owner's alone; it is on disk afterwards. */
+    /** Creates a file with mode 0600, writes it and fsyncs it. */
     public static void writeSynced(Path file, byte[] bytes) throws IOException {
         try (FileChannel channel = create(file)) {
             ByteBuffer buffer = ByteBuffer.wrap(bytes);

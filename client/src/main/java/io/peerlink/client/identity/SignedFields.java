@@ -2,11 +2,14 @@ package io.peerlink.client.identity;
 
 import java.nio.ByteBuffer;
 
-/** What is signed: each field behind its length, so that no two different sets of fields give the same bytes. */
+/**
+ * <b>Internal:</b> not part of the SDK's API. Encodes fields for signing. Each field is prefixed with its length, so
+ * that different lists of fields never produce the same bytes.
+ */
 public final class SignedFields {
     private SignedFields() {}
 
-    /** The bytes to sign. */
+    /** Returns the bytes to sign. */
     public static byte[] of(byte[]... fields) {
         int length = 0;
         for (byte[] field : fields) {

@@ -1,4 +1,8 @@
-/** Who a client is: a name and an Ed25519 key, kept in a file that only its owner can read. */
+/**
+ * Peer identities and pinned router certificates. {@link io.peerlink.client.identity.Identity},
+ * {@link io.peerlink.client.identity.Fingerprint} and {@link io.peerlink.client.identity.KnownRouters} are API; the
+ * other types are internal.
+ */
 @NullMarked
 package io.peerlink.client.identity;
 

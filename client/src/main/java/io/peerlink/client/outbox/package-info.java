@@ -1,4 +1,8 @@
-/** The way out: requests get their sequence here and are kept until their outcome came. No network here. */
+/**
+ * <b>Internal:</b> not part of the SDK's API, and may change in any release.
+ *
+ * <p>The send path: assigns request sequences and keeps each request until its outcome arrives. It does no network I/O.
+ */
 @NullMarked
 package io.peerlink.client.outbox;
 

@@ -1,6 +1,8 @@
 /**
- * One peer's session across connections: finding the leader, attaching, and what flows while attached. The only package beside
- * {@code admin} that knows gRPC.
+ * <b>Internal:</b> not part of the SDK's API, and may change in any release.
+ *
+ * <p>One peer's session across connections: leader discovery, the handshake and the attached stream. Only this package
+ * and {@code admin} use gRPC.
  */
 @NullMarked
 package io.peerlink.client.session;
