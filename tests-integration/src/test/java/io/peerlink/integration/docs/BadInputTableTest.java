@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/bad-input.md: every row names tests, which exist, or says why there is none. */
+/** Checks that every row of {@code BAD-INPUT.md} names existing tests or says why there is none. */
 final class BadInputTableTest {
     private static final Pattern TEST = Pattern.compile("`([A-Za-z0-9]+)#([A-Za-z0-9]+)`");
     private static final Pattern NO_TEST = Pattern.compile("Not tested: .+");
@@ -49,10 +49,10 @@ final class BadInputTableTest {
     }
 
     private static String table() throws IOException {
-        return Files.readString(Checkout.root().resolve("docs/bad-input.md"));
+        return Files.readString(Checkout.root().resolve("tests-integration/BAD-INPUT.md"));
     }
 
-    /** By the names of their classes, of which two modules may have the same. */
+    /** Returns test sources by class name. Classes with the same name in different modules are concatenated. */
     private static Map<String, String> testSources() throws IOException {
         Map<String, String> sources = new TreeMap<>();
         try (Stream<Path> tree = Files.walk(Checkout.root(), 15)) {
