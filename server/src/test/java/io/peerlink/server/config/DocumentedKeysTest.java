@@ -18,27 +18,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code conf/peerlink.conf} says of every key what it is for and what it may be set to. */
+/** {@code conf/peerlink.conf} gives every key its own comment, which includes its range. */
 final class DocumentedKeysTest {
-    /** These share the comment above the key before them. */
-    private static final List<String> SHARING = List.of(
-            "http.port",
-            "raft.election-timeout-max",
-            "raft.batch-commands",
-            "raft.checkpoint-bytes",
-            "raft.keep-entries",
-            "limits.sessions-per-peer",
-            "limits.deliveries-per-second",
-            "limits.inbox-bytes",
-            "limits.members-per-group",
-            "limits.blocked-per-peer",
-            "connections.unattached-per-address",
-            "connections.resets-per-minute",
-            "connections.age",
-            "tls.key",
-            "tls.raft.key",
-            "tls.raft.ca");
-
     private static final Pattern BEYOND =
             Pattern.compile(".*peerlink\\.(\\S+) \\S+ is out of range: (.+); the default is .*");
 
@@ -55,7 +36,7 @@ final class DocumentedKeysTest {
     @TempDir
     private Path directory;
 
-    /** What nobody reads cannot be wrong. */
+    /** The loader rejects a value of the wrong type only for keys that it reads. */
     @Test
     void everyKeyIsRead() throws IOException {
         for (String key : keys) {
@@ -67,7 +48,7 @@ final class DocumentedKeysTest {
 
     @Test
     void everyKeyIsExplained() {
-        assertThat(keys).filteredOn(key -> comment(key).isEmpty()).isEqualTo(SHARING);
+        assertThat(keys).filteredOn(key -> comment(key).isEmpty()).isEmpty();
     }
 
     @Test
@@ -86,11 +67,9 @@ final class DocumentedKeysTest {
                         .filter(key ->
                                 documented.getValue(key).unwrapped().toString().matches("[0-9]+ ?[A-Za-z]*"))
                         .toList());
-        String comment = "";
         for (String key : keys) {
-            comment = comment(key).isEmpty() ? comment : comment(key);
             if (ranges.containsKey(key)) {
-                assertThat(comment)
+                assertThat(comment(key))
                         .as(key)
                         .containsPattern("(?<![0-9])" + Pattern.quote(ranges.get(key)) + "(?![0-9])");
             }
@@ -101,7 +80,7 @@ final class DocumentedKeysTest {
         return documented.getValue(key).unwrapped().toString().matches("[0-9]+(ms|s|m|h|d)");
     }
 
-    /** Right above it. */
+    /** Returns the comment directly above the key. */
     private String comment(String key) {
         return String.join("", documented.getValue(key).origin().comments());
     }
