@@ -48,7 +48,7 @@ public final class CommonOptions {
             split = ",",
             paramLabel = "HOST:PORT",
             defaultValue = "${PEERLINK_SERVERS:-127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403}",
-            description = "routers to try (env PEERLINK_SERVERS; default: the local three)")
+            description = "routers to connect to (env PEERLINK_SERVERS; default: ports 7401 to 7403 on 127.0.0.1)")
     private List<String> servers = List.of();
 
     @Option(
@@ -56,13 +56,13 @@ public final class CommonOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             defaultValue = "${PEERLINK_CA:-}",
-            description = "speak TLS; routers must show certificates of this authority (env PEERLINK_CA)")
+            description = "use TLS and verify routers against this CA certificate (env PEERLINK_CA)")
     private String authority = "";
 
     @Option(
             names = "--tls",
             scope = ScopeType.INHERIT,
-            description = "speak TLS; a router's first certificate is remembered and must stay (without --ca)")
+            description = "use TLS and, without --ca, pin each router's certificate on first use")
     private boolean tls;
 
     @Option(
@@ -70,7 +70,7 @@ public final class CommonOptions {
             scope = ScopeType.INHERIT,
             defaultValue = "${PEERLINK_INSECURE:-false}",
             fallbackValue = "true",
-            description = "speak plain text beyond this machine, on a network trusted like it (env PEERLINK_INSECURE)")
+            description = "allow remote connections without TLS; trusted networks only (env PEERLINK_INSECURE)")
     private boolean insecure;
 
     @Option(
@@ -86,7 +86,7 @@ public final class CommonOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
             defaultValue = "${PEERLINK_OPERATOR:-}",
-            description = "whose key proves administrative calls (env PEERLINK_OPERATOR; see peerlink operator)")
+            description = "sign administrative calls as this operator (env PEERLINK_OPERATOR; see peerlink operator)")
     private String operator = "";
 
     @Option(
@@ -184,8 +184,8 @@ public final class CommonOptions {
                 throw new CliException(
                         ExitCode.USAGE,
                         "USAGE",
-                        "in plain text, whoever is on the way to " + server + " could read and forge everything",
-                        "add --ca FILE (the cluster's ca.pem) or --tls; or --insecure, on a network that you trust");
+                        "refusing to connect to " + server + " without TLS: the traffic could be read and forged",
+                        "add --ca FILE (the cluster's ca.pem) or --tls; on a trusted network, add --insecure");
             }
         }
     }
@@ -206,7 +206,7 @@ public final class CommonOptions {
                     ExitCode.USAGE,
                     "USAGE",
                     String.valueOf(e.getMessage()),
-                    "--ca (or PEERLINK_CA) names the cluster's ca.pem, which peerlink tls init makes");
+                    "set --ca (or PEERLINK_CA) to the cluster's ca.pem, created by peerlink tls init");
         }
     }
 
@@ -240,8 +240,8 @@ public final class CommonOptions {
             throw new CliException(
                     ExitCode.NOT_AUTHORISED,
                     "BAD_IDENTITY",
-                    "there is no key of an operator " + name + " on this machine",
-                    "peerlink operator init " + name + " makes one; or copy it to " + operatorsDirectory());
+                    "no key for operator " + name + " on this machine",
+                    "create one with peerlink operator init " + name + ", or copy it to " + operatorsDirectory());
         }
         return Identity.load(operatorsDirectory(), name);
     }
@@ -309,7 +309,10 @@ public final class CommonOptions {
     public static void requireOutput() {
         if (System.out.checkError()) {
             throw new CliException(
-                    ExitCode.FAILED, "OUTPUT_LOST", "standard output takes nothing more", "the rest is not confirmed");
+                    ExitCode.FAILED,
+                    "OUTPUT_LOST",
+                    "cannot write to standard output",
+                    "the remaining messages were not acknowledged and will be redelivered");
         }
     }
 
@@ -321,8 +324,7 @@ public final class CommonOptions {
     /** The name to act as; usage error without one. */
     public String requireId() {
         if (id.isEmpty()) {
-            throw new CliException(
-                    ExitCode.USAGE, "USAGE", "who are you? no name was given", "add --id NAME, or set PEERLINK_ID");
+            throw new CliException(ExitCode.USAGE, "USAGE", "no peer name given", "add --id NAME, or set PEERLINK_ID");
         }
         return id;
     }
@@ -333,7 +335,7 @@ public final class CommonOptions {
             throw new CliException(
                     ExitCode.NOT_FOUND,
                     "NOT_REGISTERED",
-                    "there is no key for " + name + " on this machine",
+                    "no key for " + name + " on this machine",
                     "register first: peerlink register --id " + name);
         }
         return peer(Identity.load(Identity.defaultDirectory(), name)).registerIfUnknown(false);

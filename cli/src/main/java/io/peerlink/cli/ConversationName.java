@@ -34,8 +34,7 @@ public final class ConversationName {
         return client.history(conversation, 0, 1).thenApply(page -> {
             List<HistoryMessage> messages = page.messages();
             if (messages.isEmpty()) {
-                throw new CliException(
-                        ExitCode.NOT_FOUND, "UNKNOWN_MESSAGE", "there is no message in " + conversation, "");
+                throw new CliException(ExitCode.NOT_FOUND, "UNKNOWN_MESSAGE", "no messages in " + conversation, "");
             }
             return messages.get(messages.size() - 1).id();
         });

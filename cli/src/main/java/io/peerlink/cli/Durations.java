@@ -19,7 +19,7 @@ public final class Durations {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a time; write for example 500ms, 10s, 5m, 2h or 1d");
+                    "'" + text + "' is not a duration; use for example 500ms, 10s, 5m, 2h or 1d");
         }
         long number = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

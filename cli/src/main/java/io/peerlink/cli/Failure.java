@@ -27,7 +27,7 @@ public record Failure(ExitCode exitCode, String code, String message, String hin
         if (cause instanceof IllegalArgumentException usage) {
             return new Failure(ExitCode.USAGE, "USAGE", message(usage), "");
         }
-        return new Failure(ExitCode.FAILED, "FAILED", cause.toString(), "--debug tells more");
+        return new Failure(ExitCode.FAILED, "FAILED", cause.toString(), "run with --debug for details");
     }
 
     private static String message(Throwable thrown) {

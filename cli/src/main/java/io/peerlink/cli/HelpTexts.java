@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Has the help of each command tell what is its own. Picocli would repeat the texts and options of {@code peerlink} in each. */
 final class HelpTexts {
-    private static final String SEE_ALSO = "%n* must be given. Options of every command, and exit codes: peerlink help";
+    private static final String SEE_ALSO = "%n* Required. For global options and exit codes: peerlink help";
 
     private HelpTexts() {}
 

@@ -28,7 +28,7 @@ public final class KeyPublication {
         } catch (ExecutionException e) {
             note(String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
         } catch (TimeoutException e) {
-            note("no answer within " + limit.toSeconds() + " s");
+            note("no response within " + limit.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             note("interrupted");
@@ -37,6 +37,6 @@ public final class KeyPublication {
 
     /** Says that it is not published yet. */
     public static void note(String why) {
-        LOGGER.warn("the key for sealed messages is not published yet: {}", TerminalText.neutralise(why));
+        LOGGER.warn("the encryption key is not published yet: {}", TerminalText.neutralise(why));
     }
 }

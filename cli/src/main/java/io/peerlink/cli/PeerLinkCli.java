@@ -67,9 +67,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         },
         footer = {
             "%nExit codes: 0 ok, 1 failed, 2 usage, 3 not found, 4 conflict, 5 cluster unavailable,",
-            "6 outcome unknown (look into the history before you send a message again), 7 not authorised,",
-            "8 sent, but not delivered (or read) by all as --wait wants it.",
-            "@|bold peerlink help COMMAND|@ tells more about a command."
+            "6 outcome unknown (check the history before you resend a message), 7 not authorised,",
+            "8 sent, but not delivered to (or read by) every recipient as --wait requires.",
+            "Run @|bold peerlink help COMMAND|@ for details on a command."
         })
 public final class PeerLinkCli {
     private static final List<Class<?>> COMMANDS = List.of(
@@ -113,8 +113,8 @@ public final class PeerLinkCli {
         SLF4JBridgeHandler.install();
         int result = execute(args);
         if (result == ExitCode.OK.number() && System.out.checkError() && !isPipe()) {
-            System.err.println("error: OUTPUT_LOST standard output takes nothing more");
-            System.err.println("hint: what was asked for is done; only what it printed is lost");
+            System.err.println("error: OUTPUT_LOST cannot write to standard output");
+            System.err.println("hint: the command succeeded; only its output was lost");
             result = ExitCode.FAILED.number();
         }
         System.exit(result);
@@ -186,7 +186,7 @@ public final class PeerLinkCli {
         if (usage instanceof UnmatchedArgumentException unmatched
                 && command.getParent() == null
                 && !unmatched.isUnknownOption()) {
-            message = "there is no command " + unmatched.getUnmatched().get(0);
+            message = "unknown command " + unmatched.getUnmatched().get(0);
             List<String> alike = unmatched.getSuggestions();
             hint = alike.isEmpty() ? hint : "did you mean " + String.join(" or ", alike) + "?";
         }

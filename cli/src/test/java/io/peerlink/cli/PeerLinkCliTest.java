@@ -37,7 +37,8 @@ final class PeerLinkCliTest {
     @Test
     void plainTextLeavesTheMachineOnlyIfAskedTo() {
         String[] command = {"cluster", "members", "--servers", "127.0.0.1:1,0.0.0.0:1", "--timeout", "200ms"};
-        assertThat(errorsOf(command)).contains("error: USAGE in plain text", "0.0.0.0:1", "hint: add --ca FILE");
+        assertThat(errorsOf(command))
+                .contains("error: USAGE refusing to connect to 0.0.0.0:1 without TLS", "hint: add --ca FILE");
         String[] insecure = Arrays.copyOf(command, command.length + 1);
         insecure[command.length] = "--insecure";
         assertThat(errorsOf(insecure)).contains("error: UNAVAILABLE");
@@ -46,26 +47,28 @@ final class PeerLinkCliTest {
     @Test
     void wrongUsageIsToldInPlainWords() {
         assertThat(errorsOf("pending", "--id", "x", "--timeout", "-5s"))
-                .startsWith("error: USAGE Invalid value for option '--timeout': '-5s' is not a time;")
+                .startsWith("error: USAGE Invalid value for option '--timeout': '-5s' is not a duration;")
                 .doesNotContain("Exception");
         assertThat(errorsOf("send", "--id", "x", "bob", "-f", "/")).isEqualTo("error: USAGE / is a directory\n");
         assertThat(errorsOf("cluster", "status", "--ca", "/nonexistent"))
-                .contains("error: USAGE there is no file /nonexistent", "hint: --ca (or PEERLINK_CA) names");
+                .contains("error: USAGE file not found: /nonexistent", "hint: set --ca (or PEERLINK_CA) to");
         assertThat(errorsOf("admin", "invites", "--operator", "no-operator-of-this-name"))
-                .contains("error: BAD_IDENTITY there is no key of an operator no-operator-of-this-name")
-                .contains("hint: peerlink operator init no-operator-of-this-name makes one");
-        assertThat(errorsOf("operator", "show", "no-operator-of-this-name")).contains("hint: peerlink operator init");
+                .contains("error: BAD_IDENTITY no key for operator no-operator-of-this-name")
+                .contains("hint: create one with peerlink operator init no-operator-of-this-name");
+        assertThat(errorsOf("operator", "show", "no-operator-of-this-name"))
+                .contains("hint: create one with peerlink operator init");
         assertThat(errorsOf("register", "new-keys-are-made-after-this", "--invite-file", "/nonexistent"))
-                .contains("error: USAGE the code in /nonexistent cannot be read");
+                .contains("error: USAGE cannot read the invite code from /nonexistent");
         assertThat(errorsOf("bench", "failover", "--servers", "127.0.0.1:1"))
                 .contains(
-                        "error: USAGE failover takes routers away, so it starts its own", "hint: leave --servers out");
+                        "error: USAGE failover stops routers, so it runs only on its own temporary cluster",
+                        "hint: omit --servers");
     }
 
     @Test
     void whoAskedForJsonGetsErrorsInIt() {
         assertThat(errorsOf("send", "-o", "json", "--id", "no-key-of-this-name", "bob", "hi"))
-                .startsWith("{\"type\":\"error\",\"code\":\"NOT_REGISTERED\",\"message\":\"there is no key for ")
+                .startsWith("{\"type\":\"error\",\"code\":\"NOT_REGISTERED\",\"message\":\"no key for ")
                 .endsWith("\"}\n");
         assertThat(errorsOf("send", "--ttl", "soon", "bob", "hi", "-o", "json"))
                 .as("told behind what is wrong")
@@ -77,9 +80,8 @@ final class PeerLinkCliTest {
 
     @Test
     void hintsLeadSomewhere() {
-        assertThat(errorsOf("stauts", "bob"))
-                .contains("error: USAGE there is no command stauts", "did you mean status");
-        assertThat(errorsOf("xyzzy")).contains("error: USAGE there is no command xyzzy", "hint: ");
+        assertThat(errorsOf("stauts", "bob")).contains("error: USAGE unknown command stauts", "did you mean status");
+        assertThat(errorsOf("xyzzy")).contains("error: USAGE unknown command xyzzy", "hint: ");
         assertThat(errorsOf("group", "invite")).contains("hint: peerlink group invite --help");
         assertThat(PeerLinkCli.execute("group", "invite", "--help")).isZero();
         assertThat(errorsOf("send", "--no-such-option", "bob", "x")).contains("hint: peerlink send --help");

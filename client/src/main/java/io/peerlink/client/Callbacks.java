@@ -75,7 +75,7 @@ final class Callbacks implements SessionListener {
     private static void log(ConnectionEvent event) {
         if (event instanceof ConnectionEvent.Refused refused) {
             LOGGER.warn(
-                    "refused for good, this client sends and receives no more: {}",
+                    "the router rejected this client permanently; it can no longer send or receive: {}",
                     refused.error().getMessage());
         } else {
             LOGGER.debug("{}", event);
@@ -90,7 +90,7 @@ final class Callbacks implements SessionListener {
     private static final class LoggedErrors implements ErrorListener {
         @Override
         public void handlerFailed(IncomingMessage message, Throwable error) {
-            LOGGER.warn("the handler threw on {}; it will get it again", message.id(), error);
+            LOGGER.warn("message handler failed on {}; the message will be redelivered", message.id(), error);
         }
 
         @Override

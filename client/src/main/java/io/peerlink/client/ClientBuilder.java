@@ -72,7 +72,7 @@ public final class ClientBuilder {
      */
     public ClientBuilder servers(List<String> hostPort) {
         if (hostPort.isEmpty()) {
-            throw new IllegalArgumentException("at least one server is needed");
+            throw new IllegalArgumentException("at least one server address is required");
         }
         hostPort.forEach(Endpoint::of);
         servers = List.copyOf(hostPort);
@@ -274,7 +274,8 @@ public final class ClientBuilder {
     public PeerLinkClient build(Platform platform) {
         Identity who = identity;
         if (who == null) {
-            throw new IllegalStateException("an identity is needed: identity(Identity.loadOrCreate(directory, name))");
+            throw new IllegalStateException(
+                    "an identity is required: call identity(Identity.loadOrCreate(directory, name))");
         }
         SessionSettings settings = new SessionSettings(
                 who, registerIfUnknown, inviteCode, servers, connectTimeout, ackTimeout, requestTimeout, agent, trust);
@@ -314,13 +315,14 @@ public final class ClientBuilder {
                                         .build()),
                         () -> session.attachment()
                                 .map(Attachment::clusterId)
-                                .orElseThrow(() -> new IllegalStateException("asked before the first attach")),
+                                .orElseThrow(() ->
+                                        new IllegalStateException("the cluster id is unknown before the first attach")),
                         platform.nanoTime()));
     }
 
     private static Duration positive(Duration limit) {
         if (limit.isNegative() || limit.isZero()) {
-            throw new IllegalArgumentException("a time-out must be positive: " + limit);
+            throw new IllegalArgumentException("a timeout must be positive: " + limit);
         }
         return limit;
     }

@@ -14,6 +14,6 @@ public record DeliveryGap(long firstInboxSequence, long lastInboxSequence) {
     /** Returns a human-readable description of the gap. */
     public String message() {
         return "this session missed inbox entries " + firstInboxSequence + " to " + lastInboxSequence
-                + ": another session of the peer confirmed them, and the routers no longer keep them";
+                + ": another session of the peer acknowledged them, and the routers no longer keep them";
     }
 }

@@ -110,7 +110,11 @@ public final class OutgoingMessage {
         }
         if (contentType.length() > CONTENT_TYPE_LENGTH_MAX) {
             return Optional.of(new PeerLinkException(
-                    ErrorCode.BAD_CONTENT_TYPE, "the content type is too long or not plain ASCII", "", false));
+                    ErrorCode.BAD_CONTENT_TYPE,
+                    "the content type is too long: " + contentType.length() + " characters (limit "
+                            + CONTENT_TYPE_LENGTH_MAX + ")",
+                    "",
+                    false));
         }
         return body.length > bodyBytesMax
                 ? Optional.of(PendingRequest.tooLarge(body.length, bodyBytesMax))

@@ -102,7 +102,7 @@ final class Reads {
     CompletableFuture<HistoryPage> history(String conversation, long before, int limit) {
         if (before < 0 || limit < 0) {
             throw new IllegalArgumentException(
-                    "sequences and numbers of messages are not negative: " + Math.min(before, (long) limit));
+                    "the sequence and the message limit must not be negative: " + Math.min(before, (long) limit));
         }
         return queries.getHistory(GetHistoryRequest.newBuilder()
                         .setConversation(conversation)
@@ -132,7 +132,7 @@ final class Reads {
     private HistoryPage history(GetHistoryResponse answer) {
         if (!answer.getMessagesList().stream().allMatch(MessageForm::isSound)) {
             throw new PeerLinkException(
-                    ErrorCode.PROTOCOL_VIOLATION, "the router tells a history that cannot be", "", false);
+                    ErrorCode.PROTOCOL_VIOLATION, "the router returned a malformed history page", "", false);
         }
         return new HistoryPage(
                 answer.getMessagesList().stream()

@@ -58,13 +58,13 @@ public sealed interface RouterTrust {
                     .map(X509Certificate.class::cast)
                     .toList();
             if (found.isEmpty()) {
-                throw new IllegalArgumentException(file + " holds no certificate");
+                throw new IllegalArgumentException(file + " contains no certificate");
             }
             return new Authorities(found);
         } catch (NoSuchFileException e) {
-            throw new IllegalArgumentException("there is no file " + file, e);
+            throw new IllegalArgumentException("file not found: " + file, e);
         } catch (IOException | CertificateException e) {
-            throw new IllegalArgumentException("the certificates in " + file + " cannot be read: " + e.getMessage(), e);
+            throw new IllegalArgumentException("cannot read the certificates in " + file + ": " + e.getMessage(), e);
         }
     }
 

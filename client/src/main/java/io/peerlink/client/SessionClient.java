@@ -99,7 +99,7 @@ final class SessionClient implements PeerLinkClient {
                     ErrorCode.UNAVAILABLE,
                     "no leader among " + settings.servers() + " within " + limit.toMillis() + " ms ("
                             + parts.session().setbacks() + ")",
-                    "Are the routers up, and a majority of them?",
+                    "Check that a majority of the routers is running and reachable.",
                     true,
                     e);
         } catch (ExecutionException e) {
@@ -259,8 +259,8 @@ final class SessionClient implements PeerLinkClient {
 
     private CompletableFuture<ReadMark> markRead(String conversation, long upTo) {
         if (conversation.length() > CONVERSATION_LENGTH_MAX) {
-            return CompletableFuture.failedFuture(
-                    new PeerLinkException(ErrorCode.UNKNOWN_CONVERSATION, "no such conversation of yours", "", false));
+            return CompletableFuture.failedFuture(new PeerLinkException(
+                    ErrorCode.UNKNOWN_CONVERSATION, "no such conversation, or you are not a participant", "", false));
         }
         return parts.session().markRead(conversation, upTo, parts.inbox().neededFor(conversation, upTo));
     }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink bench}. */
 @Command(
         name = "bench",
-        header = "Measures a cluster.",
+        header = "Benchmark a cluster.",
         subcommands = {
             SendLoadCommand.class,
             LatencyCommand.class,

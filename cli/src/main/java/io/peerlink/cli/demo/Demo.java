@@ -136,7 +136,9 @@ final class Demo {
 
     private void killTheLeader(DemoPeer alice, DemoPeer bob) throws InterruptedException {
         narrator.scene("SIGKILL to the leader, in the middle of " + STREAM_MESSAGES + " messages");
-        DemoPeer.await("all three routers", () -> cluster.routers().stream().allMatch(cluster::canElect));
+        DemoPeer.await(
+                "all three routers to be ready",
+                () -> cluster.routers().stream().allMatch(cluster::canElect));
         streaming = true;
         LocalRouter victim = cluster.leader().orElseThrow();
         Queue<CompletableFuture<?>> sends = new ConcurrentLinkedQueue<>();

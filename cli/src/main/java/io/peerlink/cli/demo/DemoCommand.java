@@ -18,11 +18,11 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink demo}. */
 @Command(
         name = "demo",
-        header = "A guided tour: three routers, a conversation, a killed leader, a count.",
+        header = "Run a guided demo of messaging and leader failover.",
         description = {
-            "Starts three routers of its own in a temporary directory, lets peers talk, kills the leader with SIGKILL in the",
-            "middle of a stream of messages, counts what arrived, and cleans up. Exits with 1 if anything acknowledged was",
-            "lost, doubled or out of order."
+            "Starts three routers in a temporary directory, exchanges messages between peers, and kills the leader",
+            "with SIGKILL in the middle of a message stream. Then counts what arrived and cleans up. Exits with 1 if",
+            "an acknowledged message was lost, duplicated or reordered."
         })
 public final class DemoCommand implements Callable<Integer> {
     @Spec

@@ -168,7 +168,7 @@ public final class LocalCluster implements AutoCloseable {
         String home = System.getenv("PEERLINK_HOME");
         if (home == null) {
             throw new CliException(
-                    ExitCode.FAILED, "NO_HOME", "PEERLINK_HOME is not set", "start this with bin/peerlink");
+                    ExitCode.FAILED, "NO_HOME", "PEERLINK_HOME is not set", "run this command through bin/peerlink");
         }
         return Path.of(home);
     }
@@ -300,7 +300,7 @@ public final class LocalCluster implements AutoCloseable {
         LocalRouter found = leader.get();
         if (found == null) {
             throw new CliException(
-                    ExitCode.UNAVAILABLE, "UNAVAILABLE", "no leader came up", "see the logs in " + directory);
+                    ExitCode.UNAVAILABLE, "UNAVAILABLE", "no leader was elected", "see the logs in " + directory);
         }
         return found;
     }

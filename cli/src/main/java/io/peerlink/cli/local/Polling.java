@@ -31,7 +31,7 @@ public final class Polling {
     public static void until(String what, Duration limit, BooleanSupplier condition) throws InterruptedException {
         if (!atMost(limit, condition)) {
             throw new CliException(
-                    ExitCode.FAILED, "STUCK", what + " did not come within " + limit.toSeconds() + " s", "");
+                    ExitCode.FAILED, "STUCK", "timed out after " + limit.toSeconds() + " s waiting for " + what, "");
         }
     }
 }

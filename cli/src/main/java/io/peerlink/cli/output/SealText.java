@@ -21,13 +21,13 @@ final class SealText {
         return switch (encryption) {
             case NONE, VERIFIED, FORMER_KEY -> text;
             case KEY_CHANGED ->
-                "KEY_CHANGED the key of " + sender + " is not the one remembered here; compare: peerlink keys show "
+                "KEY_CHANGED the key of " + sender + " differs from the pinned key; verify it with: peerlink keys show "
                         + sender;
-            case FORGED -> "FORGED it is not from " + sender + ", or was not made for this conversation";
-            case REPLAYED -> "REPLAYED it was here before, at another place";
-            case NO_KEY -> "NO_KEY it is for a key that is not on this machine";
-            case UNREADABLE -> "UNREADABLE it is not of a kind that this version understands";
-            case NOT_OPENED -> "NOT_OPENED the files for end-to-end encryption cannot be used here";
+            case FORGED -> "FORGED the message is not from " + sender + ", or was sealed for another conversation";
+            case REPLAYED -> "REPLAYED the message was already seen at another position";
+            case NO_KEY -> "NO_KEY the message was encrypted for a key that is not on this machine";
+            case UNREADABLE -> "UNREADABLE this version does not support the message's format";
+            case NOT_OPENED -> "NOT_OPENED cannot use the end-to-end encryption files on this machine";
         };
     }
 }

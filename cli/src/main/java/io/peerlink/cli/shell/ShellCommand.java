@@ -22,12 +22,11 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink shell}: interactive on a terminal, line by line from a pipe. */
 @Command(
         name = "shell",
-        header = "Talk: commands in, messages and receipts out.",
+        header = "Open an interactive shell to send and receive messages.",
         description = {
-            "Attaches at once if the name is registered with this machine's key; else type REGISTER. Commands work in any",
-            "case: REGISTER, SEND_MSG TO TEXT, CREATE_GROUP G, JOIN_GROUP G, LEAVE_GROUP G, STATUS, PENDING, HISTORY,",
-            "GROUPS, MEMBERS, READ, ENCRYPT, KEYS, ACCEPT_KEY, HELP, QUIT. What you send waits at least 30 s for its outcome (longer with --timeout), so",
-            "that it survives a change of leader.%n",
+            "Attaches immediately if the name is registered with this machine's key; otherwise type REGISTER.",
+            "Commands are case-insensitive, and HELP lists them. A request waits for its outcome for 30 s, or for",
+            "--timeout if that is longer, so that it survives a leader change.%n",
             "  peerlink shell --id alice",
             "  printf 'REGISTER\\nSEND_MSG bob hello\\n' | peerlink shell --id alice"
         })
@@ -35,7 +34,7 @@ public final class ShellCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--encrypt", description = "encrypt what you send end to end, to peers only (or type ENCRYPT on)")
+    @Option(names = "--encrypt", description = "encrypt messages end to end; direct messages only (or type ENCRYPT on)")
     private boolean encrypt;
 
     @Override

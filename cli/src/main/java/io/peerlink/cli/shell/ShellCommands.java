@@ -10,13 +10,11 @@ import io.peerlink.client.MessageId;
 import io.peerlink.client.PendingMessages;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** The shell's commands, in any case. Each method only translates from words to {@link ShellSession}. */
@@ -58,11 +56,13 @@ final class ShellCommands {
                     return ExitCode.FAILED.number();
                 })
                 .setParameterExceptionHandler((usage, given) -> {
-                    String command = usage.getCommandLine().getCommandName();
+                    CommandLine command = usage.getCommandLine();
                     session.failCommand(new CliException(
                             ExitCode.USAGE,
                             "USAGE",
-                            command.isEmpty() ? "unknown command " + given[0] : usageOf(usage.getCommandLine()),
+                            command.getParent() == null
+                                    ? ShellHelp.unknownCommand(command, given[0])
+                                    : usageOf(command),
                             "type HELP"));
                     return ExitCode.USAGE.number();
                 });
@@ -76,7 +76,7 @@ final class ShellCommands {
         return quit;
     }
 
-    @Command(name = "REGISTER", header = "Register a name with this machine's key and attach as it.")
+    @Command(name = "REGISTER", header = "Register a name and attach as that peer.")
     void register(@Parameters(arity = "0..1", paramLabel = "NAME") @Nullable String name) {
         String who = name == null ? ownName : name;
         if (who.isEmpty()) {
@@ -86,12 +86,12 @@ final class ShellCommands {
         session.register(who);
     }
 
-    @Command(name = "SEND_MSG", aliases = "SEND", header = "Send a text to a peer or a group.")
+    @Command(name = "SEND_MSG", aliases = "SEND", header = "Send a message to a peer or a group.")
     void send(@Parameters(paramLabel = "TO") String to, @Parameters(paramLabel = "TEXT") String text) {
         session.send(to, text);
     }
 
-    @Command(name = "ENCRYPT", header = "Encrypt what you send end to end, to peers only: on, off, or tell.")
+    @Command(name = "ENCRYPT", header = "Set or show encryption of direct messages.")
     void encrypt(@Parameters(arity = "0..1", paramLabel = "on|off") @Nullable OnOff state) {
         if (state != null) {
             session.encrypt(state == OnOff.ON);
@@ -99,18 +99,18 @@ final class ShellCommands {
         printer.note("Encryption is " + (session.isEncrypting() ? "on" : "off"));
     }
 
-    @Command(name = "KEYS", header = "A peer's key, what is remembered of it, and the number to compare.")
+    @Command(name = "KEYS", header = "Show a peer's key and safety number.")
     void keys(@Parameters(paramLabel = "PEER") String peer) {
         printer.print(ResultTables.keys(session.ask(client -> client.keys(peer)), printer.format()));
     }
 
-    @Command(name = "ACCEPT_KEY", header = "From now on this key of a peer counts.")
+    @Command(name = "ACCEPT_KEY", header = "Pin a peer's key.")
     void acceptKey(
             @Parameters(paramLabel = "PEER") String peer, @Parameters(paramLabel = "FINGERPRINT") String fingerprint) {
         session.acceptKey(peer, fingerprint);
     }
 
-    @Command(name = "CREATE_GROUP", header = "Create a group with yourself in it.")
+    @Command(name = "CREATE_GROUP", header = "Create a group that anyone can join.")
     void createGroup(@Parameters(paramLabel = "GROUP") String group) {
         session.createGroup(group);
     }
@@ -125,35 +125,35 @@ final class ShellCommands {
         session.leaveGroup(group);
     }
 
-    @Command(name = "CREATE_PRIVATE_GROUP", header = "Create a group that only invited peers may join.")
+    @Command(name = "CREATE_PRIVATE_GROUP", header = "Create an invite-only group.")
     void createPrivateGroup(@Parameters(paramLabel = "GROUP") String group) {
         session.createPrivateGroup(group);
     }
 
-    @Command(name = "INVITE", header = "Let a peer join a group of yours.")
+    @Command(name = "INVITE", header = "Invite a peer to a group.")
     void invite(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
                 group, managed -> managed.invite(peer), new OutputEvent.Changed("Invited", fold(peer), fold(group)));
     }
 
-    @Command(name = "REMOVE", aliases = "KICK", header = "End a peer's membership of a group of yours.")
+    @Command(name = "REMOVE", aliases = "KICK", header = "Remove a peer from a group.")
     void remove(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
                 group, managed -> managed.remove(peer), new OutputEvent.Changed("Removed", fold(peer), fold(group)));
     }
 
-    @Command(name = "BAN", header = "End it for good.")
+    @Command(name = "BAN", header = "Remove a peer and prevent it from rejoining.")
     void ban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(group, managed -> managed.ban(peer), new OutputEvent.Changed("Banned", fold(peer), fold(group)));
     }
 
-    @Command(name = "UNBAN", header = "Let a banned peer come again.")
+    @Command(name = "UNBAN", header = "Lift a peer's ban.")
     void unban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
                 group, managed -> managed.unban(peer), new OutputEvent.Changed("Unbanned", fold(peer), fold(group)));
     }
 
-    @Command(name = "ROLE", header = "Make a member reader, member, admin or owner.")
+    @Command(name = "ROLE", header = "Set a role: reader, member, admin or owner.")
     void role(
             @Parameters(paramLabel = "GROUP") String group,
             @Parameters(paramLabel = "PEER") String peer,
@@ -164,7 +164,7 @@ final class ShellCommands {
                 new OutputEvent.Changed("Made " + fold(role.name()), fold(peer), fold(group)));
     }
 
-    @Command(name = "TRANSFER", header = "Hand a group of yours over to a member.")
+    @Command(name = "TRANSFER", header = "Transfer ownership to another member.")
     void transfer(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
                 group,
@@ -172,27 +172,27 @@ final class ShellCommands {
                 new OutputEvent.Changed("Made owner", fold(peer), fold(group)));
     }
 
-    @Command(name = "DELETE_GROUP", header = "Delete a group of yours.")
+    @Command(name = "DELETE_GROUP", header = "Delete a group that you own.")
     void deleteGroup(@Parameters(paramLabel = "GROUP") String group) {
         session.manage(group, managed -> managed.delete(), new OutputEvent.Changed("Deleted", "", fold(group)));
     }
 
-    @Command(name = "INVITATIONS", header = "Groups you may join (LEAVE_GROUP declines).")
+    @Command(name = "INVITATIONS", header = "List your invitations (LEAVE_GROUP declines).")
     void invitations() {
         printer.print(ResultTables.invitations(session.ask(client -> client.invitations())));
     }
 
-    @Command(name = "BLOCK", header = "Take no messages from a peer.")
+    @Command(name = "BLOCK", header = "Block a peer's direct messages and invitations.")
     void block(@Parameters(paramLabel = "PEER") String peer) {
         session.setBlocked(peer, true);
     }
 
-    @Command(name = "UNBLOCK", header = "Take them again.")
+    @Command(name = "UNBLOCK", header = "Unblock a peer.")
     void unblock(@Parameters(paramLabel = "PEER") String peer) {
         session.setBlocked(peer, false);
     }
 
-    @Command(name = "BLOCKED", header = "Whom you block.")
+    @Command(name = "BLOCKED", header = "List the peers you have blocked.")
     void blocked() {
         printer.print(ResultTables.blocked(session.ask(client -> client.blocked())));
     }
@@ -201,26 +201,29 @@ final class ShellCommands {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    @Command(name = "STATUS", header = "Who has a message (default: the last one sent here).")
+    @Command(name = "STATUS", header = "Show delivery status (default: last message).")
     void status(@Parameters(arity = "0..1", paramLabel = "ID|PEER|GROUP") @Nullable String id) {
         session.awaitOutcomes();
         MessageId message = id != null
                 ? session.message(id)
                 : session.lastSent()
                         .orElseThrow(() -> new CliException(
-                                ExitCode.USAGE, "USAGE", "nothing was sent here yet", "give an id, such as team/5"));
+                                ExitCode.USAGE,
+                                "USAGE",
+                                "no message was sent in this shell yet",
+                                "give an id, such as team/5"));
         printer.note(message.toString());
         printer.print(ResultTables.status(session.ask(client -> client.status(message))));
     }
 
-    @Command(name = "PENDING", header = "What waits for you, or what you sent to a peer and waits there.")
+    @Command(name = "PENDING", header = "List unacknowledged messages to you or a peer.")
     void pending(@Parameters(arity = "0..1", paramLabel = "PEER") @Nullable String peer) {
         PendingMessages pending = session.ask(client -> client.pending(Optional.ofNullable(peer)));
         printer.note(pending.count() + " waiting" + (peer == null ? "" : " for " + peer));
         printer.print(ResultTables.pending(pending, printer.format()));
     }
 
-    @Command(name = "HISTORY", header = "The last messages of a conversation.")
+    @Command(name = "HISTORY", header = "Show the latest messages of a conversation.")
     void history(
             @Parameters(index = "0", paramLabel = "PEER|GROUP") String name,
             @Parameters(index = "1", arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
@@ -229,37 +232,29 @@ final class ShellCommands {
                 ResultTables.history(session.ask(client -> client.history(conversation, 0, limit)), printer.format()));
     }
 
-    @Command(name = "GROUPS", header = "Groups you are a member of.")
+    @Command(name = "GROUPS", header = "List your groups.")
     void groups() {
         List<String> groups = session.ask(client -> client.groups());
         session.names().addAll(groups);
         printer.print(ResultTables.groups(groups));
     }
 
-    @Command(name = "MEMBERS", header = "Members of a group of yours.")
+    @Command(name = "MEMBERS", header = "List the members of a group.")
     void members(@Parameters(paramLabel = "GROUP") String group) {
         printer.print(ResultTables.members(session.ask(client -> client.members(group))));
     }
 
-    @Command(name = "READ", header = "Mark a conversation read, all of it or up to a message.")
+    @Command(name = "READ", header = "Mark a conversation or message as read.")
     void read(@Parameters(paramLabel = "PEER|GROUP|ID") String what) {
         session.markRead(what);
     }
 
-    @Command(name = "HELP", aliases = "?", header = "This list.")
+    @Command(name = "HELP", aliases = "?", header = "Show this list.")
     void help() {
-        CommandSpec root = commandLine().getCommandSpec();
-        for (Map.Entry<String, CommandLine> entry : root.subcommands().entrySet()) {
-            CommandSpec command = entry.getValue().getCommandSpec();
-            if (entry.getKey().equals(command.name())) {
-                String synopsis = entry.getValue().getHelp().synopsis(0).strip();
-                printer.note(String.format(
-                        "%-34s %s", synopsis, command.usageMessage().header()[0]));
-            }
-        }
+        ShellHelp.lines(commandLine()).forEach(printer::note);
     }
 
-    @Command(name = "QUIT", aliases = "EXIT", header = "Wait for outcomes and leave.")
+    @Command(name = "QUIT", aliases = "EXIT", header = "Wait for pending requests and exit.")
     void quit() {
         quit = true;
     }

@@ -104,12 +104,12 @@ final class ShellSession implements AutoCloseable {
             throw new CliException(
                     ExitCode.CONFLICT,
                     "CONFLICT",
-                    "this shell is " + current.name() + " already",
+                    "this shell is already attached as " + current.name(),
                     "start another shell for " + name);
         }
         if (ended.isDone()) {
             throw new CliException(
-                    ExitCode.FAILED, "SESSION_ENDED", "the routers ended this session", "start the shell again");
+                    ExitCode.FAILED, "SESSION_ENDED", "the routers ended this session", "restart the shell");
         }
         PeerLinkClient registered = current == null ? attach(name, true) : current;
         printer.print(new OutputEvent.Registered(registered.name()));
@@ -269,7 +269,11 @@ final class ShellSession implements AutoCloseable {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
-            throw new CliException(ExitCode.UNAVAILABLE, "UNAVAILABLE", "no answer in time", "try again");
+            throw new CliException(
+                    ExitCode.UNAVAILABLE,
+                    "UNAVAILABLE",
+                    "no response within " + patience.toSeconds() + " s (--timeout)",
+                    "try again");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CliException(ExitCode.FAILED, "INTERRUPTED", "interrupted", "");

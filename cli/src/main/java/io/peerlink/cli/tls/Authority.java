@@ -151,7 +151,7 @@ final class Authority {
             return new JcaX509CertificateConverter()
                     .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(key)));
         } catch (OperatorCreationException e) {
-            throw new IllegalStateException("this Java cannot sign with ECDSA", e);
+            throw new IllegalStateException("this JDK does not support ECDSA signatures", e);
         }
     }
 

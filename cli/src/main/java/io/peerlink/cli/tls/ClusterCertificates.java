@@ -52,15 +52,15 @@ public final class ClusterCertificates {
     public static ClusterCertificates create(Path directory) throws IOException, GeneralSecurityException {
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
             throw new CliException(
-                    ExitCode.USAGE, "USAGE", directory + " is a file", "name a directory; it is made if it is missing");
+                    ExitCode.USAGE, "USAGE", directory + " is a file", "specify a directory; it is created if missing");
         }
         for (String name : List.of(AUTHORITY, AUTHORITY_KEY, RAFT_AUTHORITY, RAFT_AUTHORITY_KEY)) {
             if (Files.exists(directory.resolve(name))) {
                 throw new CliException(
                         ExitCode.CONFLICT,
                         "EXISTS",
-                        directory.resolve(name) + " is there already",
-                        "for more hosts: peerlink tls issue " + directory + " HOST");
+                        directory.resolve(name) + " already exists",
+                        "to add hosts, run: peerlink tls issue " + directory + " HOST");
             }
         }
         OwnerOnly.directory(directory);
@@ -81,8 +81,8 @@ public final class ClusterCertificates {
             throw new CliException(
                     ExitCode.NOT_FOUND,
                     "NOT_FOUND",
-                    "there are no authorities in " + directory,
-                    "peerlink tls init " + directory + " HOST... makes them");
+                    "no certificate authorities in " + directory,
+                    "create them with: peerlink tls init " + directory + " HOST...");
         }
         return new ClusterCertificates(
                 directory,
@@ -109,8 +109,8 @@ public final class ClusterCertificates {
                 throw new CliException(
                         ExitCode.USAGE,
                         "USAGE",
-                        "'" + host + "' is neither a host name nor an address",
-                        "as in the router's list: m1.example.org, or with others m1.example.org,10.0.0.1");
+                        "'" + host + "' is not a valid host name or IP address",
+                        "use the host from the routers list, such as m1.example.org or m1.example.org,10.0.0.1");
             }
         }
         return hosts;
@@ -141,8 +141,8 @@ public final class ClusterCertificates {
             throw new CliException(
                     ExitCode.CONFLICT,
                     "EXISTS",
-                    host + " is there already",
-                    "for new certificates: peerlink tls issue --replace " + directory + " " + String.join(",", hosts));
+                    host + " already exists",
+                    "to renew, run: peerlink tls issue --replace " + directory + " " + String.join(",", hosts));
         }
         if (!Files.exists(host)) {
             OwnerOnly.directory(host);
@@ -151,7 +151,7 @@ public final class ClusterCertificates {
                     ExitCode.FAILED,
                     "NOT_WRITABLE",
                     host + " belongs to another user",
-                    "as root: the files keep their owner");
+                    "run this as root; the files keep their owner");
         }
         write(clients.own().certificate(), host.resolve(AUTHORITY));
         write(raft.own().certificate(), host.resolve(RAFT_AUTHORITY));

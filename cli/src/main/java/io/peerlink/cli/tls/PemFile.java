@@ -45,7 +45,10 @@ final class PemFile {
             PemObject found = pem.readPemObject();
             if (found == null || !found.getType().equals(label)) {
                 throw new CliException(
-                        ExitCode.FAILED, "BAD_FILE", file + " holds no " + label, "was it made by peerlink tls init?");
+                        ExitCode.FAILED,
+                        "BAD_FILE",
+                        file + " contains no " + label,
+                        "use a file created by peerlink tls init");
             }
             return found.getContent();
         }

@@ -77,8 +77,8 @@ final class PrinterTest {
         assertThat(lines)
                 .startsWith("bob : hi", "bob [sealed] : hi", "bob [sealed, former key] : hi")
                 .contains(
-                        "bob [sealed, not opened] : KEY_CHANGED the key of bob is not the one remembered here; compare: "
-                                + "peerlink keys show bob",
+                        "bob [sealed, not opened] : KEY_CHANGED the key of bob differs from the pinned key; "
+                                + "verify it with: peerlink keys show bob",
                         "Accepted the key of bob SHA256:AA");
         assertThat(lines.subList(3, Encryption.values().length))
                 .allMatch(line -> line.matches("bob \\[sealed, not opened] : [A-Z_]+ .+"));

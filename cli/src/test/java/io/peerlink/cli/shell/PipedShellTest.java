@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 
 /** The shell in plain mode against a client that answers from a script. */
@@ -127,14 +129,49 @@ final class PipedShellTest {
         assertThat(lines)
                 .startsWith("error: USAGE usage: SEND_MSG TO TEXT (line 1)")
                 .hasSizeGreaterThan(20);
-        assertThat(lines.subList(1, lines.size())).allMatch(line -> line.matches("[A-Z].{32} {2}[A-Z].*"));
+        assertThat(lines.subList(1, lines.size()))
+                .allMatch(line -> line.matches("|[A-Z][a-z ]+:| {2}[A-Z].{26} {2}[A-Z].*") && line.length() <= 80);
+    }
+
+    @Test
+    void helpListsEveryCommandOnceUnderItsSubject() throws IOException {
+        run("", "HELP");
+
+        List<String> words =
+                lines.stream().map(line -> line.strip().split(" ", 2)[0]).toList();
+        assertThat(words).containsSubsequence("Messages:", "SEND_MSG", "Groups:", "JOIN_GROUP", "Encryption:", "KEYS");
+        assertThat(words)
+                .filteredOn(word -> word.matches("[A-Z_]+"))
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(ShellCommands.class.getDeclaredMethods())
+                        .filter(method -> method.isAnnotationPresent(Command.class))
+                        .map(method -> method.getAnnotation(Command.class).name())
+                        .toList());
+    }
+
+    @Test
+    void mistypedCommandGetsASuggestion() throws IOException {
+        int exit = run("", "sned bob hi", "HISTROY bob", "join-grop g", "create g", "BAM", "x", "y".repeat(10_000));
+
+        assertThat(lines)
+                .containsExactly(
+                        "error: USAGE unknown command sned; did you mean SEND? (line 1)",
+                        "error: USAGE unknown command HISTROY; did you mean HISTORY? (line 2)",
+                        "error: USAGE unknown command join-grop; did you mean JOIN_GROUP? (line 3)",
+                        "error: USAGE unknown command create; did you mean CREATE_GROUP or CREATE_PRIVATE_GROUP?"
+                                + " (line 4)",
+                        "error: USAGE unknown command BAM; did you mean BAN? (line 5)",
+                        "error: USAGE unknown command x (line 6)",
+                        "error: USAGE unknown command " + "y".repeat(10_000) + " (line 7)");
+        assertThat(exit).isEqualTo(2);
     }
 
     @Test
     void secondIdentityInOneShellIsRefused() throws IOException {
         int exit = run("", "REGISTER alice", "REGISTER bob");
 
-        assertThat(lines).containsExactly("Registered alice", "error: CONFLICT this shell is alice already (line 2)");
+        assertThat(lines)
+                .containsExactly(
+                        "Registered alice", "error: CONFLICT this shell is already attached as alice (line 2)");
         assertThat(exit).isEqualTo(4);
     }
 

@@ -41,7 +41,7 @@ final class BackupDownload {
 
     BackupInfo run() throws IOException {
         if (!parts.hasNext()) {
-            throw broken("nothing was sent");
+            throw broken("the router sent no data");
         }
         BackupInfo info = info(parts.next().getHeader());
         // Everybody's messages are in it.
@@ -50,11 +50,11 @@ final class BackupDownload {
             receive(file);
         }
         if (piece.hasRemaining() || parts.hasNext()) {
-            throw broken("more was sent than announced");
+            throw broken("the router sent more data than its header announced");
         }
         for (BackupInfo.File file : info.files()) {
             if (crc(directory.resolve(file.name())) != file.crc32c()) {
-                throw broken(file.name() + " is not on disk as it was sent");
+                throw broken(file.name() + " does not match its checksum after writing");
             }
         }
         Path temporary = directory.resolve(MANIFEST + ".tmp");
@@ -85,7 +85,7 @@ final class BackupDownload {
     /** The router is not trusted with where files go. */
     private static void requirePlain(String name) {
         if (!PLAIN_NAME.matcher(name).matches() || name.equals(MANIFEST)) {
-            throw broken("a name is not plain");
+            throw broken("the header contains an invalid file name, cluster id or router id");
         }
     }
 
@@ -108,11 +108,11 @@ final class BackupDownload {
 
     private ByteBuffer nextPiece() {
         if (!parts.hasNext()) {
-            throw broken("the end is missing");
+            throw broken("the stream ended early");
         }
         ByteString content = parts.next().getContent();
         if (content.isEmpty()) {
-            throw broken("an empty piece was sent");
+            throw broken("the router sent an empty chunk");
         }
         return content.asReadOnlyByteBuffer();
     }
@@ -136,6 +136,6 @@ final class BackupDownload {
 
     private static PeerLinkException broken(String what) {
         return new PeerLinkException(
-                ErrorCode.PROTOCOL_VIOLATION, "the backup is broken: " + what, "take it again", true);
+                ErrorCode.PROTOCOL_VIOLATION, "invalid backup: " + what, "take the backup again", true);
     }
 }

@@ -281,8 +281,8 @@ public final class ClusterAdmin {
         } while (System.nanoTime() < deadline);
         throw new PeerLinkException(
                 ErrorCode.UNAVAILABLE,
-                "no router of " + String.join(",", servers) + " knows a leader",
-                "peerlink cluster status tells how they are",
+                "no leader is known to any of " + String.join(",", servers),
+                "check the routers with: peerlink cluster status",
                 true);
     }
 
@@ -336,9 +336,9 @@ public final class ClusterAdmin {
             }
             throw new PeerLinkException(
                     ErrorCode.OUTCOME_UNKNOWN,
-                    "the leader at " + leader + " did not answer; it may or may not be done",
-                    "look how things are now (peerlink cluster members, peerlink admin invites), then try again; lock once more if a"
-                            + " code got lost",
+                    "the leader at " + leader + " did not respond; the change may or may not have been applied",
+                    "check the result (peerlink cluster members, peerlink admin invites) before you retry;"
+                            + " if an unlock code was lost, lock the peer again",
                     true,
                     e);
         }

@@ -43,8 +43,8 @@ public record InviteCode(String code, Instant expiresAt) {
         }
         throw new PeerLinkException(
                 ErrorCode.BAD_ID,
-                "neither a code (" + PREFIX + "...) nor the SHA-256 of one in hex",
-                "peerlink admin invites lists them",
+                "expected an invite code (" + PREFIX + "...) or its SHA-256 in hex",
+                "list the hashes with: peerlink admin invites",
                 false);
     }
 

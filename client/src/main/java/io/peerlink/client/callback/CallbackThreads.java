@@ -60,7 +60,7 @@ public final class CallbackThreads implements Executor {
                 // The system gives no more threads: one that is there takes the task, or there is one again soon.
                 isOneOnItsWay.set(false);
                 DelayedRetry.attempt(this::callOne);
-                LOGGER.warn("no further thread for callbacks", e);
+                LOGGER.warn("cannot start another callback thread; retrying", e);
             }
         }
     }

@@ -101,7 +101,7 @@ public final class SerialExecutor implements Executor {
                 task.run();
             } catch (Throwable e) {
                 // Also an Error: the tasks behind this one must run.
-                LOGGER.warn("a callback threw", e);
+                LOGGER.warn("a callback threw an exception", e);
             }
         }
     }

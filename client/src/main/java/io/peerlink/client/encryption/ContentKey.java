@@ -65,7 +65,7 @@ final class ContentKey {
                     .setVariant(AesGcmParameters.Variant.NO_PREFIX)
                     .build();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Tink has no such AES-GCM", e);
+            throw new IllegalStateException("Tink does not support the AES-GCM parameters", e);
         }
     }
 }

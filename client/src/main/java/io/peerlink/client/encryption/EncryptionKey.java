@@ -74,7 +74,7 @@ final class EncryptionKey {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(identity.publicKey());
             return HexFormat.of().formatHex(digest, 0, TAG_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
+            throw new IllegalStateException("this JDK does not support SHA-256", e);
         }
     }
 
@@ -99,7 +99,7 @@ final class EncryptionKey {
                     HybridConfig2026.get(),
                     InsecureSecretKeyAccess.get());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Tink makes no such HPKE key", e);
+            throw new IllegalStateException("Tink cannot generate the HPKE key", e);
         }
     }
 
@@ -114,7 +114,7 @@ final class EncryptionKey {
      * @throws GeneralSecurityException if it was made for another key or with another info, or was changed
      */
     byte[] decrypt(byte[] encrypted, byte[] info) throws GeneralSecurityException {
-        GeneralSecurityException failure = new GeneralSecurityException("for no key here");
+        GeneralSecurityException failure = new GeneralSecurityException("no local key can decrypt the message");
         for (HybridDecrypt decrypt : decrypts) {
             try {
                 return decrypt.decrypt(encrypted, info);
@@ -149,7 +149,7 @@ final class EncryptionKey {
                     .setVariant(HpkeParameters.Variant.NO_PREFIX)
                     .build();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Tink has no such HPKE", e);
+            throw new IllegalStateException("Tink does not support the HPKE parameters", e);
         }
     }
 }

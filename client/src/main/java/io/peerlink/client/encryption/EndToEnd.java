@@ -99,7 +99,7 @@ public final class EndToEnd {
         if (!Sealer.isContentType(contentType)) {
             return CompletableFuture.failedFuture(new PeerLinkException(
                     ErrorCode.BAD_CONTENT_TYPE,
-                    "the content type is too long, not plain ASCII, or that of sealed messages",
+                    "the content type must be at most 127 printable ASCII characters and must not be " + Opener.SEALED,
                     "",
                     false));
         }
@@ -108,7 +108,7 @@ public final class EndToEnd {
                 return sealer.seal(surroundings.cluster().get(), to, key, contentType, body);
             } catch (GeneralSecurityException e) {
                 throw new PeerLinkException(
-                        ErrorCode.FORGED_KEY, "what " + to + " published is no encryption key", "", false, e);
+                        ErrorCode.FORGED_KEY, "the encryption key published by " + to + " is invalid", "", false, e);
             }
         });
     }
@@ -159,7 +159,7 @@ public final class EndToEnd {
                             if (keys.getIdentityKey().isEmpty()) {
                                 throw new PeerLinkException(
                                         ErrorCode.NO_ENCRYPTION_KEY,
-                                        peer + " has no key at present: its name is locked",
+                                        peer + " has no key because an operator locked the name",
                                         "",
                                         true);
                             }
@@ -179,15 +179,15 @@ public final class EndToEnd {
         if (!published.hasEncryptionKey()) {
             throw new PeerLinkException(
                     ErrorCode.NO_ENCRYPTION_KEY,
-                    peer + " has published no key to encrypt with",
-                    "It has to attach once with end-to-end encryption on (the shell does so by itself).",
+                    peer + " has not published an encryption key",
+                    "The peer must attach once with end-to-end encryption enabled; the shell enables it.",
                     true);
         }
         if (!published.isSigned(cluster)) {
             throw new PeerLinkException(
                     ErrorCode.FORGED_KEY,
-                    "the key to encrypt with that the router shows for " + peer + " is not signed by " + peer,
-                    "Somebody may want to read along. Nothing was sent.",
+                    "the encryption key that the router returned for " + peer + " is not signed by " + peer,
+                    "This may be an attempt to intercept messages. Nothing was sent.",
                     false);
         }
         // Somebody else may have met another one under this name meanwhile.
@@ -200,10 +200,9 @@ public final class EndToEnd {
     private static PeerLinkException changed(PublishedKeys published) {
         return new PeerLinkException(
                 ErrorCode.PEER_KEY_CHANGED,
-                "the key of " + published.peer() + " is not the one remembered here; it is " + published.fingerprint()
-                        + " now",
-                "A new device, or somebody in between: compare with peerlink keys show " + published.peer()
-                        + ", then accept the fingerprint that it showed: peerlink keys accept " + published.peer()
+                "the key of " + published.peer() + " differs from the pinned key; it is now " + published.fingerprint(),
+                "This is a new device or an impersonator. Verify the key with: peerlink keys show " + published.peer()
+                        + "; then accept it with: peerlink keys accept " + published.peer()
                         + " SHA256:...",
                 false);
     }
@@ -238,8 +237,9 @@ public final class EndToEnd {
             if (!published.fingerprint().equals(fingerprint)) {
                 throw new PeerLinkException(
                         ErrorCode.PEER_KEY_CHANGED,
-                        "the key of " + peer + " is " + published.fingerprint() + " now, not the one to accept",
-                        "Compare again.",
+                        "the key of " + peer + " is " + published.fingerprint()
+                                + ", which differs from the given fingerprint",
+                        "Verify the key with the peer again.",
                         false);
             }
             peers.accept(peer, published.identityKey());

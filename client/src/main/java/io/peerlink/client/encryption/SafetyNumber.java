@@ -39,7 +39,7 @@ final class SafetyNumber {
         try {
             return MessageDigest.getInstance("SHA-512").digest(bytes);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-512", e);
+            throw new IllegalStateException("this JDK does not support SHA-512", e);
         }
     }
 }

@@ -51,7 +51,7 @@ final class SealedOpener implements Opener {
             return Opener.unopened(run, place, Encryption.UNREADABLE);
         } catch (RuntimeException e) {
             // Files that cannot be used, or a fault of ours: in any case what comes behind must not wait for it.
-            LOGGER.warn("a sealed message of {} cannot be checked", run.getSender(), e);
+            LOGGER.warn("cannot verify a sealed message from {}", run.getSender(), e);
             return Opener.unopened(run, place, Encryption.NOT_OPENED);
         }
     }
@@ -144,7 +144,7 @@ final class SealedOpener implements Opener {
                     return Optional.of(
                             ContentKey.of(own.decrypt(wrapped.getWrapped().toByteArray(), info)));
                 } catch (GeneralSecurityException e) {
-                    LOGGER.debug("a sealed message is for another key of {}", name, e);
+                    LOGGER.debug("a sealed message was encrypted for another key of {}", name, e);
                     return Optional.empty();
                 }
             }
@@ -158,7 +158,7 @@ final class SealedOpener implements Opener {
             return Optional.of(
                     ByteString.copyFrom(key.decrypt(sealed.getContent().toByteArray(), associated)));
         } catch (GeneralSecurityException e) {
-            LOGGER.debug("a sealed message of which only the key can be opened", e);
+            LOGGER.debug("unwrapped the key of a sealed message but cannot decrypt its content", e);
             return Optional.empty();
         }
     }

@@ -36,7 +36,7 @@ public final class UserDirectories {
     public Path requireData() {
         return data().orElseThrow(() -> new PeerLinkException(
                 ErrorCode.BAD_IDENTITY,
-                "there is no directory for keys: this user has no home directory, and HOME is not an absolute path",
+                "cannot locate the key directory: the user has no home directory, and HOME is not an absolute path",
                 "Set HOME or XDG_DATA_HOME to an absolute path.",
                 false));
     }

@@ -28,7 +28,7 @@ public record Fingerprint(ByteString bytes) {
         try {
             return of(certificate.getEncoded());
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate in use has no encoding", e);
+            throw new IllegalStateException("cannot encode the certificate", e);
         }
     }
 
@@ -38,7 +38,7 @@ public record Fingerprint(ByteString bytes) {
             return new Fingerprint(
                     ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(encoded)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
+            throw new IllegalStateException("this JDK does not support SHA-256", e);
         }
     }
 
@@ -54,7 +54,7 @@ public record Fingerprint(ByteString bytes) {
         try {
             return of(session.getPeerCertificates()[0]);
         } catch (SSLPeerUnverifiedException e) {
-            throw new IllegalStateException("a router was believed without a certificate", e);
+            throw new IllegalStateException("the router presented no certificate", e);
         }
     }
 

@@ -125,7 +125,7 @@ public final class Identity {
             return new Identity(
                     checkedName(name), pair.getPrivate(), pair.getPublic().getEncoded());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK has no Ed25519", e);
+            throw new IllegalStateException("this JDK does not support Ed25519", e);
         }
     }
 
@@ -151,7 +151,7 @@ public final class Identity {
             signature.update(bytes);
             return signature.sign();
         } catch (GeneralSecurityException e) {
-            throw new PeerLinkException(ErrorCode.BAD_IDENTITY, "the key of " + name + " cannot sign", "", false, e);
+            throw new PeerLinkException(ErrorCode.BAD_IDENTITY, "cannot sign with the key of " + name, "", false, e);
         }
     }
 
@@ -182,8 +182,8 @@ public final class Identity {
         if (!NAME.matcher(name).matches()) {
             throw new PeerLinkException(
                     ErrorCode.BAD_NAME,
-                    "'" + name + "' is not a legal name",
-                    "Use 1 to 64 of a-z 0-9 . _ - and start with a letter or digit.",
+                    "'" + name + "' is not a valid name",
+                    "Use 1 to 64 characters from a-z 0-9 . _ - and start with a letter or digit.",
                     false);
         }
         return name.toLowerCase(Locale.ROOT);

@@ -73,7 +73,7 @@ public final class KnownPeers {
                     ? Optional.empty()
                     : Optional.of(Base64.getDecoder().decode(known.get(known.size() - 1)));
         } catch (IllegalArgumentException e) {
-            throw file.bad("holds no key for " + peer, e);
+            throw file.bad("has an invalid key for " + peer, e);
         }
     }
 

@@ -60,8 +60,8 @@ public final class KnownRouters {
         if (known.isPresent() && !Fingerprint.isText(known.get())) {
             throw new PeerLinkException(
                     ErrorCode.BAD_IDENTITY,
-                    "the line of " + address + " in the list of routers " + file.path() + " is damaged or cut off",
-                    "Remove the line if that router's certificate may be trusted at first sight again.",
+                    "the entry for " + address + " in the list of routers " + file.path() + " is corrupt or truncated",
+                    "Remove the line to trust the next certificate that this router presents.",
                     false);
         }
         return known;

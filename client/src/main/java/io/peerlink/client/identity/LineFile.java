@@ -79,12 +79,12 @@ public final class LineFile {
     public List<String> lines() {
         try {
             if (Files.size(file) > bytesMax) {
-                throw new IOException("it is too large");
+                throw new IOException("the file is too large (limit " + bytesMax + " bytes)");
             }
             UserText text = UserText.decode(Files.readAllBytes(file));
             if (!text.charset().equals(StandardCharsets.UTF_8)) {
                 // New lines are appended in UTF-8.
-                throw new IOException("it is in " + text.charset() + "; save it as UTF-8");
+                throw new IOException("the file is encoded in " + text.charset() + "; save it as UTF-8");
             }
             if (text.malformedLine().isPresent()) {
                 throw new IOException("line " + text.malformedLine().getAsInt() + " " + text.notValid());
@@ -123,7 +123,7 @@ public final class LineFile {
     public List<String> lines(long from, long to) {
         try (FileInputStream in = new FileInputStream(file.toFile())) {
             if (to > bytesMax) {
-                throw new IOException("it is too large");
+                throw new IOException("the file is too large (limit " + bytesMax + " bytes)");
             }
             in.skipNBytes(from);
             return new String(in.readNBytes((int) (to - from)), StandardCharsets.US_ASCII)
@@ -143,7 +143,7 @@ public final class LineFile {
         Path old = beside("old");
         try {
             Files.move(file, old, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-            LOGGER.warn("the list of {} {} cannot be used; it is {} now, and a new one begins", what, file, old);
+            LOGGER.warn("the list of {} {} is unusable; moved it to {} and started a new one", what, file, old);
         } catch (IOException e) {
             throw bad("cannot be moved", e);
         }

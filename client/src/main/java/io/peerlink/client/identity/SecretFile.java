@@ -49,7 +49,8 @@ public final class SecretFile {
     public static String read(Path file) {
         try {
             if (posix(file) && !Collections.disjoint(Files.getPosixFilePermissions(file), OTHERS)) {
-                throw bad("the key file " + file + " can be read or written by others", "chmod 600 " + file, null);
+                throw bad(
+                        "the key file " + file + " is readable or writable by other users", "chmod 600 " + file, null);
             }
             UserText text = UserText.decode(Files.readAllBytes(file));
             if (text.malformedLine().isPresent()) {
@@ -57,7 +58,7 @@ public final class SecretFile {
             }
             return text.normalized();
         } catch (NoSuchFileException e) {
-            throw bad("there is no key file " + file, "Register the name on this machine, or copy its key here.", e);
+            throw bad("key file not found: " + file, "Register the name on this machine, or copy its key here.", e);
         } catch (IOException e) {
             throw bad("the key file " + file + " cannot be read: " + e.getMessage(), "", e);
         }
@@ -65,7 +66,7 @@ public final class SecretFile {
 
     /** Returns the exception for a corrupt key file. */
     public static PeerLinkException damaged(Path file, Exception cause) {
-        return bad("the key file " + file + " is damaged", "Restore it from a backup.", cause);
+        return bad("the key file " + file + " is corrupt", "Restore it from a backup.", cause);
     }
 
     /**
@@ -74,7 +75,7 @@ public final class SecretFile {
      * @throws PeerLinkException BAD_IDENTITY if it cannot be written
      */
     public static void writeIfAbsent(Path file, String text) {
-        Path directory = Objects.requireNonNull(file.getParent(), "a key file lies in a directory");
+        Path directory = Objects.requireNonNull(file.getParent(), "a key file must have a parent directory");
         try {
             createDirectory(directory);
             Path temporary = directory.resolve("." + file.getFileName() + "."
@@ -100,7 +101,7 @@ public final class SecretFile {
      * @throws PeerLinkException BAD_IDENTITY if the directory cannot be read
      */
     public static List<Path> others(Path file, Pattern names) {
-        Path directory = Objects.requireNonNull(file.getParent(), "a key file lies in a directory");
+        Path directory = Objects.requireNonNull(file.getParent(), "a key file must have a parent directory");
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(other -> !other.equals(file)
                             && names.matcher(String.valueOf(other.getFileName()))
@@ -117,8 +118,8 @@ public final class SecretFile {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             // The new place first: after a power cut the key may be in both, but not in none.
-            sync(Objects.requireNonNull(to.getParent(), "a key file lies in a directory"));
-            sync(Objects.requireNonNull(from.getParent(), "a key file lies in a directory"));
+            sync(Objects.requireNonNull(to.getParent(), "a key file must have a parent directory"));
+            sync(Objects.requireNonNull(from.getParent(), "a key file must have a parent directory"));
         } catch (IOException e) {
             throw bad("the key file " + from + " cannot be moved to " + to + ": " + e.getMessage(), "", e);
         }

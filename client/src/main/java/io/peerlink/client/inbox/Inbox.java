@@ -86,7 +86,7 @@ public final class Inbox {
     /** Starts receiving into {@code messages}. Once. */
     public synchronized void subscribe(SubscribeOptions how, MessageHandler messages) {
         if (handler != null) {
-            throw new IllegalStateException("this client has subscribed before");
+            throw new IllegalStateException("this client has already subscribed");
         }
         options = how;
         handler = messages;
@@ -393,7 +393,7 @@ public final class Inbox {
             try {
                 message = new InboxMessage(this, entry, entry.opened(settings.opener()));
             } catch (Throwable e) {
-                report("a message cannot be opened", e);
+                report("cannot decrypt a message", e);
                 return false;
             }
             try {
@@ -523,7 +523,7 @@ public final class Inbox {
             failure.accept(settings.errors());
         } catch (Throwable e) {
             // Whatever it throws, the messages behind this one must come.
-            LOGGER.warn("an error listener threw", e);
+            LOGGER.warn("an error listener threw an exception", e);
         }
     }
 }

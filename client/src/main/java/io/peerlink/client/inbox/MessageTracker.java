@@ -190,7 +190,7 @@ final class MessageTracker implements DeliveryTracker {
             case EXPIRED ->
                 future.completeExceptionally(new PeerLinkException(
                         ErrorCode.MESSAGE_EXPIRED,
-                        "the message expired before " + receipt.peer() + " got it",
+                        "the message expired before " + receipt.peer() + " received it",
                         "",
                         false));
         }

@@ -78,7 +78,10 @@ public final class ReceiptBook {
         }
         if (dropped != null) {
             dropped.end(new PeerLinkException(
-                    ErrorCode.OUTCOME_UNKNOWN, "too many messages are tracked", "Ask for its status.", true));
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    "tracker evicted: too many tracked messages (limit " + TRACKERS_MAX + ")",
+                    "Query the message with PeerLinkClient.status.",
+                    true));
         }
         return tracker;
     }
@@ -123,14 +126,14 @@ public final class ReceiptBook {
             try {
                 listener.onReceipt(receipt);
             } catch (Throwable e) {
-                failed.accept("a receipt listener threw", e);
+                failed.accept("a receipt listener threw an exception", e);
             }
         }
         for (MessageTracker tracker : concerned) {
             try {
                 tracker.apply(receipt);
             } catch (Throwable e) {
-                failed.accept("a tracker's listener threw", e);
+                failed.accept("a delivery tracker's listener threw an exception", e);
             }
         }
     }

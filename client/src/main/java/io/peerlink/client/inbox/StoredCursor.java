@@ -56,7 +56,7 @@ final class StoredCursor {
         try {
             cursor = from.loadPosition(cluster, peer);
         } catch (Throwable e) {
-            failed.accept("the stored cursor cannot be read", e);
+            failed.accept("cannot load the stored cursor", e);
         }
         synchronized (this) {
             found = cursor.inboxSequence();
@@ -93,7 +93,7 @@ final class StoredCursor {
                 }
             }
         } catch (Throwable e) {
-            failed.accept("the cursor cannot be stored", e);
+            failed.accept("cannot save the cursor", e);
         }
     }
 }

@@ -101,7 +101,7 @@ public final class TrackerPoller {
                 tracker.failOpen(error);
             }
         } catch (RuntimeException e) {
-            LOGGER.warn("a tracker's listener threw", e);
+            LOGGER.warn("a delivery tracker's listener threw an exception", e);
         } finally {
             schedule(tracker, poll.delayMillis());
         }

@@ -71,7 +71,7 @@ public final class Outbox {
                 admit(request);
                 return true;
             }
-            refusal = closed != null ? closed : PendingRequest.full();
+            refusal = closed != null ? closed : PendingRequest.full(window);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             refusal = PendingRequest.interrupted(e);
@@ -104,7 +104,7 @@ public final class Outbox {
                 }
                 return;
             }
-            refusal = closed != null ? closed : PendingRequest.full();
+            refusal = closed != null ? closed : PendingRequest.full(window);
         } finally {
             lock.unlock();
         }
@@ -219,7 +219,7 @@ public final class Outbox {
     public void startIncarnation() {
         fail(
                 takeSent(sent.size()),
-                PendingRequest.unknown("the routers forgot this session before they told the outcome"));
+                PendingRequest.unknown("the routers discarded this session before the outcome arrived"));
         lowest = 1;
         onStream = 0;
     }
@@ -354,7 +354,7 @@ public final class Outbox {
         if (!overdue.isEmpty()) {
             fail(
                     overdue,
-                    PendingRequest.unknown("no outcome within the request time-out; it may still be carried out"));
+                    PendingRequest.unknown("no outcome within the request timeout; the request may still be applied"));
         }
     }
 

@@ -61,8 +61,8 @@ public abstract sealed class PendingRequest {
     public static PeerLinkException tooLarge(int size, int bytesMax) {
         return new PeerLinkException(
                 ErrorCode.BODY_TOO_LARGE,
-                "the body has " + size + " bytes, the limit is " + bytesMax,
-                "Split it, or send where to find it.",
+                "the body is too large: " + size + " bytes (limit " + bytesMax + "; limits.body-bytes)",
+                "Split the message, or send a link to the data.",
                 false);
     }
 
@@ -70,36 +70,38 @@ public abstract sealed class PendingRequest {
     public static PeerLinkException badName() {
         return new PeerLinkException(
                 ErrorCode.BAD_NAME,
-                "not a legal name",
-                "1 to 64 characters a-z 0-9 . _ -, the first a letter or digit",
+                "the name is too long (limit 64 characters)",
+                "Use 1 to 64 characters from a-z 0-9 . _ - and start with a letter or digit.",
                 false);
     }
 
     /** Why one was not taken. */
-    static PeerLinkException full() {
+    static PeerLinkException full(SendWindow window) {
         return new PeerLinkException(
                 ErrorCode.WINDOW_FULL,
-                "not sent: as many requests as allowed have no outcome",
-                "Wait for outcomes.",
+                "not sent: the send window is full (limits: " + window.requestsMax()
+                        + " requests, ClientBuilder.maxInFlight; " + window.bytesMax()
+                        + " bytes, ClientBuilder.maxBufferedBytes)",
+                "Wait for earlier requests to complete, or raise the limits.",
                 true);
     }
 
     /** Why one was not taken whose caller was interrupted. */
     static PeerLinkException interrupted(InterruptedException e) {
         return new PeerLinkException(
-                ErrorCode.INTERRUPTED, "interrupted while waiting for room; nothing was sent", "", true, e);
+                ErrorCode.INTERRUPTED, "interrupted while waiting for the send window; nothing was sent", "", true, e);
     }
 
     /** What one ends with that never went out. */
     static PeerLinkException unsent() {
         return new PeerLinkException(
-                ErrorCode.UNAVAILABLE, "not sent within the request time-out", "Try again later.", true);
+                ErrorCode.UNAVAILABLE, "not sent within the request timeout", "Try again later.", true);
     }
 
     /** What one ends with that went out. */
     static PeerLinkException unknown(String why) {
         return new PeerLinkException(
-                ErrorCode.OUTCOME_UNKNOWN, why, "Look into the conversation's history before you send again.", false);
+                ErrorCode.OUTCOME_UNKNOWN, why, "Check the conversation's history before you send again.", false);
     }
 
     /** The routers' words do not tell which name nobody has. */

@@ -48,4 +48,8 @@ final class SendWindow {
     int requestsMax() {
         return requestsMax;
     }
+
+    long bytesMax() {
+        return bytesMax;
+    }
 }

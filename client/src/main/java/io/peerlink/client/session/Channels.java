@@ -49,7 +49,7 @@ public final class Channels {
             return trusting.apply(GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK))
                     .build();
         } catch (SSLException e) {
-            throw new IllegalStateException("this Java cannot speak TLS", e);
+            throw new IllegalStateException("cannot initialise TLS in this JDK", e);
         }
     }
 

@@ -23,14 +23,14 @@ final class ClusterHistory {
     record Progress(long settledSequence, long inboxSequence) {}
 
     static PeerLinkException rolledBack() {
-        return changed("the routers returned to an earlier copy of their data since this client began");
+        return changed("the cluster was rolled back to an earlier copy of its data after this client started");
     }
 
     private static PeerLinkException changed(String message) {
         return new PeerLinkException(
                 ErrorCode.CLUSTER_CHANGED,
                 message,
-                "Start the client again: what it remembers of its inbox means something else now.",
+                "Restart the client: its inbox position is no longer valid.",
                 false);
     }
 
@@ -38,7 +38,7 @@ final class ClusterHistory {
     Optional<PeerLinkException> contradiction(Attached now, Progress progress) {
         if (last.getEpoch() != 0 && now.getEpoch() != 0 && now.getEpoch() != last.getEpoch()) {
             return Optional.of(
-                    changed("the cluster was restored from a backup, or set up again, since this client began"));
+                    changed("the cluster was restored from a backup or recreated after this client started"));
         }
         boolean regressed;
         if (isDeposedLeader(now)) {

@@ -161,9 +161,9 @@ final class Connection {
             // No memory, or a fault of ours. What was in it comes again on the next stream; here, frames behind it
             // would cover it up.
             close();
-            LOGGER.error("a frame of {} could not be handled", address, e);
+            LOGGER.error("failed to process a frame from {}", address, e);
             events.onEnd(
-                    this, new PeerLinkException(ErrorCode.INTERNAL, "a frame could not be handled: " + e, "", true, e));
+                    this, new PeerLinkException(ErrorCode.INTERNAL, "failed to process a frame: " + e, "", true, e));
             return;
         }
         ClientCallStreamObserver<ClientFrame> requests = stream.requests;

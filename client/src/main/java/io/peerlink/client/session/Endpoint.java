@@ -21,7 +21,7 @@ public record Endpoint(String host, int port) {
     public static Endpoint of(String text) {
         return find(text)
                 .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not host:port with a port from 1 to "
-                        + PORT_MAX + (text.indexOf('_') < 0 ? "" : "; a host name has no underscore")));
+                        + PORT_MAX + (text.indexOf('_') < 0 ? "" : "; a host name cannot contain an underscore")));
     }
 
     /** As {@link #of}; empty if it is none, or has a host that gRPC refuses to call, such as one with an underscore. */

@@ -36,7 +36,7 @@ final class EndpointErrors {
     /** For people. */
     String text() {
         return last.isEmpty()
-                ? "no server answered yet"
+                ? "no server has responded yet"
                 : last.entrySet().stream()
                         .map(entry -> entry.getKey() + ": " + text(entry.getValue()))
                         .collect(Collectors.joining("; "));

@@ -53,7 +53,7 @@ public final class ErrorMapper {
                 new PeerLinkException(
                         ErrorCode.PROTOCOL_VIOLATION,
                         message,
-                        "Is this a PeerLink router's client port?",
+                        "Check that the address is the client port of a PeerLink router.",
                         false,
                         failure);
             case OK,
@@ -86,22 +86,22 @@ public final class ErrorMapper {
             if (cause instanceof CertificateException) {
                 return Optional.of(distrust(
                         ErrorCode.UNTRUSTED_ROUTER,
-                        "its certificate is not trusted: " + message,
-                        "Is this the cluster's CA file, and does the certificate name the host that was called?",
+                        "the router's certificate is not trusted: " + message,
+                        "Check that the CA file belongs to this cluster and that the certificate names this host.",
                         failure));
             }
             if (cause instanceof NotSslRecordException) {
                 return Optional.of(distrust(
                         ErrorCode.TLS_MISMATCH,
-                        "it does not speak TLS",
-                        "Is this a router's client port? Routers without TLS are called without it.",
+                        "the server does not use TLS",
+                        "Check that this is a router's client port. If the router has no TLS, connect without it.",
                         failure));
             }
             if (cause instanceof TlsProbe.TlsOnlyException) {
                 return Optional.of(distrust(
                         ErrorCode.TLS_MISMATCH,
-                        "it speaks TLS only",
-                        "Use TLS: --ca FILE or --tls; in Java ClientBuilder.trust.",
+                        "the server requires TLS",
+                        "Enable TLS with --ca FILE or --tls, or in Java with ClientBuilder.trust.",
                         failure));
             }
         }

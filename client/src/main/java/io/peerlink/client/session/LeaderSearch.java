@@ -200,7 +200,7 @@ final class LeaderSearch implements Connection.Events {
             long since = isAttaching ? candidate.attachNanos : candidate.openedNanos;
             long limit = isAttaching ? attachLimit : connectLimit;
             if (now - since > limit) {
-                setbacks.note(candidate.connection.address(), "did not answer in time");
+                setbacks.note(candidate.connection.address(), "timed out");
                 drop(candidate);
                 pauses.add(candidate.connection.address());
             }
@@ -266,7 +266,8 @@ final class LeaderSearch implements Connection.Events {
                 drop(candidate);
                 followHint(frame.getGoingAway().getLeaderAddress());
             }
-            case OUTCOMES, DELIVERIES, PONG, KIND_NOT_SET -> LOGGER.debug("early frame {}", frame.getKindCase());
+            case OUTCOMES, DELIVERIES, PONG, KIND_NOT_SET ->
+                LOGGER.debug("ignoring frame {} before attach", frame.getKindCase());
         }
     }
 
@@ -282,9 +283,9 @@ final class LeaderSearch implements Connection.Events {
             }
             refuse(new PeerLinkException(
                     ErrorCode.CLUSTER_CHANGED,
-                    address + " belongs to cluster " + challenge.getClusterId() + ", this client began with "
-                            + clusterId,
-                    "If the cluster was set up anew, start the client again.",
+                    address + " belongs to cluster " + challenge.getClusterId()
+                            + ", but this client first connected to " + clusterId,
+                    "If the cluster was recreated, restart the client.",
                     false));
             return;
         }
@@ -329,7 +330,7 @@ final class LeaderSearch implements Connection.Events {
             return;
         }
         if (history.isDeposedLeader(attached)) {
-            setbacks.note(candidate.connection.address(), "is a leader of the past");
+            setbacks.note(candidate.connection.address(), "is a deposed leader");
             drop(candidate);
             reserve().ifPresent(this::attach);
             return;

@@ -196,7 +196,7 @@ final class LiveStream implements Connection.Events {
             }
             case PROBE -> doubtfulNow = true;
             case LEAVE -> {
-                lose(new PeerLinkException(ErrorCode.UNAVAILABLE, "the leader is silent", "", true), "");
+                lose(new PeerLinkException(ErrorCode.UNAVAILABLE, "the leader stopped responding", "", true), "");
                 return;
             }
         }
@@ -232,7 +232,7 @@ final class LiveStream implements Connection.Events {
                 if (inbox.receive(frame.getDeliveries())) {
                     flushConfirmations(nanoTime.getAsLong(), false);
                 } else {
-                    violated("deliveries that cannot be");
+                    violated("the router sent invalid deliveries");
                 }
             }
             case ERROR -> {
@@ -249,7 +249,7 @@ final class LiveStream implements Connection.Events {
                 lose(
                         new PeerLinkException(
                                 ErrorCode.SHUTTING_DOWN,
-                                "the router is going away: "
+                                "the router is closing the session: "
                                         + frame.getGoingAway().getReason(),
                                 "",
                                 true),
@@ -265,10 +265,7 @@ final class LiveStream implements Connection.Events {
             outbox.forgetConfirmations();
             lose(
                     new PeerLinkException(
-                            ErrorCode.UNAVAILABLE,
-                            "the stored cursor belongs to another history of the cluster",
-                            "",
-                            true),
+                            ErrorCode.UNAVAILABLE, "the stored cursor predates a rollback of the cluster", "", true),
                     connection.address());
         } else {
             lose(ClusterHistory.rolledBack(), "");

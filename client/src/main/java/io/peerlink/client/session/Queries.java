@@ -159,7 +159,8 @@ public final class Queries {
                 nanoTime.getAsLong() + settings.requestTimeout().toNanos(),
                 completeOn);
         if (open.size() >= OPEN_MAX) {
-            query.fail(new PeerLinkException(ErrorCode.WINDOW_FULL, "too many queries are open", "", true));
+            query.fail(new PeerLinkException(
+                    ErrorCode.WINDOW_FULL, "too many concurrent queries (limit " + OPEN_MAX + ")", "", true));
             return query.future;
         }
         open.add(query);
@@ -201,7 +202,7 @@ public final class Queries {
         private final Executor completeOn;
         private final CompletableFuture<R> future = new CompletableFuture<>();
         private PeerLinkException lastError = new PeerLinkException(
-                ErrorCode.UNAVAILABLE, "no leader answered within the request time-out", "Try again later.", true);
+                ErrorCode.UNAVAILABLE, "no leader responded within the request timeout", "Try again later.", true);
         private boolean underWay;
         private boolean sent;
 
@@ -253,7 +254,7 @@ public final class Queries {
                 return;
             }
             lastError = failure == null
-                    ? new PeerLinkException(ErrorCode.INTERNAL, "an empty answer", "", true)
+                    ? new PeerLinkException(ErrorCode.INTERNAL, "the router returned an empty response", "", true)
                     : ErrorMapper.of(failure);
             if (RETRIED.contains(lastError.code())) {
                 thread.schedule(RETRY_NANOS, this::attempt);
@@ -269,8 +270,8 @@ public final class Queries {
                     sent && changes
                             ? new PeerLinkException(
                                     ErrorCode.OUTCOME_UNKNOWN,
-                                    "no answer came: " + error.getMessage(),
-                                    "Whichever key attaches counts.",
+                                    "no response to the key rotation: " + error.getMessage(),
+                                    "Keep both keys and use the one that attaches.",
                                     false,
                                     error)
                             : error);

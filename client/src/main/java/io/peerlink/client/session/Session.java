@@ -261,7 +261,10 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         if (state instanceof SessionState.Live live && live.stream().isDoubtful()) {
             live.stream().connection().close();
             lost(new PeerLinkException(
-                    ErrorCode.UNAVAILABLE, "the leader is silent and " + address + " answers in its place", "", true));
+                    ErrorCode.UNAVAILABLE,
+                    "the leader stopped responding and " + address + " has taken over",
+                    "",
+                    true));
             return true;
         }
         return false;
@@ -279,7 +282,10 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
 
     @Override
     public void onIncarnationForgotten() {
-        LOGGER.warn("{}: its incarnation {} was forgotten", settings.identity().name(), incarnation);
+        LOGGER.warn(
+                "{}: the routers no longer know incarnation {}; starting a new one",
+                settings.identity().name(),
+                incarnation);
         incarnation = 0;
     }
 

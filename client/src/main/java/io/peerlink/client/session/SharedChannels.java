@@ -137,7 +137,7 @@ final class SharedChannels {
 
         @Override
         public boolean awaitTermination(long timeout, TimeUnit unit) {
-            throw new UnsupportedOperationException("sessions do not wait");
+            throw new UnsupportedOperationException("awaitTermination is not supported on a shared channel");
         }
 
         @Override

@@ -43,14 +43,14 @@ final class TofuTrustManager extends X509ExtendedTrustManager {
         String expected = known.fingerprint(address).orElse("");
         if (expected.isEmpty()) {
             expected = known.remember(address, shown);
-            LOGGER.warn("{} was never seen before; from now on it must show certificate {}", address, shown);
+            LOGGER.warn("first connection to {}; pinned its certificate {}", address, shown);
         }
         if (!shown.equals(expected)) {
             throw new UntrustedRouterException(
-                    "it showed certificate " + shown + ", and when it was seen first " + expected,
-                    "If the router got a new certificate, compare it (openssl x509 -fingerprint -sha256 -in FILE) and remove"
-                            + " the line of " + address + " from " + known.file()
-                            + ". If not, somebody stands between.");
+                    "the router presented certificate " + shown + ", but the pinned certificate is " + expected,
+                    "If the router has a new certificate, verify it (openssl x509 -fingerprint -sha256 -in FILE)"
+                            + " and remove the line for " + address + " from " + known.file()
+                            + ". Otherwise the connection may be intercepted.");
         }
     }
 
@@ -89,7 +89,7 @@ final class TofuTrustManager extends X509ExtendedTrustManager {
     }
 
     private static CertificateException noClients() {
-        return new CertificateException("nobody connects to a client");
+        return new CertificateException("this trust manager does not verify client certificates");
     }
 
     @Override

@@ -367,7 +367,7 @@ final class SealingTest {
                 .hasSize(32);
         Files.writeString(file, "{}");
         assertThatThrownBy(() -> EncryptionKey.loadOrCreate(alice.directory, alice.identity))
-                .hasMessageContaining("damaged");
+                .hasMessageContaining("corrupt");
     }
 
     @Test

@@ -75,7 +75,7 @@ class KnownRoutersTest {
                 assertThatThrownBy(() -> known.fingerprint("a:1"))
                         .isInstanceOfSatisfying(PeerLinkException.class, e -> {
                             assertThat(e.code()).isEqualTo(ErrorCode.BAD_IDENTITY);
-                            assertThat(e).hasMessageContaining("a:1").hasMessageContaining("cut off");
+                            assertThat(e).hasMessageContaining("a:1").hasMessageContaining("truncated");
                             assertThat(e.hint()).contains("Remove the line");
                         });
             }

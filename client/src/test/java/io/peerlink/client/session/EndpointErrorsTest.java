@@ -12,7 +12,7 @@ final class EndpointErrorsTest {
 
     @Test
     void eachRoutersLastWordIsTold() {
-        assertThat(setbacks.text()).isEqualTo("no server answered yet");
+        assertThat(setbacks.text()).isEqualTo("no server has responded yet");
         setbacks.note("b:1", "refused");
         nanos.set(TimeUnit.SECONDS.toNanos(28));
         setbacks.note("a:1", "busy");

@@ -43,7 +43,7 @@ final class EndpointTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PeerLinkClient.builder().servers("localhost:7401", text))
                 .withMessage("'" + text + "' is not host:port with a port from 1 to 65535"
-                        + (text.equals("router_1:7401") ? "; a host name has no underscore" : ""));
+                        + (text.equals("router_1:7401") ? "; a host name cannot contain an underscore" : ""));
         assertThatIllegalArgumentException().isThrownBy(() -> new ClusterAdmin(List.of(text), Duration.ofSeconds(1)));
     }
 }

@@ -132,15 +132,14 @@ final class EncryptionIT {
             Identity other = Identity.generate("max");
             new KnownPeers(data.resolve("i/peerlink/known_peers")).accept("max", other.publicKey());
             max.type("SEND_MSG ida still me", "Sent", "Delivered to ida");
-            ida.awaitLine(
-                    "max [sealed, not opened] : KEY_CHANGED the key of max is not the one remembered here; compare: "
-                            + "peerlink keys show max");
+            ida.awaitLine("max [sealed, not opened] : KEY_CHANGED the key of max differs from the pinned key; "
+                    + "verify it with: peerlink keys show max");
             String fingerprint = fingerprint(Identity.load(data.resolve("m/peerlink"), "max"));
             ida.type("ENCRYPT on", "Encryption is on");
             ida.type(
                     "SEND_MSG max who are you",
-                    "error: PEER_KEY_CHANGED the key of max is not the one remembered here; it is " + fingerprint
-                            + " now (line 3)");
+                    "error: PEER_KEY_CHANGED the key of max differs from the pinned key; it is now " + fingerprint
+                            + " (line 3)");
             ida.type("KEYS max", "fingerprint " + fingerprint, "remembered another key: " + fingerprint(other));
             ida.type("ACCEPT_KEY max " + fingerprint, "Accepted the key of max " + fingerprint);
             ida.type("SEND_MSG max good", "Sent", "Delivered to max");

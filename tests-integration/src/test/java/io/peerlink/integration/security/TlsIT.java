@@ -142,7 +142,7 @@ final class TlsIT {
         String leader = CLUSTER.leader().clientAddress();
         try (ShellProcess shell = ShellProcess.start(List.of(leader), data, "--tls", "--id", "pin", "register")) {
             assertThat(shell.end()).as(String.join("\n", shell.errors())).isZero();
-            assertThat(shell.errors()).anyMatch(line -> line.startsWith("note: " + leader + " was never seen before"));
+            assertThat(shell.errors()).anyMatch(line -> line.startsWith("note: first connection to " + leader));
         }
         String seen = new KnownRouters(file).fingerprint(leader).orElseThrow();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -166,7 +166,7 @@ final class TlsIT {
         try (ShellProcess shell = ShellProcess.start(List.of(leader), data, "--id", "pin", "send", "pin", "hi")) {
             assertThat(shell.end()).isNotZero();
             assertThat(String.join("\n", shell.errors()))
-                    .contains("error: BAD_IDENTITY the line of " + leader, "damaged or cut off", file.toString());
+                    .contains("error: BAD_IDENTITY the entry for " + leader, "corrupt or truncated", file.toString());
         }
     }
 

@@ -114,14 +114,14 @@ final class FailoverBench {
                 Pacer pacer = new Pacer(plan.rate, due -> send(sender, due))) {
             receiver.subscribe(message -> ledger.presented(numberOf(message.text())));
             Polling.until(
-                    "the warm-up",
+                    "the warm-up to finish",
                     PATIENCE.plus(plan.warmUp),
                     () -> ledger.acknowledgedCount() >= plan.rate * plan.warmUp.toMillis() / 1_000);
             acknowledgements.open();
             List<Round> rounds = rounds(disk, progress);
             acknowledgements.close();
             heldBack.addAndGet(pacer.stop());
-            await("an outcome of every send", () -> unsettled.get() == 0);
+            await("all sends to complete", () -> unsettled.get() == 0);
             Polling.atMost(PATIENCE, () -> ledger.presentedCount() >= ledger.acknowledgedCount());
             return result(rounds);
         }
@@ -183,9 +183,9 @@ final class FailoverBench {
     }
 
     private Round round(DiskWatch disk) throws InterruptedException, IOException {
-        await("three routers in step", this::inStep);
+        await("all three routers to be in sync", this::inStep);
         int before = ledger.acknowledgedCount();
-        await("a second of acknowledgements", () -> ledger.acknowledgedCount() >= before + plan.rate);
+        await("one second of acknowledgements", () -> ledger.acknowledgedCount() >= before + plan.rate);
         LocalRouter leader = cluster.awaitLeader(PATIENCE);
         int first = ledger.acknowledgedCount() - 1;
         long began = System.nanoTime();

@@ -36,13 +36,13 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink bench failover}. */
 @Command(
         name = "failover",
-        header = "How long acknowledgements stay away when the leader is taken away.",
+        header = "Measure the pause in acknowledgements when the leader fails.",
         description = {
-            "Starts three routers of its own, sends at a fixed rate and takes leader after leader away. Reports the longest",
-            "time between two acknowledgements around each, and how long sends took over all that time. Exits with 1 if anything",
-            "acknowledged was lost, doubled or out of order, or if a send failed. All routers share one disk: beside each gap",
-            "stands the longest time that the disk took for one block meanwhile, so that a disk that stood still is told from a",
-            "router that did."
+            "Starts a temporary three-router cluster, sends at a fixed rate and repeatedly disrupts the leader.",
+            "Reports the longest gap between two acknowledgements in each round, and the send latency over the whole",
+            "run. All routers share one disk, so each gap is shown with the slowest fsync of that round, to",
+            "distinguish disk stalls from router stalls. Exits with 1 if a send failed or an acknowledged message was",
+            "lost, duplicated or reordered."
         })
 public final class FailoverCommand implements Callable<Integer> {
     private static final int RATE_MAX = 20_000;
@@ -54,14 +54,14 @@ public final class FailoverCommand implements Callable<Integer> {
             names = "--kills",
             paramLabel = "N",
             defaultValue = "20",
-            description = "how often (default: ${DEFAULT-VALUE})")
+            description = "number of rounds (default: ${DEFAULT-VALUE})")
     private int kills;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
             defaultValue = "500",
-            description = "sends a second (default: ${DEFAULT-VALUE})")
+            description = "sends per second (default: ${DEFAULT-VALUE})")
     private int rate;
 
     @Option(
@@ -75,42 +75,42 @@ public final class FailoverCommand implements Callable<Integer> {
             names = "--fault",
             paramLabel = "FAULT",
             defaultValue = "kill",
-            description = "what happens to the leader: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+            description = "fault to inject: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
     private Disruption fault = Disruption.KILL;
 
     @Option(
             names = "--warmup",
             paramLabel = "TIME",
             defaultValue = "10s",
-            description = "undisturbed sending before the first, up to 1h (default: ${DEFAULT-VALUE})")
+            description = "warm-up before the first round, up to 1h (default: ${DEFAULT-VALUE})")
     private Duration warmUp = Duration.ofSeconds(10);
 
     @Option(
             names = "--duration",
             paramLabel = "TIME",
             defaultValue = "1d",
-            description = "after this no further leader is taken away, however few it were (default: ${DEFAULT-VALUE})")
+            description = "start no new round after this time (default: ${DEFAULT-VALUE})")
     private Duration duration = Duration.ofDays(1);
 
-    @Option(names = "--json", description = "the last line is one JSON object")
+    @Option(names = "--json", description = "print the results as a JSON object on the last line")
     private boolean json;
 
-    @Option(names = "--csv", description = "the last line is the figures, the line before their names")
+    @Option(names = "--csv", description = "print the results as CSV (header and values) on the last two lines")
     private boolean csv;
 
-    @Option(names = "--no-progress", description = "no line for each round on standard error")
+    @Option(names = "--no-progress", description = "do not print each round on standard error")
     private boolean quiet;
 
     @Option(
             names = "--compare",
             paramLabel = "FILE",
-            description = "an earlier --json line: prints this run's figures as multiples of it")
+            description = "compare the results with the --json output of an earlier run")
     private @Nullable Path compare;
 
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description = "draws latency over percentiles and the rate over time: FILE.svg or FILE.png")
+            description = "plot latency percentiles and throughput to FILE.svg or FILE.png")
     private @Nullable Path plot;
 
     @Option(names = "--keep", description = "keep the temporary directory with data and logs")

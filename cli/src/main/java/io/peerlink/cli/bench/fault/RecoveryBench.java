@@ -96,7 +96,7 @@ final class RecoveryBench {
     private void replace(LocalRouter gone, LocalRouter successor) throws InterruptedException {
         successor.join();
         Polling.until(
-                "an answer of " + successor.id(),
+                "a response from " + successor.id(),
                 PATIENCE,
                 () -> cluster.info(successor, false).isPresent());
         admin().replace(
@@ -118,7 +118,7 @@ final class RecoveryBench {
 
     private RouterInfo info(LocalRouter router) {
         return cluster.info(router, false)
-                .orElseThrow(() -> new CliException(ExitCode.FAILED, "STUCK", router.id() + " does not answer", ""));
+                .orElseThrow(() -> new CliException(ExitCode.FAILED, "STUCK", router.id() + " does not respond", ""));
     }
 
     private long committed() {
@@ -128,7 +128,7 @@ final class RecoveryBench {
     private void awaitInStep(LocalRouter router) throws InterruptedException {
         long committed = committed();
         Polling.until(
-                router.id() + " in step",
+                router.id() + " to catch up",
                 PATIENCE,
                 () -> cluster.info(router, false)
                         .map(info -> info.log().applied() >= committed)

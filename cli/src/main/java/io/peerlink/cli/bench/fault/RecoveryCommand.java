@@ -22,12 +22,12 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink bench recovery}. */
 @Command(
         name = "recovery",
-        header = "How long a router takes to be back in step, by size of the state.",
+        header = "Measure how long a router takes to recover, by state size.",
         description = {
-            "For each size: starts three routers of its own, fills them with messages, and takes a follower away three times:",
-            "killed and started again; killed and away until the log that it would need is dropped; its disk lost and itself",
-            "replaced by a new router. Reports the time from the start of its process until it has applied what the leader has",
-            "committed."
+            "For each size, starts a temporary three-router cluster, fills it with messages and recovers a follower",
+            "three times: after a kill and restart; after an outage that outlasts the retained log; and by replacing",
+            "it with a new router, as after a disk loss. Reports the time from process start until the router has",
+            "applied everything that the leader has committed."
         })
 public final class RecoveryCommand implements Callable<Integer> {
     private static final int MEGABYTES_MAX = 4_000;
@@ -37,10 +37,10 @@ public final class RecoveryCommand implements Callable<Integer> {
             paramLabel = "N",
             split = ",",
             defaultValue = "10,100",
-            description = "sizes of the state, in bytes of messages (default: ${DEFAULT-VALUE})")
+            description = "state sizes, in megabytes of messages (default: ${DEFAULT-VALUE})")
     private List<Integer> megabytes = List.of();
 
-    @Option(names = "--json", description = "the last line is one JSON object")
+    @Option(names = "--json", description = "print the results as a JSON object on the last line")
     private boolean json;
 
     @Spec

@@ -5,10 +5,11 @@ import picocli.CommandLine.Command;
 /** {@code peerlink bench deliver}. */
 @Command(
         name = "deliver",
-        header = "How long a message takes to its receiver, and how many arrive a second.",
+        header = "Measure end-to-end delivery latency and throughput.",
         description = {
-            "Starts three routers of its own, unless --servers names some. Each sender has a receiver that reads along and",
-            "confirms each message. Times run from the send, or from when it was due at a fixed --rate."
+            "Starts a temporary three-router cluster unless --servers is given. Each sender has one receiver, which",
+            "acknowledges every message during the run. Latency is measured from the send or, with a fixed --rate,",
+            "from its scheduled time."
         })
 public final class DeliverCommand extends LoadCommand {
     DeliverCommand() {

@@ -8,24 +8,24 @@ import picocli.CommandLine.Option;
 /** {@code peerlink bench fanout}. */
 @Command(
         name = "fanout",
-        header = "How many deliveries a second a group gets.",
+        header = "Measure delivery throughput to a group.",
         description = {
-            "Starts three routers of its own, unless --servers names some. One sender writes to a group whose members read along",
-            "and confirm each message. A delivery is one message at one member."
+            "Starts a temporary three-router cluster unless --servers is given. One sender writes to a group whose",
+            "members acknowledge every message during the run. A delivery is one message to one member."
         })
 public final class FanoutCommand extends LoadCommand {
     @Option(
             names = "--members",
             paramLabel = "N",
             defaultValue = "10",
-            description = "members beside the sender (default: ${DEFAULT-VALUE})")
+            description = "connected members besides the sender (default: ${DEFAULT-VALUE})")
     private int members;
 
     @Option(
             names = "--away",
             paramLabel = "N",
             defaultValue = "0",
-            description = "further members that joined and are not connected (default: ${DEFAULT-VALUE})")
+            description = "additional members that stay offline (default: ${DEFAULT-VALUE})")
     private int away;
 
     FanoutCommand() {
@@ -35,7 +35,7 @@ public final class FanoutCommand extends LoadCommand {
     @Override
     int receivers(int sending) {
         if (sending != 1) {
-            throw new CliException(ExitCode.USAGE, "USAGE", "a group run has one sender; leave out --senders", "");
+            throw new CliException(ExitCode.USAGE, "USAGE", "bench fanout uses one sender; omit --senders", "");
         }
         return members;
     }

@@ -151,7 +151,10 @@ public final class Figures {
             throw new CliException(ExitCode.USAGE, "USAGE", "cannot read " + file + ": " + e.getMessage(), "");
         }
         throw new CliException(
-                ExitCode.USAGE, "USAGE", "the last line of " + file + " is no result", "write one with --json");
+                ExitCode.USAGE,
+                "USAGE",
+                "the last line of " + file + " is not a benchmark result",
+                "create one with --json");
     }
 
     /** Prints what both have, with the ratio of now to earlier, and in what the two loads differ. */

@@ -123,9 +123,7 @@ public final class LoadBench implements AutoCloseable {
         }
         senders.forEach(LoadSender::stop);
         Polling.until(
-                "an outcome of every send",
-                PATIENCE,
-                () -> senders.stream().allMatch(sender -> sender.unsettled() == 0));
+                "all sends to complete", PATIENCE, () -> senders.stream().allMatch(sender -> sender.unsettled() == 0));
         return result(awaitDeliveries(), since(before, after));
     }
 
@@ -173,7 +171,7 @@ public final class LoadBench implements AutoCloseable {
             }
             several.shutdown();
             Polling.until(
-                    "all members that are to be away",
+                    "the offline members to join",
                     PATIENCE.plusMillis((long) AWAY_MS_MAX * plan.away()),
                     several::isTerminated);
             if (joinedAway.get() < plan.away()) {

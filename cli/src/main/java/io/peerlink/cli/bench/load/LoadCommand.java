@@ -33,25 +33,25 @@ abstract class LoadCommand implements Callable<Integer> {
             names = "--senders",
             paramLabel = "N",
             defaultValue = "1",
-            description = "sessions that send (default: ${DEFAULT-VALUE})")
+            description = "number of sending sessions (default: ${DEFAULT-VALUE})")
     private int senders;
 
     @Option(
             names = "--clients",
             paramLabel = "N",
             defaultValue = "0",
-            description = "further peers that are connected and do nothing (default: ${DEFAULT-VALUE})")
+            description = "additional idle peers (default: ${DEFAULT-VALUE})")
     private int clients;
 
     @Option(
             names = "--own-connections",
-            description = "each client has a connection of its own, as if it ran by itself; else up to 50 share one")
+            description = "give each client a dedicated connection (default: up to 50 share one)")
     private boolean ownConnections;
 
     @Option(
             names = "--in-flight",
             paramLabel = "N",
-            description = "sends of each sender without an outcome (default: 1 for latency, else 1000)")
+            description = "sends in flight per sender (default: 1 for latency, otherwise 1000)")
     private @Nullable Integer inFlight;
 
     @Option(
@@ -65,42 +65,42 @@ abstract class LoadCommand implements Callable<Integer> {
             names = "--rate",
             paramLabel = "N",
             defaultValue = "0",
-            description = "sends a second of all senders together; 0: as many as --in-flight lets through (default: 0)")
+            description = "total sends per second; 0 means limited only by --in-flight (default: 0)")
     private int rate;
 
     @Option(
             names = "--duration",
             paramLabel = "TIME",
             defaultValue = "20s",
-            description = "how long is measured (default: ${DEFAULT-VALUE})")
+            description = "measurement time (default: ${DEFAULT-VALUE})")
     private Duration duration = Duration.ofSeconds(20);
 
     @Option(
             names = "--warmup",
             paramLabel = "TIME",
             defaultValue = "10s",
-            description = "load before that (default: ${DEFAULT-VALUE})")
+            description = "warm-up before the measurement (default: ${DEFAULT-VALUE})")
     private Duration warmUp = Duration.ofSeconds(10);
 
-    @Option(names = "--json", description = "the last line is one JSON object")
+    @Option(names = "--json", description = "print the results as a JSON object on the last line")
     private boolean json;
 
-    @Option(names = "--csv", description = "the last line is the figures, the line before their names")
+    @Option(names = "--csv", description = "print the results as CSV (header and values) on the last two lines")
     private boolean csv;
 
-    @Option(names = "--no-progress", description = "no bar, and no line for each second, on standard error")
+    @Option(names = "--no-progress", description = "do not show progress on standard error")
     private boolean quiet;
 
     @Option(
             names = "--compare",
             paramLabel = "FILE",
-            description = "an earlier --json line: prints this run's figures as multiples of it")
+            description = "compare the results with the --json output of an earlier run")
     private @Nullable Path compare;
 
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description = "draws latency over percentiles and the rate over time: FILE.svg or FILE.png")
+            description = "plot latency percentiles and throughput to FILE.svg or FILE.png")
     private @Nullable Path plot;
 
     @Spec
@@ -194,9 +194,9 @@ abstract class LoadCommand implements Callable<Integer> {
         require(
                 rate == 0 || inFlight == null,
                 "--in-flight",
-                "left out with --rate, which sends whatever is without an outcome");
+                "omitted with --rate, which sends on schedule regardless of the sends in flight");
         require(!duration.isNegative() && duration.toMillis() >= 100, "--duration", "at least 100ms");
-        require(!warmUp.isNegative(), "--warmup", "not negative");
+        require(!warmUp.isNegative(), "--warmup", "zero or more");
         int to = receivers(senders);
         require(to >= 1 && to <= SESSIONS_MAX, "--members", "1 to " + SESSIONS_MAX);
         require(away() >= 0 && away() <= AWAY_MAX, "--away", "0 to " + AWAY_MAX);

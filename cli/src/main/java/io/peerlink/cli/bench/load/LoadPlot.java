@@ -41,7 +41,7 @@ public final class LoadPlot {
             throw new CliException(ExitCode.USAGE, "USAGE", "--plot " + file + " must end in .svg or .png", "");
         }
         if (directory == null || !Files.isWritable(directory)) {
-            throw new CliException(ExitCode.USAGE, "USAGE", "--plot: cannot write in " + directory, "");
+            throw new CliException(ExitCode.USAGE, "USAGE", "--plot: cannot write to " + directory, "");
         }
         System.setProperty("java.awt.headless", "true");
     }

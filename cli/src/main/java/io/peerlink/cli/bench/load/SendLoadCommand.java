@@ -5,10 +5,11 @@ import picocli.CommandLine.Command;
 /** {@code peerlink bench send}. */
 @Command(
         name = "send",
-        header = "How many sends a second are acknowledged.",
+        header = "Measure the throughput of acknowledged sends.",
         description = {
-            "Starts three routers of its own, unless --servers names some. Each sender sends to a peer of its own; that one reads",
-            "when the time is over. Exits with 1 if a send failed, or if anything acknowledged was lost or doubled."
+            "Starts a temporary three-router cluster unless --servers is given. Each sender has one receiver, which",
+            "reads its messages after the run. Exits with 1 if a send failed or an acknowledged message was lost or",
+            "duplicated."
         })
 public final class SendLoadCommand extends LoadCommand {
     SendLoadCommand() {

@@ -63,7 +63,7 @@ public final class BenchCluster implements AutoCloseable {
             made.issue(List.of(HOST), CERTIFICATES_VALID, false);
             return made;
         } catch (GeneralSecurityException e) {
-            throw new IOException("no certificates can be made: " + e.getMessage(), e);
+            throw new IOException("cannot create certificates: " + e.getMessage(), e);
         }
     }
 
@@ -72,7 +72,9 @@ public final class BenchCluster implements AutoCloseable {
         cluster.start();
         cluster.awaitLeader(patience);
         Polling.until(
-                "all three routers", patience, () -> cluster.routers().stream().allMatch(cluster::canElect));
+                "all three routers to be ready",
+                patience,
+                () -> cluster.routers().stream().allMatch(cluster::canElect));
     }
 
     /** How clients tell these routers. */

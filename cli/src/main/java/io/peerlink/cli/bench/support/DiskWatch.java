@@ -79,7 +79,7 @@ public final class DiskWatch implements AutoCloseable {
     public long longestMs(long sinceNanos) throws IOException {
         IOException failed = failure;
         if (failed != null) {
-            throw new IOException("cannot sync on the disk that the routers use", failed);
+            throw new IOException("cannot fsync on the routers' disk", failed);
         }
         synchronized (stalls) {
             return stalls.stream()

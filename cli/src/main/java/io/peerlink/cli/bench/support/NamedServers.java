@@ -32,8 +32,8 @@ public final class NamedServers {
             throw new CliException(
                     ExitCode.USAGE,
                     "USAGE",
-                    spec.name() + " takes routers away, so it starts its own",
-                    "leave --servers out");
+                    spec.name() + " stops routers, so it runs only on its own temporary cluster",
+                    "omit --servers");
         }
     }
 }

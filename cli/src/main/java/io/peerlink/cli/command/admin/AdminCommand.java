@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink admin}. */
 @Command(
         name = "admin",
-        header = "Who may register, and peers that lost their key.",
-        description = "For operators: see peerlink operator. Codes are shown once; routers keep only their hashes.")
+        header = "Manage registration invites and lock compromised peers.",
+        description = "For operators (see peerlink operator). A code is shown only once; routers store only its hash.")
 public final class AdminCommand implements Runnable {
     @Spec
     private @Nullable CommandSpec spec;
@@ -32,17 +32,20 @@ public final class AdminCommand implements Runnable {
         throw new ParameterException(spec().commandLine(), "admin needs a command: invite, invites, revoke or lock");
     }
 
-    @Command(header = "Make a code that lets whoever has it register once.")
+    @Command(header = "Create a single-use registration code.")
     int invite(
-            @Option(names = "--name", paramLabel = "NAME", description = "only this name (default: any that is free)")
+            @Option(
+                            names = "--name",
+                            paramLabel = "NAME",
+                            description = "restrict the code to this name (default: any)")
                     @Nullable String name,
-            @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "7d", description = "good for (default: 7d)")
+            @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "7d", description = "validity (default: 7d)")
                     Duration ttl) {
         print(options().admin().createInvite(Optional.ofNullable(name), ttl));
         return 0;
     }
 
-    @Command(header = "List the codes that were not used, by their hashes.")
+    @Command(header = "List unused codes by their hashes.")
     int invites() {
         options()
                 .printer()
@@ -59,19 +62,17 @@ public final class AdminCommand implements Runnable {
         return 0;
     }
 
-    @Command(header = "Make a code good for nothing.")
+    @Command(header = "Revoke a code.")
     int revoke(@Parameters(paramLabel = "CODE|HASH") String code) {
         options().admin().revokeInvite(code);
         options().printer().note("Revoked");
         return 0;
     }
 
-    @Command(
-            header =
-                    "Take its key from a peer at once, and make a code that gives it another: for lost and stolen keys.")
+    @Command(header = "Revoke a peer's lost or stolen key, and create a code to register a new one.")
     int lock(
             @Parameters(paramLabel = "PEER") String peer,
-            @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "7d", description = "good for (default: 7d)")
+            @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "7d", description = "validity (default: 7d)")
                     Duration ttl) {
         InviteCode code = options().admin().lockPeer(peer, ttl);
         print(code);

@@ -14,10 +14,10 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink operator}. */
 @Command(
         name = "operator",
-        header = "Keys of those who administrate a cluster.",
+        header = "Manage operator keys for cluster administration.",
         description = {
-            "Routers that list operators' keys take administrative calls from nobody else: give such commands",
-            "--operator NAME. What is done stands in each router's audit.log."
+            "A router with operator keys in its configuration accepts administrative calls only from those operators.",
+            "Pass --operator NAME to such commands. Each router records the calls in its audit.log."
         })
 public final class OperatorCommand implements Runnable {
     @Spec
@@ -29,13 +29,13 @@ public final class OperatorCommand implements Runnable {
                 Objects.requireNonNull(spec).commandLine(), "operator needs a command: init or show");
     }
 
-    @Command(header = "Make a key, and print the line for the routers' configuration.")
+    @Command(header = "Create an operator key and print its entry for the router configuration.")
     int init(@Parameters(paramLabel = "NAME") String name) {
         print(Identity.loadOrCreate(CommonOptions.operatorsDirectory(), name));
         return 0;
     }
 
-    @Command(header = "Print that line again.")
+    @Command(header = "Print the configuration entry of an existing operator key.")
     int show(@Parameters(paramLabel = "NAME") String name) {
         print(CommonOptions.operator(name));
         return 0;

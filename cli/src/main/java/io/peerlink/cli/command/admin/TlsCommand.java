@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink tls}. */
 @Command(
         name = "tls",
-        header = "Certificates of a cluster.",
+        header = "Create TLS certificates for a cluster.",
         subcommands = {TlsInitCommand.class, TlsIssueCommand.class, HelpCommand.class})
 public final class TlsCommand implements Runnable {
     /** Where docs/installation.md has it. */

@@ -16,21 +16,25 @@ import picocli.CommandLine.Parameters;
 /** {@code peerlink tls init}. */
 @Command(
         name = "init",
-        header = "Make a cluster's authorities, and certificates for its routers.",
+        header = "Create a cluster's certificate authorities and router certificates.",
         description = {
-            "%nWrites to DIR two authorities, ca.pem for what clients see and raft-ca.pem for routers among each other, and a",
-            "directory for each HOST with all that its router needs. Give ca.pem to clients (--ca). Keep ca.key and",
-            "raft-ca.key off the routers: whoever has them can be any router. Refuses to write over others."
+            "%nWrites two CAs to DIR: ca.pem for client connections and raft-ca.pem for connections between routers.",
+            "Also writes one directory per HOST with all the files that its router needs. Give ca.pem to clients",
+            "(--ca). Keep ca.key and raft-ca.key off the routers: anyone who has them can impersonate any router.",
+            "Existing CAs are never overwritten."
         })
 final class TlsInitCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "DIR", description = "to be made, or without authorities")
+    @Parameters(
+            index = "0",
+            paramLabel = "DIR",
+            description = "output directory; created if missing, and must not contain CAs")
     private Path directory = Path.of("");
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "HOST[,NAME...]",
-            description = "a router's host as in the list of routers; with further names and addresses of it")
+            description = "a router's host as in the routers list, and any other names and addresses of it")
     private List<String> hosts = new ArrayList<>();
 
     @Option(

@@ -16,18 +16,18 @@ import picocli.CommandLine.Parameters;
 /** {@code peerlink tls issue}. */
 @Command(
         name = "issue",
-        header = "Make certificates for more routers, or new ones for the same.",
+        header = "Issue certificates for new routers, or renew existing ones.",
         description =
-                "%nUses the authorities of DIR. A running router takes new files within a second, without a restart.")
+                "%nSigns with the CAs in DIR. A running router reloads new files within a second, without a restart.")
 final class TlsIssueCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "DIR", description = "what peerlink tls init wrote")
+    @Parameters(index = "0", paramLabel = "DIR", description = "the directory created by peerlink tls init")
     private Path directory = Path.of("");
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "HOST[,NAME...]",
-            description = "a router's host; with further names and addresses of it")
+            description = "a router's host, and any other names and addresses of it")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
@@ -37,7 +37,7 @@ final class TlsIssueCommand implements Callable<Integer> {
             description = "how long the certificates are valid (default: ${DEFAULT-VALUE})")
     private Duration valid = Duration.ofDays(825);
 
-    @Option(names = "--replace", description = "also for hosts that have some, with the names in these")
+    @Option(names = "--replace", description = "replace existing certificates, keeping the names in them")
     private boolean replace;
 
     @Override

@@ -16,10 +16,10 @@ import picocli.CommandLine.Spec;
         name = "add",
         header = "Add a router to the running cluster.",
         description = {
-            "%nFirst start it, on an empty data directory and with an id that the cluster never had; its file lists",
-            "the present routers and itself:%n",
+            "%nFirst start the router with an empty data directory and an id that the cluster has never used. Its",
+            "configuration must list the current routers and itself:%n",
             "  peerlink-server -c FILE --join%n",
-            "It catches up, then votes; this command ends when it does. Prints the members."
+            "The command returns when the router has caught up and become a voter, and prints the members."
         })
 final class ClusterAddCommand implements Callable<Integer> {
     @Spec

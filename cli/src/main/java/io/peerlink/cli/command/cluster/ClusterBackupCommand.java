@@ -23,24 +23,24 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink cluster backup}. */
 @Command(
         name = "backup",
-        header = "Write the cluster's whole state to a directory here, while it works.",
+        header = "Back up a running cluster to a local directory.",
         description = {
-            "At one place in the log, with checksums of all files and a digest of the state, and read back after writing.",
-            "It comes from the leader, which first proves that it leads: everything acknowledged before the command is in it.",
-            "With --from it holds what that router had applied, which may lag: compare the index. Without backup.json a",
-            "directory is no backup."
+            "The backup is a consistent snapshot at one log index, with file checksums and a state digest, and is",
+            "verified after writing. The leader confirms its leadership first, so the backup contains everything",
+            "acknowledged before the command. A backup taken with --from may be stale; check its index. A directory",
+            "without backup.json is not a complete backup."
         })
 final class ClusterBackupCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "made if missing; must be empty")
+    @Parameters(paramLabel = "DIR", description = "target directory; must be empty, and is created if missing")
     private Path directory = Path.of("");
 
     @Option(
             names = "--from",
             paramLabel = "ROUTER",
-            description = "what this router has applied; it may lag (default: the leader, all that was acknowledged)")
+            description = "back up this router's state, which may be stale (default: the leader)")
     private @Nullable String router;
 
     @Override
@@ -76,7 +76,7 @@ final class ClusterBackupCommand implements Callable<Integer> {
         try (Stream<Path> children = Files.list(directory)) {
             if (children.findAny().isPresent()) {
                 throw new CliException(
-                        ExitCode.CONFLICT, "NOT_EMPTY", directory + " is not empty", "give a new directory");
+                        ExitCode.CONFLICT, "NOT_EMPTY", directory + " is not empty", "use a new or empty directory");
             }
         }
     }

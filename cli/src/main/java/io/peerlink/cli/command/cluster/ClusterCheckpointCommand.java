@@ -22,8 +22,11 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink cluster checkpoint}. */
 @Command(
         name = "checkpoint",
-        header = "Make a checkpoint now, so that a restart has less to replay.",
-        description = "Routers make them by themselves; this is for before maintenance. Prints the index of each.")
+        header = "Take a checkpoint now, to shorten the next restart.",
+        description = {
+            "Routers take checkpoints automatically; use this command before maintenance. Prints the log index of",
+            "each checkpoint."
+        })
 final class ClusterCheckpointCommand implements Callable<Integer> {
     private static final String ALL = "all";
 
@@ -72,7 +75,7 @@ final class ClusterCheckpointCommand implements Callable<Integer> {
                     ExitCode.NOT_FOUND,
                     "UNKNOWN_ROUTER",
                     "no router " + router + " in this cluster",
-                    "peerlink cluster members lists them");
+                    "list the routers with: peerlink cluster members");
         }
         return chosen;
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink cluster}. */
 @Command(
         name = "cluster",
-        header = "How the routers are, and changing who they are.",
+        header = "Inspect, reconfigure and back up a cluster.",
         subcommands = {
             ClusterStatusCommand.class,
             ClusterLeaderCommand.class,

@@ -32,7 +32,7 @@ final class ClusterLeaderCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--wait", paramLabel = "TIME", description = "wait until a leader takes sessions")
+    @Option(names = "--wait", paramLabel = "TIME", description = "wait up to this long for a leader that is ready")
     private @Nullable Duration wait;
 
     @Override
@@ -50,8 +50,8 @@ final class ClusterLeaderCommand implements Callable<Integer> {
                     throw new CliException(
                             ExitCode.UNAVAILABLE,
                             "UNAVAILABLE",
-                            "no router of " + String.join(",", options.servers()) + " leads",
-                            "peerlink cluster status tells how they are");
+                            "no leader among " + String.join(",", options.servers()),
+                            "check the routers with: peerlink cluster status");
                 }
                 Thread.sleep(POLL_MS);
             }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code peerlink cluster members}. */
-@Command(name = "members", header = "The routers that the cluster consists of, by its leader's word.")
+@Command(name = "members", header = "List the cluster's members, as reported by the leader.")
 final class ClusterMembersCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;

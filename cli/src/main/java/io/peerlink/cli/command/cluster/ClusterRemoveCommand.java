@@ -13,10 +13,11 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink cluster remove}. */
 @Command(
         name = "remove",
-        header = "Remove a router from the cluster, running or not.",
+        header = "Remove a running or stopped router from the cluster.",
         description = {
-            "Refused if what is left would have no majority now. A leader hands over first. The removed router stops by",
-            "itself; its data may be deleted and its id is not used again. Prints the members that are left."
+            "Fails if the remaining routers would not have a live majority. A leader transfers leadership before it",
+            "is removed. The removed router shuts down; its data can be deleted, and its id cannot be reused. Prints",
+            "the remaining members."
         })
 final class ClusterRemoveCommand implements Callable<Integer> {
     @Spec

@@ -14,22 +14,22 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink cluster replace}. */
 @Command(
         name = "replace",
-        header = "Replace a router by another, in one step.",
+        header = "Replace a router with a new one in a single step.",
         description = {
-            "%nThe way back for a router that lost its disk: it forgot its votes, so it returns as somebody else. Give it",
-            "a new router-id in its file, start it, then replace the old id by the new one:%n",
+            "%nUse this when a router has lost its disk. It has also lost its Raft votes, so it must rejoin under a",
+            "new id. Set a new router-id in its configuration, start it, and replace the old id:%n",
             "  peerlink-server -c FILE --join",
             "  peerlink cluster replace n2 n4 --client HOST:PORT --raft HOST:PORT%n",
-            "The new one may use the old one's host and, if that is gone, other ports or names. Prints the members."
+            "The new router can run on the old one's host, or use other host names and ports. Prints the members."
         })
 final class ClusterReplaceCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "OLD_ID", description = "the router that goes, running or not")
+    @Parameters(index = "0", paramLabel = "OLD_ID", description = "the router to remove, running or stopped")
     private String oldId = "";
 
-    @Parameters(index = "1", paramLabel = "NEW_ID", description = "the router that comes")
+    @Parameters(index = "1", paramLabel = "NEW_ID", description = "the router to add")
     private String newId = "";
 
     @Mixin

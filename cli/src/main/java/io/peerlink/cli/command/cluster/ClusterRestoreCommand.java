@@ -13,30 +13,32 @@ import picocli.CommandLine.Parameters;
 /** {@code peerlink cluster restore}: the router's own program does it, on the router's machine. */
 @Command(
         name = "restore",
-        header = "Begin a new cluster with a backup.",
+        header = "Create a new cluster from a backup.",
         description = {
-            "%nRun it on each machine of the new cluster, with the router stopped and its data directory empty; then start",
-            "the routers. Or restore one alone (its file lists only itself) and let others join it. Checks everything,",
-            "the digest included, and refuses a directory that holds data. Peers keep their keys; what was acknowledged",
-            "after the backup is gone. Cut off in the middle, it leaves a directory that no router starts from: run it again.",
-            "If a majority of the routers is lost and no backup could be taken, DIR may be the data directory of one that is left:",
-            "all that it holds counts, also what only it has.",
-            "The same as: peerlink-server restore DIR -c FILE"
+            "%nRun this on each machine of the new cluster, with the router stopped and its data directory empty, and",
+            "then start the routers. Alternatively, restore a single router whose configuration lists only itself,",
+            "and add the others.%n",
+            "The command verifies the backup, including its digest, and refuses a data directory that is not empty.",
+            "Peers keep their keys. Anything acknowledged after the backup is lost. An interrupted restore leaves a",
+            "directory that no router starts from; run the command again.%n",
+            "If a majority of the routers is lost and there is no backup, DIR can be the data directory of a",
+            "surviving router. All of its data is restored, including entries that no other router had.%n",
+            "Same as: peerlink-server restore DIR -c FILE"
         })
 final class ClusterRestoreCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "DIR",
-            description = "what peerlink cluster backup wrote; or the data directory of a router that has stopped")
+            description = "a backup from peerlink cluster backup, or the data directory of a stopped router")
     private Path directory = Path.of("");
 
     @Option(
             names = {"-c", "--config"},
             required = true,
             paramLabel = "FILE",
-            description = "the router's configuration: its data-dir is filled")
+            description = "configuration of the router whose data-dir is restored")
     private Path config = Path.of("");
 
-    @Option(names = "--other-cluster", description = "the new cluster's id may differ from the backup's")
+    @Option(names = "--other-cluster", description = "allow a cluster id that differs from the backup's")
     private boolean otherCluster;
 
     @Override

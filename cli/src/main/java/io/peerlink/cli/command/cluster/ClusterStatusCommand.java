@@ -26,12 +26,13 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink cluster status}. */
 @Command(
         name = "status",
-        header = "Role, term, log position, room on disk and sessions of each router.",
+        header = "Show each router's role, term, log position, free disk space and sessions.",
         description = {
-            "Asks every router in --servers, and those that they know of. The leader is marked with *. Lag counts",
-            "log entries that the leader has committed and the router has not applied. Exits with 5 if none leads.",
-            "Format is the log format in force, and max_format the highest one that the router supports.",
-            "With --digest, content leaves out what a router stores for itself: it stays as it is while no peer does anything."
+            "Queries the routers in --servers and all routers known to them. The leader is marked with *. Exits with",
+            "5 if there is no leader.%n",
+            "LAG is the number of log entries that the leader has committed and the router has not applied. FORMAT is",
+            "the cluster's log format, and MAX_FORMAT the highest one that the router supports. With --digest,",
+            "CONTENT covers only the data visible to peers, so it does not change while all peers are idle."
         })
 final class ClusterStatusCommand implements Callable<Integer> {
     private static final List<String> COLUMNS = List.of(
@@ -60,14 +61,14 @@ final class ClusterStatusCommand implements Callable<Integer> {
     @Option(names = "--digest", description = "also hash the whole state, to compare routers")
     private boolean digest;
 
-    @Option(names = "--watch", description = "look again every --interval until interrupted")
+    @Option(names = "--watch", description = "refresh every --interval until interrupted")
     private boolean watch;
 
     @Option(
             names = "--interval",
             paramLabel = "TIME",
             defaultValue = "2s",
-            description = "time between two looks (default: ${DEFAULT-VALUE})")
+            description = "refresh interval (default: ${DEFAULT-VALUE})")
     private Duration interval = Duration.ofSeconds(2);
 
     @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink cluster transfer-leader}. */
 @Command(
         name = "transfer-leader",
-        header = "Let another router lead, for example before its machine is maintained.",
+        header = "Transfer leadership to another router, for example before maintenance.",
         description = "Prints the new leader's id.")
 final class ClusterTransferCommand implements Callable<Integer> {
     @Spec
@@ -25,7 +25,7 @@ final class ClusterTransferCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "ROUTER",
             arity = "0..1",
-            description = "the router that is to lead (default: the follower that has been in step longest)")
+            description = "the new leader (default: the follower that has been in sync the longest)")
     private @Nullable String router;
 
     @Override

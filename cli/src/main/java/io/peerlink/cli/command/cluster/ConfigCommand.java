@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "config",
         header = "Show or check a router's configuration.",
-        description = "%nThe same as: peerlink-server config ...")
+        description = "%nSame as: peerlink-server config ...")
 public final class ConfigCommand implements Runnable {
     @Spec
     private @Nullable CommandSpec spec;
@@ -31,15 +31,18 @@ public final class ConfigCommand implements Runnable {
 
     @Command(
             name = "show",
-            header = "Every key with the value that a router would take.",
-            description = "%nThe built-in defaults, then the file, then environment variables such as PEERLINK_TICK.")
+            header = "Print the effective value of every configuration key.",
+            description = {
+                "%nThe file overrides the built-in defaults. Environment variables such as PEERLINK_TICK override the",
+                "file."
+            })
     int show(
             @Option(
                             names = {"-c", "--config"},
                             paramLabel = "FILE",
-                            description = "a router's configuration; without it the defaults")
+                            description = "a router's configuration file (default: none)")
                     @Nullable Path config,
-            @Option(names = "--origin", description = "also say where each value comes from") boolean origin)
+            @Option(names = "--origin", description = "also show where each value comes from") boolean origin)
             throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("show"));
         if (config != null) {
@@ -53,11 +56,12 @@ public final class ConfigCommand implements Runnable {
 
     @Command(
             name = "check",
-            header = "Tell every problem of a configuration at once.",
-            description =
-                    "%nEach with its line, the allowed range and the default; certificates, keys and authorities are opened."
-                            + " Exits with 2 if there is any.")
-    int check(@Parameters(paramLabel = "FILE", description = "a router's configuration") Path file)
+            header = "Validate a configuration file and report all errors.",
+            description = {
+                "%nEach error shows its line, the allowed range and the default. Certificates, keys and CA files",
+                "are also loaded and checked. Exits with 2 if there are errors."
+            })
+    int check(@Parameters(paramLabel = "FILE", description = "a router's configuration file") Path file)
             throws IOException, InterruptedException {
         return run(List.of("check", file.toString()));
     }

@@ -32,11 +32,11 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink doctor}. */
 @Command(
         name = "doctor",
-        header = "Examines a running cluster, or what a router would start with on this machine.",
+        header = "Diagnose a running cluster, or check a machine before starting a router.",
         description = {
-            "Without -c: asks every router of the cluster and compares versions, clocks, log positions and disks. With -c:",
-            "looks at Java, ports, disk (space and sync latency), configuration, log and checkpoints on this machine, while",
-            "the router is stopped. Each line is ok, warn or fail, with what to do. Exits with 1 if anything fails."
+            "Without -c, queries every router and compares versions, clocks, log positions and disks. With -c, checks",
+            "Java, ports, disk space, fsync latency, configuration, log and checkpoints on this machine; the router",
+            "must be stopped. Each check reports ok, warn or fail, with advice. Exits with 1 if a check fails."
         })
 public final class DoctorCommand implements Callable<Integer> {
     private static final long LAG_MAX = 20_000;
@@ -54,7 +54,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "examine what the router of this configuration would start with")
+            description = "check this machine for the router with this configuration")
     private @Nullable Path config;
 
     private final List<List<Object>> findings = new ArrayList<>();

@@ -9,14 +9,10 @@ final class NewRouterAddress {
             names = "--client",
             required = true,
             paramLabel = "HOST:PORT",
-            description = "where the new router listens for clients")
+            description = "the new router's client address")
     private String client = "";
 
-    @Option(
-            names = "--raft",
-            required = true,
-            paramLabel = "HOST:PORT",
-            description = "where the new router listens for routers")
+    @Option(names = "--raft", required = true, paramLabel = "HOST:PORT", description = "the new router's Raft address")
     private String raft = "";
 
     RouterAddress of(String routerId) {

@@ -27,11 +27,12 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink top}. */
 @Command(
         name = "top",
-        header = "What every router is doing, live.",
+        header = "Show live activity for every router.",
         description = {
-            "Asks every router in --servers, and those that they know of. Rates are of the time between two looks. Lag counts",
-            "entries that the leader has committed and the router has not applied, the backlog what waits in all inboxes.",
-            "Leave with q. Without a terminal, or with --once, prints once, after one --interval."
+            "Queries the routers in --servers and all routers known to them. Rates cover one refresh interval. LAG is",
+            "the number of log entries that the leader has committed and the router has not applied. BACKLOG is the",
+            "number of unacknowledged entries in all inboxes.%n",
+            "Press q to quit. With --once, or without a terminal, prints one table after one --interval."
         })
 public final class TopCommand implements Callable<Integer> {
     private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
@@ -41,14 +42,14 @@ public final class TopCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--once", description = "print one table and end")
+    @Option(names = "--once", description = "print one table and exit")
     private boolean once;
 
     @Option(
             names = "--interval",
             paramLabel = "TIME",
             defaultValue = "1s",
-            description = "time between two looks (default: ${DEFAULT-VALUE})")
+            description = "refresh interval (default: ${DEFAULT-VALUE})")
     private Duration interval = Duration.ofSeconds(1);
 
     @Override

@@ -14,10 +14,10 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink block}. */
 @Command(
         name = "block",
-        header = "Choose whose messages you do not take.",
+        header = "Block and unblock peers.",
         description = {
-            "Direct messages and invitations of a blocked peer are refused as if nobody had your name. Groups go on: leave",
-            "those that you share."
+            "Direct messages and invitations from a blocked peer are rejected as if your name did not exist. Group",
+            "messages are not blocked; leave shared groups to stop them."
         })
 public final class BlockCommand implements Runnable {
     @Spec
@@ -28,7 +28,7 @@ public final class BlockCommand implements Runnable {
         throw new ParameterException(spec().commandLine(), "block needs a command: add, remove or ls");
     }
 
-    @Command(header = "Take no messages from a peer.")
+    @Command(header = "Block a peer's direct messages and invitations.")
     int add(@Parameters(paramLabel = "PEER") String peer) throws Exception {
         return PeerTask.run(spec(), task -> {
             task.await(task.client().block(peer));
@@ -36,7 +36,7 @@ public final class BlockCommand implements Runnable {
         });
     }
 
-    @Command(header = "Take them again.")
+    @Command(header = "Unblock a peer.")
     int remove(@Parameters(paramLabel = "PEER") String peer) throws Exception {
         return PeerTask.run(spec(), task -> {
             task.await(task.client().unblock(peer));
@@ -44,7 +44,7 @@ public final class BlockCommand implements Runnable {
         });
     }
 
-    @Command(name = "ls", header = "List whom you block.")
+    @Command(name = "ls", header = "List the peers you have blocked.")
     int list() throws Exception {
         return PeerTask.run(spec(), task -> {
             task.printer().print(ResultTables.blocked(task.await(task.client().blocked())));

@@ -42,7 +42,7 @@ public final class GroupCommand implements Runnable {
         });
     }
 
-    @Command(header = "Join a group: you get what is sent from now on.")
+    @Command(header = "Join a group and receive its future messages.")
     int join(@Parameters(paramLabel = "GROUP") String group) throws Exception {
         return PeerTask.run(spec(), task -> {
             var change = task.await(task.client().joinGroup(group));
@@ -50,7 +50,7 @@ public final class GroupCommand implements Runnable {
         });
     }
 
-    @Command(header = "Leave a group: what you have not received of it is not owed to you any more.")
+    @Command(header = "Leave a group. Messages you have not yet received from it are dropped.")
     int leave(@Parameters(paramLabel = "GROUP") String group) throws Exception {
         return PeerTask.run(spec(), task -> {
             var change = task.await(task.client().leaveGroup(group));
@@ -65,20 +65,20 @@ public final class GroupCommand implements Runnable {
         });
     }
 
-    @Command(header = "List the members of a group of yours.")
+    @Command(header = "List the members of one of your groups.")
     int members(@Parameters(paramLabel = "GROUP") String group) throws Exception {
         return PeerTask.run(spec(), task -> {
             task.printer().print(ResultTables.members(task.await(task.client().members(group))));
         });
     }
 
-    @Command(header = "Let a peer join.")
+    @Command(header = "Invite a peer to a group.")
     int invite(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
         return manage("Invited", group, peer, managed -> managed.invite(peer));
     }
 
-    @Command(header = "List the groups that you were invited to; \"leave\" declines.")
+    @Command(header = "List your pending invitations; \"leave\" declines one.")
     int invitations() throws Exception {
         return PeerTask.run(spec(), task -> {
             task.printer()
@@ -86,25 +86,25 @@ public final class GroupCommand implements Runnable {
         });
     }
 
-    @Command(header = "End a peer's membership or invitation.")
+    @Command(header = "Remove a member or withdraw an invitation.")
     int remove(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
         return manage("Removed", group, peer, managed -> managed.remove(peer));
     }
 
-    @Command(header = "Remove a peer and keep it from coming back.")
+    @Command(header = "Remove a peer and prevent it from rejoining.")
     int ban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
         return manage("Banned", group, peer, managed -> managed.ban(peer));
     }
 
-    @Command(header = "Let a banned peer come again.")
+    @Command(header = "Lift a peer's ban.")
     int unban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
         return manage("Unbanned", group, peer, managed -> managed.unban(peer));
     }
 
-    @Command(header = "Make a member reader, member, admin or owner.")
+    @Command(header = "Set a member's role: reader, member, admin or owner.")
     int role(
             @Parameters(paramLabel = "GROUP") String group,
             @Parameters(paramLabel = "PEER") String peer,
@@ -114,13 +114,13 @@ public final class GroupCommand implements Runnable {
                 "Made " + role.name().toLowerCase(Locale.ROOT), group, peer, managed -> managed.setRole(peer, role));
     }
 
-    @Command(header = "Make another member owner, and yourself an admin.")
+    @Command(header = "Make another member an owner and yourself an admin.")
     int transfer(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
         return manage("Made owner", group, peer, managed -> managed.handOver(peer));
     }
 
-    @Command(header = "Delete a group: what was sent is still delivered, its name stays taken.")
+    @Command(header = "Delete a group. Sent messages are still delivered; the name stays reserved.")
     int delete(@Parameters(paramLabel = "GROUP") String group) throws Exception {
         return manage("Deleted", group, "", ManagedGroup::delete);
     }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code peerlink history}. */
-@Command(name = "history", header = "The last messages of a conversation, oldest first.")
+@Command(name = "history", header = "Show the latest messages of a conversation, oldest first.")
 public final class HistoryCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;

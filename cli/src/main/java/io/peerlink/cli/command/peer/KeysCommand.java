@@ -17,9 +17,10 @@ import picocli.CommandLine.Spec;
         name = "keys",
         header = "Show and accept the keys of other peers, for end-to-end encryption.",
         description = {
-            "A peer's key is remembered when it is met first (known_peers, beside your keys). From then on another one is refused",
-            "until you accept it. Compare the safety number with the peer by another way: if it is the same on both sides, nobody is",
-            "in between. Then accept the fingerprint that was shown with it, also before the first message.%n",
+            "A peer's key is pinned on first use, in the file known_peers next to your keys. A different key is",
+            "rejected until you accept it. To verify a key, compare the safety number with the peer over another",
+            "channel; if both match, there is no man in the middle. Then accept the fingerprint shown with it. You",
+            "can also do this before the first message.%n",
             "  peerlink --id alice keys show bob",
             "  peerlink --id alice keys accept bob SHA256:..."
         })
@@ -32,7 +33,7 @@ public final class KeysCommand implements Runnable {
         throw new ParameterException(spec().commandLine(), "keys needs a command: show or accept");
     }
 
-    @Command(header = "Show a peer's key, what is remembered of it, and the safety number to compare.")
+    @Command(header = "Show a peer's key, whether it is pinned, and the safety number.")
     int show(@Parameters(paramLabel = "PEER") String peer) throws Exception {
         return PeerTask.run(spec(), CommonOptions::visiting, task -> {
             PeerKeys keys = task.await(task.client().keys(peer));
@@ -40,10 +41,10 @@ public final class KeysCommand implements Runnable {
         });
     }
 
-    @Command(header = "From now on this key of a peer counts. Refused if the routers show another one by now.")
+    @Command(header = "Pin a peer's key. Fails if the routers now report a different key.")
     int accept(
             @Parameters(index = "0", paramLabel = "PEER") String peer,
-            @Parameters(index = "1", paramLabel = "FINGERPRINT", description = "as keys show showed it")
+            @Parameters(index = "1", paramLabel = "FINGERPRINT", description = "the fingerprint printed by keys show")
                     String fingerprint)
             throws Exception {
         return PeerTask.run(spec(), CommonOptions::visiting, task -> {

@@ -30,9 +30,9 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink listen}. */
 @Command(
         name = "listen",
-        header = "Print what comes in: first what waited, then live.",
+        header = "Print incoming messages: first the backlog, then new ones.",
         description = {
-            "Every message printed is confirmed, so its sender sees Delivered. With --peek nothing is confirmed.%n",
+            "Each printed message is acknowledged, so its sender sees Delivered, unless --peek is given.%n",
             "  peerlink --id bob listen --count 1",
             "  peerlink --id bob listen --waiting",
             "  peerlink --id bob --output json listen | jq -r .text"
@@ -49,13 +49,13 @@ public final class ListenCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--count"},
             paramLabel = "N",
-            description = "end after N messages (default: never)")
+            description = "exit after N messages (default: no limit)")
     private long count = Long.MAX_VALUE;
 
-    @Option(names = "--waiting", description = "end after what waits now; at once if nothing does")
+    @Option(names = "--waiting", description = "exit after the current backlog, or immediately if it is empty")
     private boolean waiting;
 
-    @Option(names = "--peek", description = "do not confirm anything")
+    @Option(names = "--peek", description = "do not acknowledge anything")
     private boolean peek;
 
     @Override
@@ -138,8 +138,8 @@ public final class ListenCommand implements Callable<Integer> {
             throw new CliException(
                     ExitCode.UNAVAILABLE,
                     "NOT_CONFIRMED",
-                    "what was printed could not be confirmed within " + limit.toSeconds() + " s",
-                    "it comes again with the next listen or shell");
+                    "the printed messages could not be acknowledged within " + limit.toSeconds() + " s",
+                    "they will be redelivered to the next listen or shell");
         }
     }
 }

@@ -98,8 +98,8 @@ final class PeerTask {
             throw new CliException(
                     ExitCode.UNKNOWN_OUTCOME,
                     "OUTCOME_UNKNOWN",
-                    "no answer within " + limit.toSeconds() + " s; it may or may not be done",
-                    "look with peerlink cluster status, or give a longer --timeout");
+                    "no response within " + limit.toSeconds() + " s; the request may or may not have been applied",
+                    "check peerlink cluster status, or increase --timeout");
         }
     }
 }

@@ -12,14 +12,12 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code peerlink pending}. */
-@Command(
-        name = "pending",
-        header = "Messages that wait: for you, or what you sent to a peer that has not confirmed it.")
+@Command(name = "pending", header = "List unacknowledged messages: your inbox, or those you sent to a peer.")
 public final class PendingCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(arity = "0..1", paramLabel = "PEER", description = "whose inbox (default: your own)")
+    @Parameters(arity = "0..1", paramLabel = "PEER", description = "the recipient (default: yourself)")
     private @Nullable String peer;
 
     @Override

@@ -13,8 +13,8 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink read}. */
 @Command(
         name = "read",
-        header = "Mark a conversation read, all of it or up to a message.",
-        description = "The senders see Read. Only what was delivered to you can be marked.")
+        header = "Mark a conversation as read, entirely or up to a message.",
+        description = "The senders see Read. You can mark only messages that were delivered to you.")
 public final class ReadCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;

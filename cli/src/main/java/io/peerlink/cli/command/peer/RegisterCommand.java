@@ -26,10 +26,11 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink register}. */
 @Command(
         name = "register",
-        header = "Register a name with this machine's key for it.",
+        header = "Register a peer name.",
         description = {
-            "Makes a key if there is none (in $XDG_DATA_HOME/peerlink/keys, readable by you alone) and registers the",
-            "name with it. Registering again with the same key is fine; a name that has another key is refused."
+            "Generates a key if the name has none on this machine (in $XDG_DATA_HOME/peerlink/keys, readable only by",
+            "you) and registers the name with it. Registering again with the same key succeeds. A name that is",
+            "registered with another key is rejected."
         })
 public final class RegisterCommand implements Callable<Integer> {
     private static final int CODE_BYTES_MAX = 1024;
@@ -46,18 +47,18 @@ public final class RegisterCommand implements Callable<Integer> {
             names = "--invite",
             paramLabel = "CODE",
             defaultValue = "${PEERLINK_INVITE:-}",
-            description = "the code that an operator gave you, where the cluster asks for one (env PEERLINK_INVITE)")
+            description = "invite code from an operator, if the cluster requires one (env PEERLINK_INVITE)")
     private String invite = "";
 
     @Option(
             names = "--invite-file",
             paramLabel = "FILE",
-            description = "has the code, so that no list of processes shows it; - for standard input")
+            description = "read the invite code from a file, to keep it out of ps; - for standard input")
     private String inviteFile = "";
 
     @Option(
             names = "--new-key",
-            description = "with a new key; the one that was here is gone then (for a name that an operator locked)")
+            description = "replace the local key with a new one (for a name that an operator locked)")
     private boolean newKey;
 
     @Override
@@ -96,7 +97,7 @@ public final class RegisterCommand implements Callable<Integer> {
             }
             return text.content();
         } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, "USAGE", "the code in " + inviteFile + " cannot be read", "");
+            throw new CliException(ExitCode.USAGE, "USAGE", "cannot read the invite code from " + inviteFile, "");
         }
     }
 }

@@ -23,11 +23,12 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "rotate-key",
-        header = "Give your name a new key.",
+        header = "Replace your identity key.",
         description = {
-            "Makes a key, lets the old one vouch for it, and puts it in the old one's place. Your other sessions end with",
-            "WRONG_KEY; copy the new key file to the machines that they run on. If it was interrupted, run it again.",
-            "Peers who met you before refuse to send you end to end encrypted until they accept the new key: tell them."
+            "Generates a new key, authorises it with the old one, and replaces the key file. Your other sessions end",
+            "with WRONG_KEY; copy the new key file to their machines. If the command is interrupted, run it again.",
+            "Peers that pinned your old key cannot send you encrypted messages until they accept the new one, so",
+            "notify them."
         })
 public final class RotateKeyCommand implements Callable<Integer> {
     @Spec

@@ -36,8 +36,9 @@ import picocli.CommandLine.Spec;
         name = "send",
         header = "Send a message to a peer or a group.",
         description = {
-            "Prints Sent once the message is on the disks of a majority of routers. With --wait it also waits until every",
-            "recipient has it (or has read it), and fails once somebody never will: expired, or left the group.%n",
+            "Prints Sent once the message is on the disks of a majority of routers. With --wait, the command also",
+            "waits until every recipient has received (or read) the message. It fails if the message expires or a",
+            "recipient leaves the group first.%n",
             "  peerlink --id alice send bob hello there",
             "  peerlink --id alice send team -f report.txt --ttl 1h --wait delivered",
             "  date | peerlink --id alice send bob -",
@@ -74,16 +75,16 @@ public final class SendCommand implements Callable<Integer> {
             description = "default: text/plain; charset=utf-8, or application/octet-stream for binary data")
     private @Nullable String contentType;
 
-    @Option(names = "--ttl", paramLabel = "TIME", description = "how long it may wait for its recipients, e.g. 1h")
+    @Option(names = "--ttl", paramLabel = "TIME", description = "time to live of the message, for example 1h")
     private @Nullable Duration ttl;
 
-    @Option(names = "--encrypt", description = "end to end, so that routers cannot read it; to a peer only")
+    @Option(names = "--encrypt", description = "encrypt end to end (direct messages only)")
     private boolean encrypt;
 
     @Option(
             names = "--wait",
             paramLabel = "STATE",
-            description = "sent (default), delivered or read; gives up after --timeout, with exit code 8")
+            description = "wait for sent (default), delivered or read; exits with 8 after --timeout")
     private WaitFor waitFor = WaitFor.SENT;
 
     @Override
@@ -110,7 +111,7 @@ public final class SendCommand implements Callable<Integer> {
         }
         if (file != null) {
             if (!Files.exists(file)) {
-                throw new IllegalArgumentException("there is no file " + file);
+                throw new IllegalArgumentException("file not found: " + file);
             }
             if (Files.isDirectory(file)) {
                 throw new IllegalArgumentException(file + " is a directory");
@@ -141,9 +142,10 @@ public final class SendCommand implements Callable<Integer> {
                 throw new CliException(
                         ExitCode.NOT_YET_THERE,
                         "NOT_" + waitFor,
-                        "sent, but not " + word(waitFor) + " by everyone within "
+                        "sent, but not " + reached(waitFor) + " every recipient within "
                                 + task.options().timeout().toSeconds() + " s",
-                        "it is kept; look with: peerlink --id " + task.client().name() + " status " + receipt.id());
+                        "do not resend; check it with: peerlink --id "
+                                + task.client().name() + " status " + receipt.id());
             }
             Thread.sleep(POLL_MS);
         }
@@ -157,8 +159,9 @@ public final class SendCommand implements Callable<Integer> {
             throw new CliException(
                     ExitCode.UNKNOWN_OUTCOME,
                     "OUTCOME_UNKNOWN",
-                    "sent, but its delivery could not be looked up: " + e.getMessage(),
-                    "it is kept; look with: peerlink --id " + task.client().name() + " status " + sent);
+                    "sent, but the status query failed: " + e.getMessage(),
+                    "do not resend; check it with: peerlink --id "
+                            + task.client().name() + " status " + sent);
         }
     }
 
@@ -184,9 +187,13 @@ public final class SendCommand implements Callable<Integer> {
             throw new CliException(
                     ExitCode.NOT_YET_THERE,
                     "NOT_" + waitFor,
-                    "sent, but never to be " + word(waitFor) + " by " + without,
-                    "see who has it: peerlink --id " + status.sender() + " status " + status.id());
+                    "sent, but will never be " + reached(waitFor) + " " + without,
+                    "check the other recipients with: peerlink --id " + status.sender() + " status " + status.id());
         }
+    }
+
+    private static String reached(WaitFor waitFor) {
+        return waitFor == WaitFor.READ ? "read by" : "delivered to";
     }
 
     private static String word(Enum<?> constant) {

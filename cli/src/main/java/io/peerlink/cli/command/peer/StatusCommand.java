@@ -15,18 +15,21 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink status}. */
 @Command(
         name = "status",
-        header = "What became of a message, for each of its recipients.",
-        description = "Ids look like bob/17 or alice~bob/17 (what you and bob wrote), team/5 or '#team/5' (a group).")
+        header = "Show a message's delivery status for each recipient.",
+        description = {
+            "Message ids look like bob/17 or alice~bob/17 for a direct conversation, and team/5 or '#team/5' for a",
+            "group."
+        })
 public final class StatusCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
     @Parameters(
             paramLabel = "ID|PEER|GROUP",
-            description = "CONVERSATION/SEQUENCE, as send --output json prints it; of a name alone the newest message")
+            description = "a message id as printed by send --output json, or a name for its newest message")
     private String id = "";
 
-    @Option(names = "--lacking", description = "only recipients that have not confirmed it")
+    @Option(names = "--lacking", description = "show only recipients that have not acknowledged the message")
     private boolean lacking;
 
     @Override

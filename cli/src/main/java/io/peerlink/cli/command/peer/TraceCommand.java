@@ -14,15 +14,15 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink trace}. */
 @Command(
         name = "trace",
-        header = "The life of one message: its place in the routers' log, and what happened when, for each recipient.",
-        description = "For its sender and its recipients. Times are the cluster's clock.")
+        header = "Show a message's log position and its timeline for each recipient.",
+        description = "Available to the sender and the recipients. Times are from the cluster's clock.")
 public final class TraceCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
     @Parameters(
             paramLabel = "ID|PEER|GROUP",
-            description = "CONVERSATION/SEQUENCE, as send --output json prints it; of a name alone the newest message")
+            description = "a message id as printed by send --output json, or a name for its newest message")
     private String id = "";
 
     @Override

@@ -29,7 +29,7 @@ final class ListenCommandTest {
                 Failure.of(catchThrowable(() -> ListenCommand.requireConfirmed(task(false, ConnectionState.ATTACHED))));
 
         assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
-        assertThat(failure.hint()).contains("comes again");
+        assertThat(failure.hint()).contains("redelivered");
         assertThat(catchThrowable(() -> ListenCommand.requireConfirmed(task(true, ConnectionState.REFUSED))))
                 .as("nothing waits for who was refused")
                 .isNotNull();

@@ -32,7 +32,8 @@ final class SendCommandTest {
 
         assertThat(delivered.exitCode()).isEqualTo(ExitCode.NOT_YET_THERE);
         assertThat(delivered.code()).isEqualTo("NOT_DELIVERED");
-        assertThat(delivered.message()).endsWith("by peer1 (expired), peer2 (left)");
+        assertThat(delivered.message()).endsWith("delivered to peer1 (expired), peer2 (left)");
+        assertThat(read.message()).endsWith("read by peer1 (expired), peer2 (left)");
         assertThat(delivered.hint()).endsWith("peerlink --id alice status team/1");
         assertThat(read.code()).isEqualTo("NOT_READ");
     }
@@ -57,7 +58,7 @@ final class SendCommandTest {
         Failure failure = Failure.of(catchThrowable(() -> SendCommand.statusOf(task, MessageId.parse("alice~bob/7"))));
 
         assertThat(failure.exitCode()).isEqualTo(ExitCode.UNKNOWN_OUTCOME);
-        assertThat(failure.message()).isEqualTo("sent, but its delivery could not be looked up: no leader");
+        assertThat(failure.message()).isEqualTo("sent, but the status query failed: no leader");
         assertThat(failure.hint()).endsWith("peerlink --id alice status alice~bob/7");
     }
 
