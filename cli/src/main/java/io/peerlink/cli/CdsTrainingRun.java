@@ -19,12 +19,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Run once when the distribution is assembled: a cluster starts, carries a message and stops, so that the JVM can archive the
- * classes which that took (class data sharing, JEP 310 and 350). Routers and commands that start from the archive need about
- * half the processor time until they are up.
+ * The training run for class data sharing (JEP 310 and 350), executed once when the distribution is assembled.
+ *
+ * <p>It starts a cluster, sends a message and stops, so that the JVM can archive the loaded classes. Routers and
+ * commands that start from the archive need about half the CPU time to start.
  */
 public final class CdsTrainingRun {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private CdsTrainingRun() {}
 
@@ -44,31 +45,31 @@ public final class CdsTrainingRun {
                 "");
         try (cluster) {
             cluster.start();
-            perform(cluster, directory);
+            exercise(cluster, directory);
             cluster.stop();
         }
         cluster.delete();
     }
 
-    private static void perform(LocalCluster cluster, Path directory) throws InterruptedException {
-        cluster.awaitLeader(PATIENCE);
+    private static void exercise(LocalCluster cluster, Path directory) throws InterruptedException {
+        cluster.awaitLeader(TIMEOUT);
         LocalRouter archiving = cluster.routers().get(0);
         String servers = String.join(",", cluster.servers());
         try (PeerLinkClient client = PeerLinkClient.builder()
                 .servers(cluster.servers())
                 .identity(Identity.generate("rehearsal"))
                 .endToEnd(directory)
-                .connectTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
                 .build()
                 .connect()) {
-            ClusterAdmin admin = new ClusterAdmin(cluster.servers(), PATIENCE);
-            Polling.until(archiving.id() + "'s lead", PATIENCE, () -> takesOver(archiving, admin));
-            CompletableFuture<Void> came = new CompletableFuture<>();
-            client.subscribe(message -> came.complete(null));
+            ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
+            Polling.until(archiving.id() + "'s lead", TIMEOUT, () -> takesOver(archiving, admin));
+            CompletableFuture<Void> received = new CompletableFuture<>();
+            client.subscribe(message -> received.complete(null));
             client.keyPublished().join();
             client.sendAsync(OutgoingMessage.text("rehearsal", "hello").sealed())
                     .join();
-            came.join();
+            received.join();
         }
         PeerLinkCli.execute("cluster", "status", "--servers", servers);
         // Knows every command.

@@ -98,7 +98,7 @@ final class SessionClient implements PeerLinkClient {
             throw new PeerLinkException(
                     ErrorCode.UNAVAILABLE,
                     "no leader among " + settings.servers() + " within " + limit.toMillis() + " ms ("
-                            + parts.session().setbacks() + ")",
+                            + parts.session().endpointErrors() + ")",
                     "Check that a majority of the routers is running and reachable.",
                     true,
                     e);

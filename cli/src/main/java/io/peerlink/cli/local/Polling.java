@@ -5,7 +5,7 @@ import io.peerlink.cli.ExitCode;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what a local cluster is to do, by looking again and again. Blocks the caller's thread. */
+/** Waits for a condition by polling it every {@value #POLL_MS} ms on the calling thread. */
 public final class Polling {
     private static final long POLL_MS = 10;
 

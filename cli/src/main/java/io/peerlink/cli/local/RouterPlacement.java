@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where and how a router process runs.
+ * Describes where and how a local router process runs.
  *
- * @param host the address it listens on and is known by
- * @param prefix words before the start script, for example {@code ip netns exec n1}; must exec, so that the process id stays
- * @param environment added to this process' own
+ * @param host the address that the router binds and advertises
+ * @param prefix a command that wraps the start script, such as {@code ip netns exec n1}; it must exec, to keep the
+ *     process id
+ * @param environment variables added to this process's environment
  */
 public record RouterPlacement(String host, List<String> prefix, Map<String, String> environment) {
     /** On loopback, started directly. */

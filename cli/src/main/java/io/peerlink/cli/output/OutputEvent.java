@@ -8,7 +8,12 @@ import io.peerlink.client.Receipt;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Something that a user is told while it happens. */
+/**
+ * An event that a command reports to the user, such as a received message or a receipt.
+ *
+ * <p>{@link Printer} renders each event as one line of text or JSON. For most events, the JSON {@code type} is the
+ * record name in lower case, so renaming a record changes the output.
+ */
 public sealed interface OutputEvent {
     /**
      * A message came in.

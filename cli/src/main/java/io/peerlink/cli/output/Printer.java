@@ -49,21 +49,21 @@ public final class Printer {
     }
 
     /** Prints a happening, unless states are off and it is one. */
-    public synchronized void print(OutputEvent happening) {
-        if (!states && isState(happening)) {
+    public synchronized void print(OutputEvent event) {
+        if (!states && isState(event)) {
             return;
         }
         switch (format) {
-            case PLAIN -> lines.accept(plain(happening));
-            case TABLE -> lines.accept(theme.colour(happening, plain(happening)));
-            case JSON -> lines.accept(line(json(happening)));
+            case PLAIN -> lines.accept(plain(event));
+            case TABLE -> lines.accept(theme.colour(event, plain(event)));
+            case JSON -> lines.accept(line(json(event)));
         }
     }
 
     /** Sent, Delivered and Read; that something will never be delivered is no mere state. */
-    private static boolean isState(OutputEvent happening) {
-        return happening instanceof Sent
-                || (happening instanceof StateChanged changed
+    private static boolean isState(OutputEvent event) {
+        return event instanceof Sent
+                || (event instanceof StateChanged changed
                         && (changed.kind() == Receipt.Kind.DELIVERED || changed.kind() == Receipt.Kind.READ));
     }
 
@@ -88,45 +88,45 @@ public final class Printer {
     }
 
     /** Names are neutralised as well: what a router says is no more to be trusted than what a peer writes. */
-    private static String plain(OutputEvent happening) {
-        return TerminalText.neutralise(words(happening));
+    private static String plain(OutputEvent event) {
+        return TerminalText.neutralise(words(event));
     }
 
-    private static String words(OutputEvent happening) {
-        if (happening instanceof Received received) {
+    private static String words(OutputEvent event) {
+        if (event instanceof Received received) {
             String group = received.group().map(name -> " (" + name + ")").orElse("");
             String text = SealText.text(
                     received.sender(), received.encryption(), received.body().text());
             return received.sender() + group + SealText.mark(received.encryption(), received.again()) + " : " + text;
         }
-        if (happening instanceof Sent) {
+        if (event instanceof Sent) {
             return "Sent";
         }
-        if (happening instanceof StateChanged changed) {
+        if (event instanceof StateChanged changed) {
             return stateLine(changed.kind()) + changed.peer() + changed.which();
         }
-        if (happening instanceof Registered registered) {
+        if (event instanceof Registered registered) {
             return "Registered " + registered.name();
         }
-        if (happening instanceof GroupCreated created) {
+        if (event instanceof GroupCreated created) {
             return "Group " + created.group() + " created";
         }
-        if (happening instanceof Joined joined) {
+        if (event instanceof Joined joined) {
             return "Joined " + joined.group();
         }
-        if (happening instanceof Left left) {
+        if (event instanceof Left left) {
             return "Left " + left.group();
         }
-        if (happening instanceof Changed changed) {
+        if (event instanceof Changed changed) {
             return changed.toString();
         }
-        if (happening instanceof MarkedRead read) {
+        if (event instanceof MarkedRead read) {
             return "Marked " + read.conversation() + " read";
         }
-        if (happening instanceof KeyAccepted accepted) {
+        if (event instanceof KeyAccepted accepted) {
             return "Accepted the key of " + accepted.peer() + " " + accepted.fingerprint();
         }
-        Failed failed = (Failed) happening;
+        Failed failed = (Failed) event;
         Failure failure = failed.failure();
         return "error: " + failure.code() + " " + failure.message() + place(failed);
     }
@@ -149,10 +149,10 @@ public final class Printer {
         };
     }
 
-    private static JsonObject json(OutputEvent happening) {
+    private static JsonObject json(OutputEvent event) {
         JsonObject object = new JsonObject();
-        object.addProperty("type", happening.getClass().getSimpleName().toLowerCase(Locale.ROOT));
-        if (happening instanceof Received received) {
+        object.addProperty("type", event.getClass().getSimpleName().toLowerCase(Locale.ROOT));
+        if (event instanceof Received received) {
             object.addProperty("id", received.id().toString());
             object.addProperty("sender", received.sender());
             received.group().ifPresent(group -> object.addProperty("group", group));
@@ -169,25 +169,25 @@ public final class Printer {
                     .ifPresentOrElse(
                             bytes -> object.addProperty("body_base64", bytes),
                             () -> object.addProperty("text", received.body().text()));
-        } else if (happening instanceof Sent sent) {
+        } else if (event instanceof Sent sent) {
             object.addProperty("id", sent.id().toString());
             object.addProperty("to", sent.to());
             object.addProperty("recipients", sent.recipients());
-        } else if (happening instanceof StateChanged changed) {
+        } else if (event instanceof StateChanged changed) {
             object.addProperty("type", word(changed.kind()));
             object.addProperty("id", changed.id().toString());
             object.addProperty("peer", changed.peer());
             object.addProperty("at", changed.at().toString());
-        } else if (happening instanceof Registered registered) {
+        } else if (event instanceof Registered registered) {
             object.addProperty("name", registered.name());
-        } else if (happening instanceof GroupCreated created) {
+        } else if (event instanceof GroupCreated created) {
             object.addProperty("group", created.group());
-        } else if (happening instanceof Joined joined) {
+        } else if (event instanceof Joined joined) {
             object.addProperty("group", joined.group());
-        } else if (happening instanceof Left left) {
+        } else if (event instanceof Left left) {
             object.addProperty("type", "left_group");
             object.addProperty("group", left.group());
-        } else if (happening instanceof Changed changed) {
+        } else if (event instanceof Changed changed) {
             object.addProperty("type", changed.what().toLowerCase(Locale.ROOT).replace(' ', '_'));
             if (!changed.group().isEmpty()) {
                 object.addProperty("group", changed.group());
@@ -195,13 +195,13 @@ public final class Printer {
             if (!changed.whom().isEmpty()) {
                 object.addProperty("peer", changed.whom());
             }
-        } else if (happening instanceof MarkedRead read) {
+        } else if (event instanceof MarkedRead read) {
             object.addProperty("conversation", read.conversation());
-        } else if (happening instanceof KeyAccepted accepted) {
+        } else if (event instanceof KeyAccepted accepted) {
             object.addProperty("type", "key_accepted");
             object.addProperty("peer", accepted.peer());
             object.addProperty("fingerprint", accepted.fingerprint());
-        } else if (happening instanceof Failed failed) {
+        } else if (event instanceof Failed failed) {
             error(object, failed);
         }
         return object;

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Answers to questions as tables; the same for the shell and for one-shot commands. */
+/** Converts query results to {@link Table}s. The shell and the one-shot commands share these layouts. */
 public final class ResultTables {
     private ResultTables() {}
 

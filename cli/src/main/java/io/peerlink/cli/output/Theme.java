@@ -21,22 +21,22 @@ public final class Theme {
     }
 
     /** A happening's plain line, dressed up. */
-    String colour(OutputEvent happening, String plain) {
-        if (happening instanceof Received received) {
+    String colour(OutputEvent event, String plain) {
+        if (event instanceof Received received) {
             String time = CLOCK.format(received.sentAt().atZone(ZoneId.systemDefault()));
             String from = TerminalText.neutralise(received.sender()
                     + received.group().map(group -> " (" + group + ")").orElse("")
                     + SealText.mark(received.encryption(), received.again()));
             return style("faint", time) + " " + style("bold,cyan", from) + " : " + plain.substring(from.length() + 3);
         }
-        if (happening instanceof Sent) {
+        if (event instanceof Sent) {
             return style("faint", "✓ " + plain);
         }
-        if (happening instanceof StateChanged changed) {
+        if (event instanceof StateChanged changed) {
             boolean good = changed.kind() == Receipt.Kind.DELIVERED || changed.kind() == Receipt.Kind.READ;
             return style(good ? "green" : "yellow", (good ? "✓✓ " : "✗ ") + plain);
         }
-        return happening instanceof Failed ? style("red", plain) : style("green", plain);
+        return event instanceof Failed ? style("red", plain) : style("green", plain);
     }
 
     /** What makes room for a new picture on a terminal; nothing where escape sequences are not wanted. */

@@ -59,7 +59,7 @@ public final class CallbackThreads implements Executor {
             } catch (OutOfMemoryError e) {
                 // The system gives no more threads: one that is there takes the task, or there is one again soon.
                 isOneOnItsWay.set(false);
-                DelayedRetry.attempt(this::callOne);
+                DelayedRetry.schedule(this::callOne);
                 LOGGER.warn("cannot start another callback thread; retrying", e);
             }
         }

@@ -4,25 +4,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** What cannot begin, as there is no memory or no further thread, is tried again soon: nobody else may come to do it. Thread-safe. */
+/**
+ * Retries an action after {@value #MILLIS} ms when it failed for lack of memory or threads. Without the retry, queued
+ * callbacks might never run. Thread-safe.
+ */
 final class DelayedRetry {
     private static final long MILLIS = 100;
-    private static final Executor SOON =
+    private static final Executor DELAYED =
             CompletableFuture.delayedExecutor(MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
     static {
-        SOON.execute(() -> {});
+        DELAYED.execute(() -> {});
     }
 
     private DelayedRetry() {}
 
-    /** The JVM's thread for delays has to be there before no more can be had: called by who may need it, when it is made. */
+    /**
+     * Starts the JVM's delay thread while threads can still be created. Users of this class call it on construction.
+     */
     static void prepare() {
         // This class is initialised by now.
     }
 
-    /** Runs an attempt that returns at once. */
-    static void attempt(Runnable again) {
-        SOON.execute(again);
+    /** Schedules an action, which must not block. */
+    static void schedule(Runnable action) {
+        DELAYED.execute(action);
     }
 }

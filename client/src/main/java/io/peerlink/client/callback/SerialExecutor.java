@@ -8,19 +8,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks one at a time and in order on an executor that promises neither. The callers bound what they put in. Guarded
- * by itself.
+ * An executor that runs tasks one at a time and in submission order on another executor.
+ *
+ * <p>It queues the tasks and submits a single task that drains the queue. The queue is unbounded, so callers must limit
+ * what they submit. Thread-safe.
  */
 public final class SerialExecutor implements Executor {
     private static final Logger LOGGER = LoggerFactory.getLogger(SerialExecutor.class);
-    private static final ThreadLocal<Boolean> ON_A_LANE = ThreadLocal.withInitial(() -> false);
+    private static final ThreadLocal<Boolean> IN_SERIAL_TASK = ThreadLocal.withInitial(() -> false);
 
     private final Executor executor;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private boolean running;
     private volatile @Nullable Thread runner;
 
-    /** A lane on {@code executor}, which the caller owns. */
+    /** Creates a serial executor on top of {@code executor}, which the caller owns. */
     public SerialExecutor(Executor executor) {
         DelayedRetry.prepare();
         this.executor = executor;
@@ -50,17 +52,18 @@ public final class SerialExecutor implements Executor {
             }
         } catch (Throwable e) {
             // No memory, or no further thread.
-            DelayedRetry.attempt(this::begin);
+            DelayedRetry.schedule(this::begin);
         }
     }
 
     /**
-     * Whether the caller must not wait for this lane's tasks, as they may need its thread: it runs one of them, or one of another
-     * lane while no thread has begun here, and the executor may have no other.
+     * Returns true if the caller could deadlock by waiting for this executor's tasks. That is the case if it is running
+     * one of them. It is also the case if it is running a task of another serial executor while this one has no thread,
+     * because the underlying executor may have only one.
      */
     public boolean mayNeedCaller() {
         Thread now = runner;
-        return now == null ? ON_A_LANE.get() : now == Thread.currentThread();
+        return now == null ? IN_SERIAL_TASK.get() : now == Thread.currentThread();
     }
 
     private void run() {
@@ -71,14 +74,14 @@ public final class SerialExecutor implements Executor {
             }
             runner = Thread.currentThread();
         }
-        boolean within = ON_A_LANE.get();
-        ON_A_LANE.set(true);
+        boolean within = IN_SERIAL_TASK.get();
+        IN_SERIAL_TASK.set(true);
         boolean done = false;
         try {
             runAll();
             done = true;
         } finally {
-            ON_A_LANE.set(within);
+            IN_SERIAL_TASK.set(within);
             if (!done) {
                 runner = null;
                 begin();

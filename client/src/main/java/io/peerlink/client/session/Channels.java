@@ -24,7 +24,7 @@ public final class Channels {
     /** For an address; empty: plain text. */
     private final Function<String, Optional<SslContext>> ssl;
 
-    private final TlsProbe.Asked asked = new TlsProbe.Asked();
+    private final TlsProbe.Throttle probeThrottle = new TlsProbe.Throttle();
 
     /** Channels to routers that are trusted so. */
     public Channels(RouterTrust trust) {
@@ -92,6 +92,6 @@ public final class Channels {
         Optional<SslContext> tls = ssl.apply(address);
         return tls.isPresent()
                 ? builder.sslContext(tls.get())
-                : builder.usePlaintext().intercept(new TlsProbe(endpoint.host(), endpoint.port(), asked));
+                : builder.usePlaintext().intercept(new TlsProbe(endpoint.host(), endpoint.port(), probeThrottle));
     }
 }

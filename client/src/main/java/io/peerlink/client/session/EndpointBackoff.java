@@ -4,42 +4,46 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Whom a search asks again only after a pause, which doubles each time: who cannot be reached, hangs up, does not answer, or had nothing
- * to say but what is known. Thousands of clients that lost their leader would otherwise keep the routers, and their own processors,
- * busy with connections until none gets through. Session thread only. Bound: {@value #ADDRESSES_MAX} addresses.
+ * Exponential backoff with jitter for each endpoint of a leader search.
+ *
+ * <p>An endpoint backs off when it is unreachable, closes the connection, times out or has no new information. The
+ * delay doubles from 250 ms to 4 s. Without it, thousands of clients that lost their leader would overload the routers,
+ * and their own CPUs, with connection attempts.
+ *
+ * <p>Session thread only. Keeps at most {@value #ADDRESSES_MAX} addresses.
  */
 final class EndpointBackoff {
     private static final int ADDRESSES_MAX = 64;
     private static final long MIN_NANOS = 250_000_000;
-    /** To four seconds, give or take a half: found late by no more than the outage took. */
-    private static final int DOUBLED_MAX = 4;
+    /** Caps the delay at 4 s (plus or minus 50%), so backing off adds no more than the outage itself lasted. */
+    private static final int DOUBLINGS_MAX = 4;
 
-    private final Map<String, Pause> pauses = new LinkedHashMap<>();
+    private final Map<String, Delay> delays = new LinkedHashMap<>();
     private final Platform platform;
 
-    private record Pause(int times, long untilNanos) {}
+    private record Delay(int failures, long untilNanos) {}
 
     EndpointBackoff(Platform platform) {
         this.platform = platform;
     }
 
     void clear() {
-        pauses.clear();
+        delays.clear();
     }
 
     void add(String address) {
-        if (pauses.size() >= ADDRESSES_MAX && !pauses.containsKey(address)) {
+        if (delays.size() >= ADDRESSES_MAX && !delays.containsKey(address)) {
             return;
         }
-        int before = pauses.getOrDefault(address, new Pause(0, 0)).times();
-        // Spread, so that they do not all come back at once.
-        long nanos = (long) ((MIN_NANOS << Math.min(before, DOUBLED_MAX))
+        int before = delays.getOrDefault(address, new Delay(0, 0)).failures();
+        // Jitter keeps clients from retrying at the same time.
+        long nanos = (long) ((MIN_NANOS << Math.min(before, DOUBLINGS_MAX))
                 * (0.5 + platform.chance().getAsDouble()));
-        pauses.put(address, new Pause(before + 1, platform.nanoTime().getAsLong() + nanos));
+        delays.put(address, new Delay(before + 1, platform.nanoTime().getAsLong() + nanos));
     }
 
     boolean isOver(String address) {
-        Pause pause = pauses.get(address);
-        return pause == null || platform.nanoTime().getAsLong() - pause.untilNanos() >= 0;
+        Delay delay = delays.get(address);
+        return delay == null || platform.nanoTime().getAsLong() - delay.untilNanos() >= 0;
     }
 }

@@ -7,18 +7,18 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * What each router last said or did instead of leading, for whoever must find out why there is no leader. Thread-safe. Bound:
+ * Records the last failure of each endpoint, so that a "no leader" error can say why. Thread-safe. Keeps at most
  * {@value #ADDRESSES_MAX} addresses.
  */
 final class EndpointErrors {
     private static final int ADDRESSES_MAX = 64;
-    /** A search asks more often than that; what is older tells that a router no longer answers, or that nobody asks it. */
+    /** A search retries more often than this. An older failure is shown with its age. */
     private static final long RECENT_SECONDS = 5;
 
-    private final Map<String, Setback> last = new ConcurrentSkipListMap<>();
+    private final Map<String, Failure> last = new ConcurrentSkipListMap<>();
     private final LongSupplier nanoTime;
 
-    private record Setback(String what, long nanos) {}
+    private record Failure(String description, long nanos) {}
 
     /**
      * @param nanoTime as {@link System#nanoTime}
@@ -27,13 +27,13 @@ final class EndpointErrors {
         this.nanoTime = nanoTime;
     }
 
-    void note(String address, String what) {
+    void record(String address, String description) {
         if (last.size() < ADDRESSES_MAX || last.containsKey(address)) {
-            last.put(address, new Setback(what, nanoTime.getAsLong()));
+            last.put(address, new Failure(description, nanoTime.getAsLong()));
         }
     }
 
-    /** For people. */
+    /** Formats all failures for an error message. */
     String text() {
         return last.isEmpty()
                 ? "no server has responded yet"
@@ -42,8 +42,8 @@ final class EndpointErrors {
                         .collect(Collectors.joining("; "));
     }
 
-    private String text(Setback setback) {
-        long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - setback.nanos());
-        return setback.what() + (seconds > RECENT_SECONDS ? " (" + seconds + " s ago)" : "");
+    private String text(Failure failure) {
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - failure.nanos());
+        return failure.description() + (seconds > RECENT_SECONDS ? " (" + seconds + " s ago)" : "");
     }
 }

@@ -65,9 +65,9 @@ final class LeaderSearch implements Connection.Events {
     /** Who dropped out since the last round: two that point at each other must not send us to and fro at full speed. */
     private final Set<String> refusedThisRound = new HashSet<>();
 
-    private final UntrustedEndpoints distrusted = new UntrustedEndpoints();
-    private final EndpointBackoff pauses;
-    private final EndpointErrors setbacks;
+    private final UntrustedEndpoints untrusted = new UntrustedEndpoints();
+    private final EndpointBackoff endpointBackoff;
+    private final EndpointErrors errors;
     private @Nullable Candidate attaching;
     private @Nullable Future<?> timer;
     private @Nullable String except;
@@ -86,8 +86,8 @@ final class LeaderSearch implements Connection.Events {
         this.owner = owner;
         this.platform = platform;
         this.handshake = new Handshake(settings);
-        this.pauses = new EndpointBackoff(platform);
-        this.setbacks = new EndpointErrors(platform.nanoTime());
+        this.endpointBackoff = new EndpointBackoff(platform);
+        this.errors = new EndpointErrors(platform.nanoTime());
         this.endpoints = new EndpointSelector(settings.servers(), settings.trust()::followsTo);
     }
 
@@ -108,8 +108,8 @@ final class LeaderSearch implements Connection.Events {
         active = true;
         heardThisRound = false;
         refusedThisRound.clear();
-        distrusted.clear();
-        pauses.clear();
+        untrusted.clear();
+        endpointBackoff.clear();
         endpoints.hint(leaderAddress);
         List<String> first = endpoints.first(lostLeader, platform.chance().getAsDouble());
         if (first.isEmpty()) {
@@ -153,8 +153,8 @@ final class LeaderSearch implements Connection.Events {
     }
 
     /** Why no leader was found so far, for people. Any thread. */
-    String setbacks() {
-        return setbacks.text();
+    String endpointErrors() {
+        return errors.text();
     }
 
     private void schedule(long nanos) {
@@ -200,9 +200,9 @@ final class LeaderSearch implements Connection.Events {
             long since = isAttaching ? candidate.attachNanos : candidate.openedNanos;
             long limit = isAttaching ? attachLimit : connectLimit;
             if (now - since > limit) {
-                setbacks.note(candidate.connection.address(), "timed out");
+                errors.record(candidate.connection.address(), "timed out");
                 drop(candidate);
-                pauses.add(candidate.connection.address());
+                endpointBackoff.add(candidate.connection.address());
             }
         }
         Candidate slow = attaching;
@@ -228,8 +228,8 @@ final class LeaderSearch implements Connection.Events {
     private void openIfAbsent(String address) {
         if (active
                 && !candidates.containsKey(address)
-                && !distrusted.contains(address)
-                && pauses.isOver(address)
+                && !untrusted.contains(address)
+                && endpointBackoff.isOver(address)
                 && candidates.size() < CANDIDATES_MAX
                 && !address.equals(except)) {
             Candidate candidate = new Candidate(
@@ -277,7 +277,7 @@ final class LeaderSearch implements Connection.Events {
             boolean onlyLearned =
                     !endpoints.isConfigured(address) && !endpoints.hint().equals(Optional.of(address));
             if (onlyLearned || yieldsToConfigured(address)) {
-                setbacks.note(address, "belongs to cluster " + challenge.getClusterId());
+                errors.record(address, "belongs to cluster " + challenge.getClusterId());
                 drop(candidate);
                 return;
             }
@@ -330,7 +330,7 @@ final class LeaderSearch implements Connection.Events {
             return;
         }
         if (history.isDeposedLeader(attached)) {
-            setbacks.note(candidate.connection.address(), "is a deposed leader");
+            errors.record(candidate.connection.address(), "is a deposed leader");
             drop(candidate);
             reserve().ifPresent(this::attach);
             return;
@@ -345,11 +345,11 @@ final class LeaderSearch implements Connection.Events {
 
     private void onError(Candidate candidate, Error error) {
         PeerLinkException failure = ErrorMapper.of(error);
-        setbacks.note(candidate.connection.address(), failure.code() + " " + failure.getMessage());
+        errors.record(candidate.connection.address(), failure.code() + " " + failure.getMessage());
         drop(candidate);
         if (attaching != null && attaching.connection.address().equals(error.getLeaderAddress())) {
             // It agrees, and has nothing to add for a while.
-            pauses.add(candidate.connection.address());
+            endpointBackoff.add(candidate.connection.address());
         }
         if (failure.code() == ErrorCode.UNKNOWN_INCARNATION && owner.incarnation() != 0) {
             owner.onIncarnationForgotten();
@@ -376,8 +376,8 @@ final class LeaderSearch implements Connection.Events {
             reserve().ifPresent(this::attach);
         }
         if (active && !isProbe()) {
-            distrusted
-                    .verdict(
+            untrusted
+                    .fatalError(
                             endpoints.hint().filter(leader -> !yieldsToConfigured(leader)),
                             heardThisRound || !candidates.isEmpty())
                     .ifPresent(this::refuse);
@@ -407,10 +407,10 @@ final class LeaderSearch implements Connection.Events {
     public void onEnd(Connection connection, PeerLinkException why) {
         Candidate candidate = candidates.get(connection.address());
         if (candidate != null && candidate.connection == connection) {
-            setbacks.note(connection.address(), String.valueOf(why.getMessage()));
+            errors.record(connection.address(), String.valueOf(why.getMessage()));
             drop(candidate);
-            distrusted.note(connection.address(), why);
-            pauses.add(connection.address());
+            untrusted.record(connection.address(), why);
+            endpointBackoff.add(connection.address());
             tryOthers();
         }
     }

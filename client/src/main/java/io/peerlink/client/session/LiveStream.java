@@ -59,7 +59,7 @@ final class LiveStream implements Connection.Events {
     private final Owner owner;
     private final LongSupplier nanoTime;
     private final CursorAcker acker;
-    private final LivenessMonitor watch;
+    private final LivenessMonitor liveness;
     private final int unsettledMax;
     private boolean subscribed;
     private boolean doubtful;
@@ -75,7 +75,7 @@ final class LiveStream implements Connection.Events {
         this.nanoTime = parts.nanoTime();
         long now = nanoTime.getAsLong();
         this.acker = new CursorAcker(attached.getCursor(), now);
-        this.watch = new LivenessMonitor(ackTimeoutNanos, now);
+        this.liveness = new LivenessMonitor(ackTimeoutNanos, now);
         this.unsettledMax = Math.max(1, attached.getUnsettledRequestsMax());
         outbox.limitBodies(attached.getBodyBytesMax());
     }
@@ -186,16 +186,16 @@ final class LiveStream implements Connection.Events {
         inbox.goOn();
         long now = nanoTime.getAsLong();
         boolean doubtfulNow = false;
-        switch (watch.judge(now, connection.heardNanos(), outbox.onStream() > 0)) {
-            case FINE -> {}
+        switch (liveness.check(now, connection.heardNanos(), outbox.onStream() > 0)) {
+            case HEALTHY -> {}
             case PING -> {
-                watch.pinged(now);
+                liveness.pinged(now);
                 pings++;
                 send(ClientFrame.newBuilder().setPing(Ping.newBuilder().setNonce(pings)));
                 doubtfulNow = doubtful;
             }
             case PROBE -> doubtfulNow = true;
-            case LEAVE -> {
+            case DISCONNECT -> {
                 lose(new PeerLinkException(ErrorCode.UNAVAILABLE, "the leader stopped responding", "", true), "");
                 return;
             }
@@ -285,7 +285,7 @@ final class LiveStream implements Connection.Events {
                 return;
             }
         }
-        watch.progressed(nanoTime.getAsLong());
+        liveness.progressed(nanoTime.getAsLong());
         owner.onProgress();
     }
 

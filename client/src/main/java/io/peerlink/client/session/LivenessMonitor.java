@@ -1,96 +1,102 @@
 package io.peerlink.client.session;
 
 /**
- * Judges the leader's silence. A frozen leader keeps its connections open, so only time tells. Silence counts from the last
- * frame or, if later, from when something became outstanding: requests without outcome, or a Ping.
+ * Detects an unresponsive leader by timeout, since a frozen leader keeps its connections open.
  *
- * <p>An idle session asks only after all of its patience: thousands of them on one router must cost next to nothing.
+ * <p>Silence is measured from the last frame or, if later, from when a request or a Ping became outstanding. An idle
+ * session pings only after a full timeout, so that thousands of idle sessions cost a router almost nothing. A leader
+ * that responds to Pings but completes no requests may have lost its majority; the session then probes for another
+ * leader and keeps the stream.
  *
- * <p>A leader that answers Pings but settles nothing has perhaps lost its majority: that is worth a probe, not a break. Session
- * thread only; times are {@link System#nanoTime}.
+ * <p>Session thread only. Times are {@link System#nanoTime} values.
  */
 final class LivenessMonitor {
-    /** What to do. */
+    /** The action that the session must take. */
     enum Verdict {
-        /** All is well. */
-        FINE,
+        /** No action. */
+        HEALTHY,
         /** Send a Ping. */
         PING,
-        /** Look for another leader beside this stream. */
+        /** Search for another leader while keeping this stream. */
         PROBE,
-        /** Leave this stream. */
-        LEAVE
+        /** Close this stream. */
+        DISCONNECT
     }
 
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private boolean pinged;
     private long pingNanos;
-    private boolean owed;
-    private long owedNanos;
+    private boolean pending;
+    private long pendingSinceNanos;
     private long progressNanos;
-    private long judgedNanos;
+    private long checkedNanos;
 
-    LivenessMonitor(long patienceNanos, long nowNanos) {
-        this.patienceNanos = patienceNanos;
-        this.judgedNanos = nowNanos;
+    LivenessMonitor(long timeoutNanos, long nowNanos) {
+        this.timeoutNanos = timeoutNanos;
+        this.checkedNanos = nowNanos;
         this.progressNanos = nowNanos;
     }
 
-    /** When to judge again: well within a quarter of the patience, above which it was us who slept. */
-    static long tickNanos(long patienceNanos, boolean busy) {
-        long part = patienceNanos / (busy ? 16 : 8);
+    /**
+     * Returns the interval between checks. It stays well below a quarter of the timeout, because a longer gap is
+     * treated as a pause of this process.
+     */
+    static long tickNanos(long timeoutNanos, boolean busy) {
+        long part = timeoutNanos / (busy ? 16 : 8);
         return Math.max(5_000_000, Math.min(busy ? 100_000_000 : 250_000_000, part));
     }
 
-    /** Outcomes came. */
+    /** Records that outcomes arrived. */
     void progressed(long now) {
         progressNanos = now;
     }
 
-    /** A Ping went out. */
+    /** Records that a Ping was sent. */
     void pinged(long now) {
         pinged = true;
         pingNanos = now;
     }
 
     /**
-     * @param heardNanos when the last frame came
-     * @param outcomesOwed whether the router owes outcomes
+     * Decides what the session must do now.
+     *
+     * @param lastFrameNanos when the last frame arrived
+     * @param outcomesPending whether any request awaits an outcome
      */
-    Verdict judge(long now, long heardNanos, boolean outcomesOwed) {
-        long sinceJudged = now - judgedNanos;
-        judgedNanos = now;
-        if (sinceJudged > patienceNanos / 4) {
-            // It was us who slept; what the router sent meanwhile is not read yet.
-            owed = false;
+    Verdict check(long now, long lastFrameNanos, boolean outcomesPending) {
+        long sinceCheck = now - checkedNanos;
+        checkedNanos = now;
+        if (sinceCheck > timeoutNanos / 4) {
+            // This process was paused, so frames from the router may still be unread.
+            pending = false;
             pinged = false;
         }
-        if (outcomesOwed && !owed) {
-            owedNanos = now;
+        if (outcomesPending && !pending) {
+            pendingSinceNanos = now;
             progressNanos = now;
         }
-        owed = outcomesOwed;
-        if (pinged && heardNanos - pingNanos > 0) {
+        pending = outcomesPending;
+        if (pinged && lastFrameNanos - pingNanos > 0) {
             pinged = false;
         }
-        long silent = now - heardNanos;
-        if (owed) {
-            silent = Math.min(silent, now - owedNanos);
+        long silent = now - lastFrameNanos;
+        if (pending) {
+            silent = Math.min(silent, now - pendingSinceNanos);
         } else if (pinged) {
             silent = Math.min(silent, now - pingNanos);
         }
-        if (owed || pinged) {
-            if (silent > patienceNanos) {
-                return Verdict.LEAVE;
+        if (pending || pinged) {
+            if (silent > timeoutNanos) {
+                return Verdict.DISCONNECT;
             }
-            if (silent > patienceNanos / 2) {
+            if (silent > timeoutNanos / 2) {
                 return pinged ? Verdict.PROBE : Verdict.PING;
             }
-            if (owed && now - progressNanos > patienceNanos) {
+            if (pending && now - progressNanos > timeoutNanos) {
                 return Verdict.PROBE;
             }
         }
-        boolean pingDue = silent > (owed ? patienceNanos / 4 : patienceNanos);
-        return pingDue && !pinged ? Verdict.PING : Verdict.FINE;
+        boolean pingDue = silent > (pending ? timeoutNanos / 4 : timeoutNanos);
+        return pingDue && !pinged ? Verdict.PING : Verdict.HEALTHY;
     }
 }

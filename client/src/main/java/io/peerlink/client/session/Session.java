@@ -119,8 +119,8 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     }
 
     /** Why there is no leader yet, for people. Any thread. */
-    public String setbacks() {
-        return search.setbacks();
+    public String endpointErrors() {
+        return search.endpointErrors();
     }
 
     @Override

@@ -19,42 +19,46 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Finds out why a router hung up on plain text before it said a word. One that speaks TLS only does so, and one that just died;
- * the first would be tried without end. So it is asked for a TLS handshake, on a thread of its own; who shows a certificate, whatever
- * it is worth, speaks TLS. The call's end waits for that, {@value #LIMIT_MS} ms at most.
- * Not asked again for a while, nor ever once a router has spoken in plain text: one that has too many newcomers hangs up too, and would
- * get twice as many.
+ * Detects that a plaintext call failed because the router requires TLS.
+ *
+ * <p>A TLS-only router closes a plaintext connection without a response, and so does a router that has just died. To
+ * tell them apart, this interceptor attempts a TLS handshake on a separate thread. Any certificate, valid or not,
+ * proves that the router uses TLS. The failed call is held back until the probe ends, with a timeout of {@value
+ * #TIMEOUT_MS} ms.
+ *
+ * <p>A client probes at most every 30 seconds, and never after a router has responded in plaintext. An overloaded
+ * router also closes new connections, and probing would double their number.
  */
 final class TlsProbe implements ClientInterceptor {
-    private static final int LIMIT_MS = 1_000;
-    /** gRPC's words for a connection that ended without an error, and before HTTP/2 began. */
-    private static final String HUNG_UP = "Network closed for unknown reason";
+    private static final int TIMEOUT_MS = 1_000;
+    /** gRPC's description of a connection that closed without an error before HTTP/2 started. */
+    private static final String CONNECTION_CLOSED = "Network closed for unknown reason";
 
-    private static final long AGAIN_NANOS = 30_000_000_000L;
+    private static final long INTERVAL_NANOS = 30_000_000_000L;
 
     private final String host;
     private final int port;
-    private final Asked asked;
+    private final Throttle throttle;
 
-    /** When to ask again; of all connections of a client. Any thread. */
-    static final class Asked {
-        private volatile boolean never;
+    /** Limits the probe rate across all connections of a client. Thread-safe. */
+    static final class Throttle {
+        private volatile boolean disabled;
         private final AtomicLong notBeforeNanos = new AtomicLong(System.nanoTime());
 
-        private boolean mayAsk() {
+        private boolean tryAcquire() {
             long since = notBeforeNanos.get();
             long now = System.nanoTime();
-            return !never && now - since >= 0 && notBeforeNanos.compareAndSet(since, now + AGAIN_NANOS);
+            return !disabled && now - since >= 0 && notBeforeNanos.compareAndSet(since, now + INTERVAL_NANOS);
         }
     }
 
-    TlsProbe(String host, int port, Asked asked) {
+    TlsProbe(String host, int port, Throttle throttle) {
         this.host = host;
         this.port = port;
-        this.asked = asked;
+        this.throttle = throttle;
     }
 
-    /** The router speaks TLS only. The cause of a call's status. */
+    /** The cause attached to the status of a call to a router that requires TLS. */
     static final class TlsOnlyException extends IOException {
         private static final long serialVersionUID = 1L;
     }
@@ -66,47 +70,47 @@ final class TlsProbe implements ClientInterceptor {
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
             public void start(Listener<R> listener, Metadata headers) {
-                super.start(new Examined<>(listener, executor), headers);
+                super.start(new ProbingListener<>(listener, executor), headers);
             }
         };
     }
 
-    private final class Examined<R> extends SimpleForwardingClientCallListener<R> {
+    private final class ProbingListener<R> extends SimpleForwardingClientCallListener<R> {
         private final Executor executor;
 
-        private Examined(ClientCall.Listener<R> listener, Executor executor) {
+        private ProbingListener(ClientCall.Listener<R> listener, Executor executor) {
             super(listener);
             this.executor = executor;
         }
 
         @Override
         public void onHeaders(Metadata headers) {
-            asked.never = true;
+            throttle.disabled = true;
             delegate().onHeaders(headers);
         }
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            if (!HUNG_UP.equals(status.getDescription()) || !asked.mayAsk()) {
+            if (!CONNECTION_CLOSED.equals(status.getDescription()) || !throttle.tryAcquire()) {
                 delegate().onClose(status, trailers);
                 return;
             }
-            Thread asking = new Thread(
+            Thread probe = new Thread(
                     () -> {
-                        Status found = speaksTls() ? status.withCause(new TlsOnlyException()) : status;
+                        Status found = usesTls() ? status.withCause(new TlsOnlyException()) : status;
                         executor.execute(() -> delegate().onClose(found, trailers));
                     },
                     "wants-tls");
-            asking.setDaemon(true);
-            asking.start();
+            probe.setDaemon(true);
+            probe.start();
         }
     }
 
-    private boolean speaksTls() {
+    private boolean usesTls() {
         SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
         try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(host, port), LIMIT_MS);
-            plain.setSoTimeout(LIMIT_MS);
+            plain.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
+            plain.setSoTimeout(TIMEOUT_MS);
             try (SSLSocket socket = (SSLSocket) factory.createSocket(plain, host, port, true)) {
                 socket.startHandshake();
                 return true;

@@ -12,8 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Believes a router that shows the certificate which it showed the first time. That is about this very router, so no name in
- * the certificate and no date matters. Network thread; reads a small file, and writes it when a router is seen first.
+ * A trust-on-first-use trust manager for one router.
+ *
+ * <p>It pins the first certificate that the router presents and rejects any other. The pin identifies the router, so
+ * host names and validity dates are not checked. It runs on a network thread, where it reads a small file and, on first
+ * use, appends to it.
  */
 final class TofuTrustManager extends X509ExtendedTrustManager {
     private static final Logger LOGGER = LoggerFactory.getLogger(TofuTrustManager.class);
@@ -39,15 +42,15 @@ final class TofuTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    private void compare(String shown) throws UntrustedRouterException {
-        String expected = known.fingerprint(address).orElse("");
-        if (expected.isEmpty()) {
-            expected = known.remember(address, shown);
-            LOGGER.warn("first connection to {}; pinned its certificate {}", address, shown);
+    private void compare(String presented) throws UntrustedRouterException {
+        String pinned = known.fingerprint(address).orElse("");
+        if (pinned.isEmpty()) {
+            pinned = known.remember(address, presented);
+            LOGGER.warn("first connection to {}; pinned its certificate {}", address, presented);
         }
-        if (!shown.equals(expected)) {
+        if (!presented.equals(pinned)) {
             throw new UntrustedRouterException(
-                    "the router presented certificate " + shown + ", but the pinned certificate is " + expected,
+                    "the router presented certificate " + presented + ", but the pinned certificate is " + pinned,
                     "If the router has a new certificate, verify it (openssl x509 -fingerprint -sha256 -in FILE)"
                             + " and remove the line for " + address + " from " + known.file()
                             + ". Otherwise the connection may be intercepted.");

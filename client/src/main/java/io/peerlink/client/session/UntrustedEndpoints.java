@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who showed a wrong certificate in a search, or wants TLS otherwise than this client: not asked again. One of several alone
- * harms nothing, as nothing was sent to it. Session thread only. Bound: {@value #ADDRESSES_MAX} addresses.
+ * The endpoints that a leader search skips because of an untrusted certificate or a TLS mismatch.
+ *
+ * <p>One such endpoint among several is harmless, because nothing was sent to it. Session thread only. Keeps at most
+ * {@value #ADDRESSES_MAX} addresses.
  */
 final class UntrustedEndpoints {
     private static final int ADDRESSES_MAX = 64;
@@ -22,21 +24,21 @@ final class UntrustedEndpoints {
         return reasons.containsKey(address);
     }
 
-    /** Notes why a connection ended, if that is a matter of trust. */
-    void note(String address, PeerLinkException why) {
+    /** Records why a connection ended, if the cause is a TLS failure. */
+    void record(String address, PeerLinkException why) {
         if (why.code().isDistrust() && reasons.size() < ADDRESSES_MAX) {
             reasons.put(address, ErrorMapper.of(address, why));
         }
     }
 
     /**
-     * Why there is no use in searching on: whoever is named as the leader is distrusted, or everybody who answers is.
+     * Returns the error that ends the search, if the known leader or every responding endpoint is untrusted.
      *
-     * @param othersAnswer whether somebody else answers, or may yet
+     * @param othersRespond whether another endpoint responds or still might
      */
-    Optional<PeerLinkException> verdict(Optional<String> leader, boolean othersAnswer) {
+    Optional<PeerLinkException> fatalError(Optional<String> leader, boolean othersRespond) {
         Optional<PeerLinkException> ofLeader = leader.flatMap(address -> Optional.ofNullable(reasons.get(address)));
-        return ofLeader.isPresent() || othersAnswer
+        return ofLeader.isPresent() || othersRespond
                 ? ofLeader
                 : reasons.values().stream().findFirst();
     }

@@ -8,23 +8,23 @@ import org.junit.jupiter.api.Test;
 
 final class EndpointErrorsTest {
     private final AtomicLong nanos = new AtomicLong();
-    private final EndpointErrors setbacks = new EndpointErrors(nanos::get);
+    private final EndpointErrors errors = new EndpointErrors(nanos::get);
 
     @Test
     void eachRoutersLastWordIsTold() {
-        assertThat(setbacks.text()).isEqualTo("no server has responded yet");
-        setbacks.note("b:1", "refused");
+        assertThat(errors.text()).isEqualTo("no server has responded yet");
+        errors.record("b:1", "refused");
         nanos.set(TimeUnit.SECONDS.toNanos(28));
-        setbacks.note("a:1", "busy");
-        setbacks.note("a:1", "knows no leader");
-        assertThat(setbacks.text()).isEqualTo("a:1: knows no leader; b:1: refused (28 s ago)");
+        errors.record("a:1", "busy");
+        errors.record("a:1", "knows no leader");
+        assertThat(errors.text()).isEqualTo("a:1: knows no leader; b:1: refused (28 s ago)");
     }
 
     @Test
     void noMoreRoutersAreRememberedThanThereCanBe() {
         for (int i = 0; i < 1_000; i++) {
-            setbacks.note("router" + i + ":1", "refused");
+            errors.record("router" + i + ":1", "refused");
         }
-        assertThat(setbacks.text().split("; ")).hasSize(64);
+        assertThat(errors.text().split("; ")).hasSize(64);
     }
 }

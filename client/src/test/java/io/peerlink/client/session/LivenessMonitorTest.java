@@ -6,29 +6,29 @@ import io.peerlink.client.session.LivenessMonitor.Verdict;
 import org.junit.jupiter.api.Test;
 
 class LivenessMonitorTest {
-    private static final long PATIENCE = 1_600;
+    private static final long TIMEOUT = 1_600;
     private static final long TICK = 100;
 
-    private final LivenessMonitor watch = new LivenessMonitor(PATIENCE, 0);
+    private final LivenessMonitor liveness = new LivenessMonitor(TIMEOUT, 0);
     private long now;
 
     /** Ticks until a verdict other than FINE; answers it, at {@link #now}. */
     private Verdict next(long heard, boolean owed) {
         for (int i = 0; i < 100; i++) {
             now += TICK;
-            Verdict verdict = watch.judge(now, heard, owed);
-            if (verdict != Verdict.FINE) {
+            Verdict verdict = liveness.check(now, heard, owed);
+            if (verdict != Verdict.HEALTHY) {
                 return verdict;
             }
         }
-        return Verdict.FINE;
+        return Verdict.HEALTHY;
     }
 
     @Test
     void idleItPingsThenDoubtsThenLeaves() {
         assertThat(next(0, false)).isEqualTo(Verdict.PING);
         assertThat(now).isEqualTo(1_700);
-        watch.pinged(now);
+        liveness.pinged(now);
         assertThat(next(0, false)).isEqualTo(Verdict.PROBE);
         assertThat(now).isEqualTo(2_600);
         while (next(0, false) == Verdict.PROBE) {}
@@ -38,29 +38,29 @@ class LivenessMonitorTest {
     @Test
     void whileOutcomesAreOwedItLeavesWithinItsPatience() {
         assertThat(next(0, true)).isEqualTo(Verdict.PING);
-        watch.pinged(now);
+        liveness.pinged(now);
         assertThat(next(0, true)).isEqualTo(Verdict.PROBE);
         while (next(0, true) == Verdict.PROBE) {}
-        assertThat(now).isLessThanOrEqualTo(PATIENCE + 2 * TICK);
+        assertThat(now).isLessThanOrEqualTo(TIMEOUT + 2 * TICK);
     }
 
     @Test
     void aLeaderThatAnswersButSettlesNothingIsDoubtedNotLeft() {
-        Verdict verdict = Verdict.FINE;
+        Verdict verdict = Verdict.HEALTHY;
         for (int i = 0; i < 50; i++) {
             now += TICK;
-            verdict = watch.judge(now, now - 1, true);
-            assertThat(verdict).isNotEqualTo(Verdict.LEAVE);
+            verdict = liveness.check(now, now - 1, true);
+            assertThat(verdict).isNotEqualTo(Verdict.DISCONNECT);
         }
         assertThat(verdict).isEqualTo(Verdict.PROBE);
-        watch.progressed(now);
-        assertThat(watch.judge(now + 1, now, true)).isEqualTo(Verdict.FINE);
+        liveness.progressed(now);
+        assertThat(liveness.check(now + 1, now, true)).isEqualTo(Verdict.HEALTHY);
     }
 
     @Test
     void forgivesItsOwnSleep() {
-        watch.judge(100, 50, true);
+        liveness.check(100, 50, true);
 
-        assertThat(watch.judge(10_000, 50, true)).isNotEqualTo(Verdict.LEAVE);
+        assertThat(liveness.check(10_000, 50, true)).isNotEqualTo(Verdict.DISCONNECT);
     }
 }

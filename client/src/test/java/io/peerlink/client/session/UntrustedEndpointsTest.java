@@ -15,37 +15,37 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UntrustedEndpointsTest {
-    private final UntrustedEndpoints distrusted = new UntrustedEndpoints();
+    private final UntrustedEndpoints untrusted = new UntrustedEndpoints();
 
-    private void note(String address, ErrorCode code) {
-        distrusted.note(address, new PeerLinkException(code, "why", "", false));
+    private void record(String address, ErrorCode code) {
+        untrusted.record(address, new PeerLinkException(code, "why", "", false));
     }
 
     @Test
     void oneOfSeveralEndsNothing() {
-        note("a:1", ErrorCode.UNTRUSTED_ROUTER);
+        record("a:1", ErrorCode.UNTRUSTED_ROUTER);
 
-        assertThat(distrusted.contains("a:1")).isTrue();
-        assertThat(distrusted.verdict(Optional.of("b:1"), true)).isEmpty();
-        assertThat(distrusted.verdict(Optional.empty(), true)).isEmpty();
+        assertThat(untrusted.contains("a:1")).isTrue();
+        assertThat(untrusted.fatalError(Optional.of("b:1"), true)).isEmpty();
+        assertThat(untrusted.fatalError(Optional.empty(), true)).isEmpty();
     }
 
     @Test
     void theLeaderOrAllThatAnswerEndTheSearch() {
-        note("a:1", ErrorCode.UNTRUSTED_ROUTER);
+        record("a:1", ErrorCode.UNTRUSTED_ROUTER);
 
-        assertThat(distrusted.verdict(Optional.of("a:1"), true).orElseThrow()).hasMessage("a:1: why");
-        assertThat(distrusted.verdict(Optional.of("b:1"), false)).isPresent();
-        distrusted.clear();
-        assertThat(distrusted.verdict(Optional.of("a:1"), false)).isEmpty();
+        assertThat(untrusted.fatalError(Optional.of("a:1"), true).orElseThrow()).hasMessage("a:1: why");
+        assertThat(untrusted.fatalError(Optional.of("b:1"), false)).isPresent();
+        untrusted.clear();
+        assertThat(untrusted.fatalError(Optional.of("a:1"), false)).isEmpty();
     }
 
     @Test
     void whoIsOnlyAwayIsNotDistrusted() {
-        note("a:1", ErrorCode.UNAVAILABLE);
+        record("a:1", ErrorCode.UNAVAILABLE);
 
-        assertThat(distrusted.contains("a:1")).isFalse();
-        assertThat(distrusted.verdict(Optional.of("a:1"), false)).isEmpty();
+        assertThat(untrusted.contains("a:1")).isFalse();
+        assertThat(untrusted.fatalError(Optional.of("a:1"), false)).isEmpty();
     }
 
     @Test

@@ -9,12 +9,12 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What a router's process has used.
+ * A sample of a router process's CPU and memory usage, read from the operating system.
  *
- * @param id the router
- * @param pid its process; 0: it has ended, or is another one than before
- * @param cpuMs processor time since its start, in milliseconds
- * @param residentMb memory it occupies, in megabytes; empty where /proc is missing
+ * @param id the router's id
+ * @param pid the process id; 0 if the process exited or was restarted
+ * @param cpuMs CPU time since the process started, in milliseconds
+ * @param residentMb resident memory in megabytes; empty without /proc
  */
 public record RouterUsage(String id, long pid, long cpuMs, OptionalLong residentMb) {
     public static RouterUsage of(LocalRouter router) {

@@ -4,7 +4,7 @@ import io.peerlink.cli.CliException;
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.Failure;
-import io.peerlink.cli.command.cluster.ClusterScanner.Stop;
+import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.ClusterAdmin;
@@ -43,14 +43,14 @@ final class ClusterCheckpointCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        List<Stop> chosen = choose(options, router);
+        List<ScanResult> chosen = choose(options, router);
         ClusterAdmin admin = options.admin();
         List<List<Object>> rows = new ArrayList<>();
         ExitCode worst = ExitCode.OK;
-        for (Stop stop : chosen) {
-            String name = stop.routerId().isEmpty() ? stop.address() : stop.routerId();
+        for (ScanResult result : chosen) {
+            String name = result.routerId().isEmpty() ? result.address() : result.routerId();
             try {
-                rows.add(List.of(name, admin.checkpoint(stop.address()), "OK"));
+                rows.add(List.of(name, admin.checkpoint(result.address()), "OK"));
             } catch (PeerLinkException e) {
                 Failure failure = Failure.of(e);
                 worst = failure.exitCode();
@@ -62,13 +62,14 @@ final class ClusterCheckpointCommand implements Callable<Integer> {
     }
 
     /** The routers that are meant by an id, or all. */
-    static List<Stop> choose(CommonOptions options, String router) {
-        List<Stop> stops;
+    static List<ScanResult> choose(CommonOptions options, String router) {
+        List<ScanResult> results;
         try (ClusterClient cluster = options.cluster()) {
-            stops = ClusterScanner.of(cluster::router, options.servers());
+            results = ClusterScanner.of(cluster::router, options.servers());
         }
-        List<Stop> chosen = stops.stream()
-                .filter(stop -> router.equalsIgnoreCase(ALL) || stop.routerId().equals(router))
+        List<ScanResult> chosen = results.stream()
+                .filter(result ->
+                        router.equalsIgnoreCase(ALL) || result.routerId().equals(router))
                 .toList();
         if (chosen.isEmpty()) {
             throw new CliException(

@@ -13,74 +13,80 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A visit to every router of a cluster: those that were named, and those that they know of. */
+/**
+ * Discovers the routers of a cluster and queries their status.
+ *
+ * <p>It queries the given addresses in parallel, then the members that those routers report, until no new address
+ * appears.
+ */
 final class ClusterScanner {
     /**
-     * One router visited.
+     * The result of querying one router.
      *
-     * @param routerId empty if nobody told
-     * @param info empty if it did not answer
-     * @param failure why it did not; empty if it did
+     * @param routerId the router's id; empty if unknown
+     * @param info its status; empty if the query failed
+     * @param failure the error code; empty on success
      */
-    record Stop(String address, String routerId, Optional<RouterInfo> info, String failure) {
-        /** Whether it runs, but tells nothing to whoever asks. */
-        boolean isSecretive() {
+    record ScanResult(String address, String routerId, Optional<RouterInfo> info, String failure) {
+        /** Whether the router is running but requires an operator key. */
+        boolean requiresOperator() {
             return failure.equals(ErrorCode.OPERATOR_NEEDED.name());
         }
 
-        /** What to show for its role while it tells none. */
-        String silence() {
-            return isSecretive() ? "REFUSED" : "DOWN";
+        /** The text to show in place of the role when the query failed. */
+        String failureLabel() {
+            return requiresOperator() ? "REFUSED" : "DOWN";
         }
     }
 
-    private static final Executor VISITORS = task -> {
-        Thread visitor = new Thread(task, "visitor");
-        visitor.setDaemon(true);
-        visitor.start();
+    private static final Executor THREADS = task -> {
+        Thread thread = new Thread(task, "visitor");
+        thread.setDaemon(true);
+        thread.start();
     };
 
-    private final Function<String, RouterInfo> visit;
+    private final Function<String, RouterInfo> query;
 
-    private ClusterScanner(Function<String, RouterInfo> visit) {
-        this.visit = visit;
+    private ClusterScanner(Function<String, RouterInfo> query) {
+        this.query = query;
     }
 
     /**
-     * Visits all; {@code visit} asks the router at an address how it is, on threads of its own.
+     * Scans the cluster. {@code query} fetches the status at one address and is called on separate threads.
      *
-     * @throws PeerLinkException OPERATOR_NEEDED if that is why none of them tells anything
+     * @throws PeerLinkException OPERATOR_NEEDED if no router reported its status and at least one required a key
      */
-    static List<Stop> of(Function<String, RouterInfo> visit, List<String> servers) {
-        return new ClusterScanner(visit).visitAll(servers);
+    static List<ScanResult> of(Function<String, RouterInfo> query, List<String> servers) {
+        return new ClusterScanner(query).scan(servers);
     }
 
-    private List<Stop> visitAll(List<String> servers) {
+    private List<ScanResult> scan(List<String> servers) {
         Set<String> seen = new HashSet<>();
         Set<String> routerIds = new HashSet<>();
-        List<Stop> stops = new ArrayList<>();
+        List<ScanResult> results = new ArrayList<>();
         Optional<PeerLinkException> refusal = Optional.empty();
         List<String> next = servers;
         while (!next.isEmpty()) {
             // At once: one that is switched off keeps its caller waiting.
-            List<CompletableFuture<Visit>> visits = next.stream()
+            List<CompletableFuture<Response>> responses = next.stream()
                     .filter(seen::add)
-                    .map(address -> CompletableFuture.supplyAsync(() -> visit(address), VISITORS))
+                    .map(address -> CompletableFuture.supplyAsync(() -> fetch(address), THREADS))
                     .toList();
             List<RouterInfo.RouterAddress> advertised = new ArrayList<>();
-            for (CompletableFuture<Visit> visiting : visits) {
-                Visit visit = visiting.join();
-                if (visit.failure != null) {
-                    PeerLinkException e = visit.failure;
-                    stops.add(new Stop(
-                            visit.address, "", Optional.empty(), e.code().name()));
+            for (CompletableFuture<Response> pending : responses) {
+                Response response = pending.join();
+                if (response.failure != null) {
+                    PeerLinkException e = response.failure;
+                    results.add(new ScanResult(
+                            response.address, "", Optional.empty(), e.code().name()));
                     refusal = e.code() == ErrorCode.OPERATOR_NEEDED ? Optional.of(e) : refusal;
-                } else if (visit.info != null) {
+                } else if (response.info != null) {
                     // One router may be known by several names.
-                    if (routerIds.add(visit.info.routerId())) {
-                        stops.add(new Stop(visit.address, visit.info.routerId(), Optional.of(visit.info), ""));
+                    if (routerIds.add(response.info.routerId())) {
+                        results.add(new ScanResult(
+                                response.address, response.info.routerId(), Optional.of(response.info), ""));
                     }
-                    advertised.addAll(visit.info.routers());
+                    advertised.addAll(response.info.routers());
                 }
             }
             // A router that answered at a given address may be unreachable at the address that it advertises.
@@ -92,37 +98,37 @@ final class ClusterScanner {
         if (refusal.isPresent() && routerIds.isEmpty()) {
             throw refusal.get();
         }
-        return named(stops, routerIds);
+        return named(results, routerIds);
     }
 
-    private record Visit(
+    private record Response(
             String address,
             @Nullable RouterInfo info,
             @Nullable PeerLinkException failure) {}
 
-    private Visit visit(String address) {
+    private Response fetch(String address) {
         try {
-            return new Visit(address, visit.apply(address), null);
+            return new Response(address, query.apply(address), null);
         } catch (PeerLinkException e) {
-            return new Visit(address, null, e);
+            return new Response(address, null, e);
         }
     }
 
-    /** Names the silent ones by what the others say, and drops a silent address of a router that was met elsewhere. */
-    private static List<Stop> named(List<Stop> stops, Set<String> met) {
-        List<Stop> named = new ArrayList<>();
-        for (Stop stop : stops) {
-            String id = stop.routerId().isEmpty() ? idOf(stop.address(), stops) : stop.routerId();
-            if (stop.info().isPresent() || !met.contains(id)) {
-                named.add(new Stop(stop.address(), id, stop.info(), stop.failure()));
+    /** Fills in the ids of unreachable routers, and drops the failed addresses of routers reached elsewhere. */
+    private static List<ScanResult> named(List<ScanResult> results, Set<String> met) {
+        List<ScanResult> named = new ArrayList<>();
+        for (ScanResult result : results) {
+            String id = result.routerId().isEmpty() ? idOf(result.address(), results) : result.routerId();
+            if (result.info().isPresent() || !met.contains(id)) {
+                named.add(new ScanResult(result.address(), id, result.info(), result.failure()));
             }
         }
         return named;
     }
 
-    private static String idOf(String address, List<Stop> stops) {
-        return stops.stream()
-                .flatMap(stop -> stop.info().stream())
+    private static String idOf(String address, List<ScanResult> results) {
+        return results.stream()
+                .flatMap(result -> result.info().stream())
                 .flatMap(info -> info.routers().stream())
                 .filter(router -> router.clientAddress().equals(address))
                 .map(RouterInfo.RouterAddress::routerId)
@@ -130,10 +136,10 @@ final class ClusterScanner {
                 .orElse("");
     }
 
-    /** The leader that serves, if one was met. */
-    static Optional<RouterInfo> leader(List<Stop> stops) {
-        return stops.stream()
-                .flatMap(stop -> stop.info().stream())
+    /** Returns the ready leader with the highest term, if any. */
+    static Optional<RouterInfo> leader(List<ScanResult> results) {
+        return results.stream()
+                .flatMap(result -> result.info().stream())
                 .filter(RouterInfo::ready)
                 .max(java.util.Comparator.comparingLong(RouterInfo::term));
     }

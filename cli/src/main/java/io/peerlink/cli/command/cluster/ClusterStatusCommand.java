@@ -2,7 +2,7 @@ package io.peerlink.cli.command.cluster;
 
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.command.cluster.ClusterScanner.Stop;
+import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.PeerLinkException;
@@ -75,7 +75,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         while (true) {
-            boolean led = look(options);
+            boolean led = refresh(options);
             // Who reads from a pipe may have seen enough.
             if (!watch || System.out.checkError()) {
                 return led ? ExitCode.OK.number() : ExitCode.UNAVAILABLE.number();
@@ -84,19 +84,19 @@ final class ClusterStatusCommand implements Callable<Integer> {
         }
     }
 
-    private boolean look(CommonOptions options) {
+    private boolean refresh(CommonOptions options) {
         try (ClusterClient cluster = options.cluster()) {
-            List<Stop> stops =
+            List<ScanResult> results =
                     ClusterScanner.of(digest ? cluster::routerWithDigest : cluster::router, options.servers());
-            Optional<RouterInfo> leader = ClusterScanner.leader(stops);
+            Optional<RouterInfo> leader = ClusterScanner.leader(results);
             List<String> columns = new ArrayList<>(COLUMNS);
             if (digest) {
                 columns.add(CONTENT);
             }
             List<List<Object>> rows = new ArrayList<>();
-            for (Stop stop : stops) {
-                List<Object> row = new ArrayList<>(row(stop, leader, columns.size(), options.format()));
-                row.addAll(formats(cluster, stop));
+            for (ScanResult result : results) {
+                List<Object> row = new ArrayList<>(row(result, leader, columns.size(), options.format()));
+                row.addAll(formats(cluster, result));
                 rows.add(row);
             }
             columns.addAll(FORMAT_COLUMNS);
@@ -109,32 +109,32 @@ final class ClusterStatusCommand implements Callable<Integer> {
         }
     }
 
-    private static List<Object> formats(ClusterClient cluster, Stop stop) {
+    private static List<Object> formats(ClusterClient cluster, ScanResult result) {
         List<Object> unknown = List.of(Table.NOT_KNOWN, Table.NOT_KNOWN);
-        if (stop.info().isEmpty()) {
+        if (result.info().isEmpty()) {
             return unknown;
         }
         try {
-            LogFormats formats = cluster.logFormats(stop.address());
+            LogFormats formats = cluster.logFormats(result.address());
             return List.of(formats.inForce(), formats.supported());
         } catch (PeerLinkException stoppedMeanwhile) {
             return unknown;
         }
     }
 
-    private static List<Object> row(Stop stop, Optional<RouterInfo> leader, int columns, OutputFormat format) {
-        if (stop.info().isEmpty()) {
+    private static List<Object> row(ScanResult result, Optional<RouterInfo> leader, int columns, OutputFormat format) {
+        if (result.info().isEmpty()) {
             Object[] row = new Object[columns];
             Arrays.fill(row, Table.NOT_KNOWN);
-            row[0] = stop.address();
-            row[1] = stop.routerId().isEmpty() ? Table.NOT_KNOWN : stop.routerId();
-            row[2] = stop.silence();
-            row[row.length - 1] = stop.failure();
+            row[0] = result.address();
+            row[1] = result.routerId().isEmpty() ? Table.NOT_KNOWN : result.routerId();
+            row[2] = result.failureLabel();
+            row[row.length - 1] = result.failure();
             return Collections.unmodifiableList(Arrays.asList(row));
         }
-        RouterInfo router = stop.info().get();
+        RouterInfo router = result.info().get();
         List<Object> row = List.of(
-                stop.address(),
+                result.address(),
                 router.routerId(),
                 role(router, format),
                 router.term(),

@@ -2,7 +2,7 @@ package io.peerlink.cli.command.cluster;
 
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.command.cluster.ClusterScanner.Stop;
+import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
@@ -99,8 +99,8 @@ public final class DoctorCommand implements Callable<Integer> {
                 : Optional.empty();
     }
 
-    private void examine(ClusterClient cluster, List<Stop> stops) {
-        Optional<RouterInfo> leader = ClusterScanner.leader(stops);
+    private void examine(ClusterClient cluster, List<ScanResult> results) {
+        Optional<RouterInfo> leader = ClusterScanner.leader(results);
         leader.ifPresentOrElse(
                 found -> add(OK, "leader", found.routerId(), "term " + found.term(), ""),
                 () -> add(
@@ -111,26 +111,26 @@ public final class DoctorCommand implements Callable<Integer> {
                         "a majority must run and reach each other; see their logs"));
         Set<String> clusters = new HashSet<>();
         Set<String> versions = new HashSet<>();
-        for (Stop stop : stops) {
-            if (stop.info().isEmpty()) {
-                String id = stop.routerId().isEmpty() ? stop.address() : stop.routerId();
+        for (ScanResult result : results) {
+            if (result.info().isEmpty()) {
+                String id = result.routerId().isEmpty() ? result.address() : result.routerId();
                 add(
                         FAIL,
                         "up",
                         id,
-                        "does not answer: " + stop.failure(),
-                        stop.isSecretive()
+                        "does not answer: " + result.failure(),
+                        result.requiresOperator()
                                 ? "it does not list the key of --operator: see access.operators-file"
                                 : "start it, or replace it if its disk is lost");
                 continue;
             }
-            RouterInfo router = stop.info().get();
+            RouterInfo router = result.info().get();
             clusters.add(router.clusterId());
             versions.add(router.version());
             add(OK, "up", router.routerId(), "for " + router.uptime().toSeconds() + " s", "");
             leader.ifPresent(leading -> lag(router, leading));
             disk(router);
-            clock(cluster, stop.address(), router.routerId());
+            clock(cluster, result.address(), router.routerId());
         }
         same("cluster", clusters, FAIL, "--servers must name routers of one cluster");
         same("version", versions, WARN, "fine during an upgrade; finish it");

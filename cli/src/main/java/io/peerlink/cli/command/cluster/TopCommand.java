@@ -2,7 +2,7 @@ package io.peerlink.cli.command.cluster;
 
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.command.cluster.ClusterScanner.Stop;
+import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Screen;
 import io.peerlink.cli.output.Table;
@@ -59,11 +59,13 @@ public final class TopCommand implements Callable<Integer> {
         try (ClusterClient cluster = options.cluster(ANSWER_MAX)) {
             if (once || options.format() != OutputFormat.TABLE || !CommonOptions.isInteractive()) {
                 TopTable table = new TopTable(options.format());
-                Table unused = table.next(look(cluster, options));
+                Table unused = table.next(refresh(cluster, options));
                 Thread.sleep(pause.toMillis());
-                List<Stop> stops = look(cluster, options);
-                options.printer().print(table.next(stops));
-                return ClusterScanner.leader(stops).isPresent() ? ExitCode.OK.number() : ExitCode.UNAVAILABLE.number();
+                List<ScanResult> results = refresh(cluster, options);
+                options.printer().print(table.next(results));
+                return ClusterScanner.leader(results).isPresent()
+                        ? ExitCode.OK.number()
+                        : ExitCode.UNAVAILABLE.number();
             }
             watch(cluster, options, pause);
             return ExitCode.OK.number();
@@ -74,18 +76,18 @@ public final class TopCommand implements Callable<Integer> {
         TopTable table = new TopTable(options.format());
         try (Screen screen = new Screen()) {
             do {
-                List<Stop> stops = look(cluster, options);
-                screen.show(title(options, stops), table.next(stops));
+                List<ScanResult> results = refresh(cluster, options);
+                screen.show(title(options, results), table.next(results));
             } while (!screen.isLeft(pause));
         }
     }
 
-    private static List<Stop> look(ClusterClient cluster, CommonOptions options) {
+    private static List<ScanResult> refresh(ClusterClient cluster, CommonOptions options) {
         return ClusterScanner.of(cluster::routerWithLoad, options.servers());
     }
 
-    private static String title(CommonOptions options, List<Stop> stops) {
-        Optional<RouterInfo> leader = ClusterScanner.leader(stops);
+    private static String title(CommonOptions options, List<ScanResult> results) {
+        Optional<RouterInfo> leader = ClusterScanner.leader(results);
         String led = leader.map(
                         router -> router.clusterId() + ", " + router.routerId() + " leads in term " + router.term())
                 .orElse("nobody leads");

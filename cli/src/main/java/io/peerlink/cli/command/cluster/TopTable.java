@@ -1,6 +1,6 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.command.cluster.ClusterScanner.Stop;
+import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.admin.RouterInfo;
@@ -37,28 +37,28 @@ final class TopTable {
         this.format = format;
     }
 
-    Table next(List<Stop> stops) {
-        Optional<RouterInfo> leader = ClusterScanner.leader(stops);
+    Table next(List<ScanResult> results) {
+        Optional<RouterInfo> leader = ClusterScanner.leader(results);
         List<List<Object>> rows = new ArrayList<>();
         Map<String, RouterInfo> seen = new HashMap<>();
-        for (Stop stop : stops) {
-            if (stop.info().isPresent()) {
-                RouterInfo router = stop.info().get();
-                rows.add(row(stop.address(), router, leader));
+        for (ScanResult result : results) {
+            if (result.info().isPresent()) {
+                RouterInfo router = result.info().get();
+                rows.add(row(result.address(), router, leader));
                 seen.put(router.routerId(), router);
             } else {
-                rows.add(down(stop));
+                rows.add(down(result));
             }
         }
         before = seen;
         return new Table(COLUMNS, rows);
     }
 
-    private static List<Object> down(Stop stop) {
+    private static List<Object> down(ScanResult result) {
         List<Object> row = new ArrayList<>();
-        row.add(stop.routerId().isEmpty() ? Table.NOT_KNOWN : stop.routerId());
-        row.add(stop.address());
-        row.add(stop.silence());
+        row.add(result.routerId().isEmpty() ? Table.NOT_KNOWN : result.routerId());
+        row.add(result.address());
+        row.add(result.failureLabel());
         while (row.size() < COLUMNS.size()) {
             row.add(Table.NOT_KNOWN);
         }

@@ -3,7 +3,7 @@ package io.peerlink.cli.command.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.peerlink.cli.command.cluster.ClusterScanner.Stop;
+import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.RouterInfo;
@@ -48,7 +48,7 @@ final class ClusterScannerTest {
 
     @Test
     void oneRouterThatKnowsNotTheKeyHidesNoOther() {
-        List<Stop> stops = ClusterScanner.of(
+        List<ScanResult> results = ClusterScanner.of(
                 address -> switch (address) {
                     case "h:1" -> info("n1");
                     case "h:2" -> refuse(ErrorCode.OPERATOR_NEEDED);
@@ -56,7 +56,7 @@ final class ClusterScannerTest {
                 },
                 SERVERS);
 
-        assertThat(stops).extracting(Stop::routerId).containsExactly("n1", "n2", "");
-        assertThat(stops.subList(1, 3)).extracting(Stop::silence).containsExactly("REFUSED", "DOWN");
+        assertThat(results).extracting(ScanResult::routerId).containsExactly("n1", "n2", "");
+        assertThat(results.subList(1, 3)).extracting(ScanResult::failureLabel).containsExactly("REFUSED", "DOWN");
     }
 }

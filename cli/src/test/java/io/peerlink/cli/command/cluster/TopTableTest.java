@@ -2,7 +2,7 @@ package io.peerlink.cli.command.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.peerlink.cli.command.cluster.ClusterScanner.Stop;
+import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.admin.RouterInfo;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class TopTableTest {
     private final TopTable table = new TopTable(OutputFormat.TABLE);
 
-    private static Stop leader(long uptimeMs, long requests, long deliveries) {
+    private static ScanResult leader(long uptimeMs, long requests, long deliveries) {
         RouterInfo info = new RouterInfo(
                 "n1",
                 "acme",
@@ -32,7 +32,7 @@ final class TopTableTest {
                 List.of(),
                 Optional.empty(),
                 Optional.of(new RouterInfo.Load(requests, deliveries, 3, Duration.ofMillis(8), 250_000_000)));
-        return new Stop("h:1", "n1", Optional.of(info), "");
+        return new ScanResult("h:1", "n1", Optional.of(info), "");
     }
 
     private static Object cell(Table table, String column) {
@@ -64,7 +64,7 @@ final class TopTableTest {
 
     @Test
     void aDeadRouterIsARowOfItsOwn() {
-        Table shown = table.next(List.of(new Stop("h:2", "n2", Optional.empty(), "UNAVAILABLE")));
+        Table shown = table.next(List.of(new ScanResult("h:2", "n2", Optional.empty(), "UNAVAILABLE")));
         assertThat(cell(shown, "role")).isEqualTo("DOWN");
         assertThat(shown.rows().get(0)).hasSameSizeAs(shown.columns());
     }
