@@ -21,6 +21,21 @@ public final class Formats {
 
     private Formats() {}
 
+    /** Refuses a log entry that this version cannot apply. The message says how to proceed. */
+    static void requireReadable(int format, LogPosition position) {
+        if (format >= BASELINE && format <= NEWEST) {
+            return;
+        }
+        String entry = "log entry " + position.term() + ":" + position.index() + " has format " + format;
+        if (format < BASELINE) {
+            throw new UnsupportedFormatException(entry + ", but the oldest supported format is " + BASELINE
+                    + "; start the first release on this data, take a checkpoint on every router"
+                    + " (peerlink cluster checkpoint), then upgrade");
+        }
+        throw new UnsupportedFormatException(
+                entry + ", but the newest supported format is " + NEWEST + "; upgrade this router");
+    }
+
     /** The table format of a state in this cluster format. */
     public static int tables(int clusterFormat) {
         return clusterFormat >= SESSION_DELIVERY ? SESSION_DELIVERY_TABLES : BASELINE_TABLES;

@@ -40,8 +40,8 @@ public sealed interface Outcome {
      */
     record CursorAdvanced(long cursor) implements Outcome {
         /**
-         * So many entries a command confirms at most, since log format 7: with a backlog of weeks it would hold up all others and
-         * might not fit into memory.
+         * The most entries that one command confirms. Confirming a backlog of weeks at once would delay all other commands
+         * and might exhaust the heap.
          */
         public static final int ENTRIES_MAX = 10_000;
 

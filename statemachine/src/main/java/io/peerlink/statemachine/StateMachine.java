@@ -76,9 +76,7 @@ public final class StateMachine implements AutoCloseable {
      * @param decided is told the outcomes as soon as they are certain, which is before the tables have them
      */
     public ApplyResult apply(LogPosition position, Batch batch, Consumer<List<Outcome>> decided) {
-        if (batch.getFormat() < 1 || batch.getFormat() > Formats.NEWEST) {
-            throw new IllegalStateException("log entry of unknown format " + batch.getFormat() + " at " + position);
-        }
+        Formats.requireReadable(batch.getFormat(), position);
         LogPosition before = view.applied();
         if (position.index() <= before.index() || position.term() < before.term()) {
             throw new IllegalStateException(position + " is not above " + before);

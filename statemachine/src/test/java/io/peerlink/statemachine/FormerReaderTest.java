@@ -85,15 +85,6 @@ final class FormerReaderTest {
     }
 
     @Test
-    void entriesOfBeforeMeanWhatTheyMeant() {
-        scenario.format = 6;
-        done("bob", leaveGroup("team"));
-        assertThat(scenario.rows()).containsEntry(ColumnFamily.FORMER_READERS, 0);
-        done("bob", joinGroup("team"));
-        assertThat(scenario.askOne("bob", send("team", "x", TTL_MS))).isInstanceOf(RequestResult.Sent.class);
-    }
-
-    @Test
     void ofOneGroupSoManyAreKept() {
         for (int i = 0; i < 11; i++) {
             List<Command> commands = new ArrayList<>();

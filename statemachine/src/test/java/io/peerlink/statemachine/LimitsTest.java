@@ -141,8 +141,5 @@ final class LimitsTest {
         assertThat(results.subList(0, 1_000)).allMatch(RequestResult.Sent.class::isInstance);
         assertThat(results.subList(1_000, 1_200)).containsOnly(refused(Rejection.FANOUT_LIMITED));
         assertThat(scenario.askOne("alice", send("all", "later", TTL_MS))).isInstanceOf(RequestResult.Sent.class);
-
-        scenario.format = 7;
-        assertThat(scenario.ask("alice", burst)).as("as it was").allMatch(RequestResult.Sent.class::isInstance);
     }
 }

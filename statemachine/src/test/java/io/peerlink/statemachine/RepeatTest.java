@@ -76,7 +76,7 @@ final class RepeatTest {
             ApplyResult result = restored.apply(
                     new LogPosition(position.term() + 1, position.index() + 1),
                     Batch.newBuilder()
-                            .setFormat(3)
+                            .setFormat(Formats.BASELINE)
                             .addCommands(requests("alice", 1, 1, 0, List.of(first)))
                             .build());
 

@@ -363,11 +363,11 @@ final class SessionTest {
         assertThatThrownBy(() -> machine.apply(
                         position,
                         Batch.newBuilder().setFormat(Formats.NEWEST + 1).build()))
-                .hasMessageContaining("unknown format");
+                .hasMessageContaining("upgrade this router");
         assertThatThrownBy(() -> machine.apply(
                         position,
                         Batch.newBuilder()
-                                .setFormat(1)
+                                .setFormat(Formats.BASELINE)
                                 .addCommands(Command.getDefaultInstance())
                                 .build()))
                 .hasMessageContaining("unknown command");
@@ -378,7 +378,8 @@ final class SessionTest {
         scenario.peers("alice");
 
         assertThatThrownBy(() -> scenario.machine.apply(
-                        new LogPosition(1, 0), Batch.newBuilder().setFormat(1).build()))
+                        new LogPosition(1, 0),
+                        Batch.newBuilder().setFormat(Formats.BASELINE).build()))
                 .hasMessageContaining("not above");
     }
 

@@ -13,7 +13,7 @@ import io.peerlink.log.v1.Batch;
  */
 final class LogEntryFuzzTest {
     private static final String HALTS =
-            "unknown command|of unknown format|another number of bodies|unknown rule for who may register";
+            "unknown command|supported format is|another number of bodies|unknown rule for who may register";
     private static final long YEAR_MS = 366L * 24 * 3600 * 1000;
 
     @FuzzTest

@@ -10,6 +10,7 @@ import io.peerlink.server.raft.storage.RestoredLog;
 import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
+import io.peerlink.statemachine.UnsupportedFormatException;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointException;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
@@ -116,7 +117,7 @@ public final class Restore {
                         Kind.CONFLICT, "router " + router.routerId() + " still runs on " + directory);
             }
             return BackupDirectory.of(router.clusterId(), stored.recover(scratch), scratch.resolve("digest"));
-        } catch (StartRefusedException | DamagedDataException e) {
+        } catch (StartRefusedException | DamagedDataException | UnsupportedFormatException e) {
             CheckpointFiles.delete(mine);
             throw new RestoreException(Kind.DAMAGED, String.valueOf(e.getMessage()));
         } catch (RestoreException e) {

@@ -13,6 +13,7 @@ import io.peerlink.server.doctor.Doctor;
 import io.peerlink.server.doctor.Finding;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
@@ -210,7 +211,7 @@ final class RestoreTest {
     /** So that the state is not an empty one. */
     private static Batch someEntry() {
         return Batch.newBuilder()
-                .setFormat(2)
+                .setFormat(Formats.BASELINE)
                 .addCommands(Command.newBuilder()
                         .setRegisterPeer(RegisterPeer.newBuilder()
                                 .setName("alice")

@@ -71,12 +71,7 @@ final class AccessApplier {
         if (command.getInvite().size() != Invites.HASH_BYTES) {
             return new Outcome.Refused(Rejection.INVITE_INVALID);
         }
-        state.invites()
-                .remove(state.peers()
-                        .lock(
-                                command.getPeer(),
-                                command.getInvite(),
-                                state.entry().isOf(9)));
+        state.invites().remove(state.peers().lock(command.getPeer(), command.getInvite()));
         return add(
                 command.getInvite(),
                 InviteRecord.newBuilder()

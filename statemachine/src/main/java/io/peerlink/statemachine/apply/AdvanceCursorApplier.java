@@ -86,10 +86,7 @@ final class AdvanceCursorApplier {
     }
 
     private long entriesMax() {
-        return state.entry().isOf(7)
-                ? Math.min(
-                        Outcome.CursorAdvanced.ENTRIES_MAX,
-                        Math.max(Outcome.CursorAdvanced.ENTRIES_SURE, state.looksLeft()))
-                : Integer.MAX_VALUE;
+        return Math.min(
+                Outcome.CursorAdvanced.ENTRIES_MAX, Math.max(Outcome.CursorAdvanced.ENTRIES_SURE, state.looksLeft()));
     }
 }

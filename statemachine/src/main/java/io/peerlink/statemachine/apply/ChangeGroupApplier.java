@@ -82,7 +82,7 @@ final class ChangeGroupApplier {
             return Rejection.UNKNOWN_NAME;
         }
         if (state.groups().member(group, peer) != null) {
-            return state.entry().isOf(5) ? Rejection.ALREADY_A_MEMBER : null;
+            return Rejection.ALREADY_A_MEMBER;
         }
         if (state.peers().isInvited(peer, group)) {
             return null;
@@ -99,8 +99,8 @@ final class ChangeGroupApplier {
 
     /** Whether as many invitations wait for a peer as may, or as many by this inviter. Those to groups that are gone make room. */
     private boolean hasNoRoom(PeerRecord invitee, String peer, String inviter, int max) {
-        if (!state.entry().isOf(5) || max == 0) {
-            return reaches(invitee.getInvitations(), max);
+        if (max == 0) {
+            return false;
         }
         // Else one could fill another's list.
         int share = Math.max(1, Integer.divideUnsigned(max, INVITERS));
@@ -127,7 +127,7 @@ final class ChangeGroupApplier {
         MemberRecord member = state.groups().member(group, peer);
         if (peer.equals(caller)) {
             // Leaving is another request, with rules of its own.
-            return state.entry().isOf(5) ? Rejection.NOT_YOURSELF : Rejection.BAD_REQUEST;
+            return Rejection.NOT_YOURSELF;
         }
         if (member != null && !hasPowerOver(as, member)) {
             return Rejection.ROLE_TOO_LOW;
@@ -173,7 +173,7 @@ final class ChangeGroupApplier {
             return Rejection.ROLE_TOO_LOW;
         }
         if (wanted.getHandOver() && peer.equals(caller)) {
-            return state.entry().isOf(5) ? Rejection.NOT_YOURSELF : Rejection.BAD_REQUEST;
+            return Rejection.NOT_YOURSELF;
         }
         if (wanted.getHandOver() && role != Role.ROLE_OWNER) {
             return Rejection.BAD_REQUEST;
@@ -192,7 +192,7 @@ final class ChangeGroupApplier {
         if (as.getRole() != Role.ROLE_OWNER) {
             return Rejection.ROLE_TOO_LOW;
         }
-        if (state.entry().isOf(8) && ended >= ENDED_MAX) {
+        if (ended >= ENDED_MAX) {
             return Rejection.RATE_LIMITED;
         }
         ended += state.groups().members(group).size();

@@ -27,8 +27,8 @@ final class ConfirmedInboxRows {
     ConfirmedInboxRows(EntryState state, String peer) {
         this.state = state;
         this.peer = peer;
-        this.kept =
-                state.entry().isOf(Formats.SESSION_DELIVERY) && state.sessions().sharesInbox(peer);
+        this.kept = state.entry().supports(Formats.SESSION_DELIVERY)
+                && state.sessions().sharesInbox(peer);
     }
 
     /** Takes the row that starts at this inbox sequence. Rows come in ascending order. */

@@ -26,9 +26,8 @@ final class CreateGroupApplier {
                 if (state.groups().hasMemberships(peer, request.getMembershipsMax())) {
                     yield new RequestResult.Refused(Rejection.TOO_MANY_GROUPS);
                 }
-                // Before there were roles a creator could leave like anybody.
-                Role role = state.entry().isOf(4) ? Role.ROLE_OWNER : Role.ROLE_MEMBER;
-                state.groups().create(group, peer, role, request.getPrivate());
+
+                state.groups().create(group, peer, Role.ROLE_OWNER, request.getPrivate());
                 yield new RequestResult.Done(group, state.clockMs());
             }
             case UNRECOGNIZED -> throw new IllegalStateException("name " + group + " of unknown kind");

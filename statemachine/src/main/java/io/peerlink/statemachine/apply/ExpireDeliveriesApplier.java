@@ -24,7 +24,7 @@ final class ExpireDeliveriesApplier {
     }
 
     RequestResult apply(String peer, ExpireDeliveries request) {
-        if (!state.entry().isOf(Formats.SESSION_DELIVERY)) {
+        if (!state.entry().supports(Formats.SESSION_DELIVERY)) {
             return new RequestResult.Refused(Rejection.BAD_REQUEST);
         }
         OpenInbox inbox = state.inboxes().of(peer);

@@ -40,9 +40,7 @@ final class HistoryTrimming {
         if (row == null) {
             throw new IllegalStateException("no messages " + due.name() + "/" + due.number());
         }
-        if (state.entry().isOf(7)) {
-            budget.chargeFor(row);
-        }
+        budget.chargeFor(row);
         StoredRun run = new StoredRun(row);
         ScheduledTask next = nextLook(due, run, retainedMs);
         if (next != null) {
@@ -54,11 +52,10 @@ final class HistoryTrimming {
     }
 
     /**
-     * Looks for whom the run is final, and gives the next look that it takes, if any. Since log format 7 that one goes on behind
-     * those for whom it is: they stay so, and the time of the work says since when.
+     * Checks for which recipients the run is final, and returns the follow-up task, if one is needed. That task resumes
+     * after those recipients, because finality is permanent; its time records when the run became final for them.
      */
     private @Nullable ScheduledTask nextLook(ScheduledTask due, StoredRun run, long retainedMs) {
-        boolean goesOn = state.entry().isOf(7);
         Interval whole = new Interval(due.number(), due.number() + run.length() - 1);
         Participants participants = audience.of(due);
         Finality finality = new Finality(state.transaction(), due, run);
@@ -75,15 +72,14 @@ final class HistoryTrimming {
                 break;
             }
         }
-        budget.charge(goesOn ? finality.looked() : participants.peersOf(whole));
-        long finalAtMs = Math.max(Math.max(run.sentAtMs(), finality.sinceMs()), goesOn ? due.timeMs() : 0);
+        budget.charge(finality.looked());
+        long finalAtMs = Math.max(Math.max(run.sentAtMs(), finality.sinceMs()), due.timeMs());
         if (isOwed) {
             // Not before the next look, even with a retention of nothing.
             finalAtMs = Math.max(state.clockMs(), retainedMs + 1);
         }
         return finalAtMs > retainedMs || participants.hasBehind(done)
-                ? new ScheduledTask(
-                        ScheduledTask.Type.RETENTION, finalAtMs, due.name(), due.number(), 0, goesOn ? done : "")
+                ? new ScheduledTask(ScheduledTask.Type.RETENTION, finalAtMs, due.name(), due.number(), 0, done)
                 : null;
     }
 }

@@ -115,8 +115,8 @@ final class LeaveGroupApplier {
 
     private Interval part(ScheduledTask due, long entriesMax) {
         long first = Math.max(due.number(), state.inboxes().of(due.peer()).confirmed() + 1);
-        long last = state.entry().isOf(7) ? Math.min(due.upTo(), first + entriesMax - 1) : due.upTo();
-        if (state.entry().isOf(9) && last < due.upTo()) {
+        long last = Math.min(due.upTo(), first + entriesMax - 1);
+        if (last < due.upTo()) {
             // Whatever they began with, the parts of all groups are soon the same.
             last = Math.min(last, ((first - 1) / ENTRIES_MAX + 1) * ENTRIES_MAX);
         }
@@ -126,7 +126,7 @@ final class LeaveGroupApplier {
     /**
      * Ends what is owed of the group in a part of the inbox; the rest is for ticks, and may be confirmed until then.
      *
-     * @param entriesMax to be read now, since log format 7
+     * @param entriesMax the most inbox entries to read now
      * @return how many entries were looked at, or spans read with them: a row is read as a whole, however little of it counts
      */
     private long endOwed(ScheduledTask due, long entriesMax) {
@@ -137,8 +137,8 @@ final class LeaveGroupApplier {
                 || !known.peer().equals(due.peer())
                 || !known.entries().equals(entries)) {
             known = new InboxPart(due.peer(), entries);
-            cost = read(known, due.name());
-            latest = state.entry().isOf(9) && !entries.isEmpty() ? known : null;
+            cost = read(known);
+            latest = entries.isEmpty() ? null : known;
         }
         PassedMessages owed = new PassedMessages(state, due.peer());
         known.messages().getOrDefault(due.name(), List.of()).forEach(owed::add);
@@ -146,26 +146,23 @@ final class LeaveGroupApplier {
         owed.endAs(ReceiptKind.LEFT);
         owed.tellSenders(ReceiptKind.LEFT);
         if (entries.last() < due.upTo()) {
-            // Since log format 9 behind the other groups, so that all of them go on together.
-            long timeMs = state.entry().isOf(9) ? state.clockMs() : due.timeMs();
+            // Queued after the tasks for the other groups, so that one inbox read serves all of them.
             state.dueWork()
-                    .put(new ScheduledTask(due.type(), timeMs, due.name(), entries.last() + 1, due.upTo(), due.peer()));
+                    .put(new ScheduledTask(
+                            due.type(), state.clockMs(), due.name(), entries.last() + 1, due.upTo(), due.peer()));
         }
         return cost;
     }
 
-    /** Before log format 9, only of one group. */
-    private long read(InboxPart part, String group) {
+    private long read(InboxPart part) {
         long first = part.entries().first();
         long last = part.entries().last();
         long[] spans = new long[1];
         InboxRows.walkRows(state.transaction(), part.peer(), first, last, (rowFirst, row) -> {
             spans[0] += row.getSpansCount();
             return InboxRows.walkSpans(rowFirst, row, first, last, (at, span) -> {
-                MessageSpan messages = span.getMessages();
-                if (span.hasMessages()
-                        && (state.entry().isOf(9) || messages.getConversation().equals(group))) {
-                    part.add(messages);
+                if (span.hasMessages()) {
+                    part.add(span.getMessages());
                 }
                 return true;
             });

@@ -45,8 +45,7 @@ final class MarkReadApplier {
         if (Long.compareUnsigned(upTo, delivered) > 0) {
             // Who was shown a message that expired before he confirmed it may say that he read it, and what came
             // before.
-            if (!state.entry().isOf(9)
-                    || upTo < state.messages().of(conversation).firstSequence()
+            if (upTo < state.messages().of(conversation).firstSequence()
                     || !UndeliveredRanges.hasPassed(transaction, conversation, reader, upTo)) {
                 return new RequestResult.Refused(Rejection.NOT_DELIVERED);
             }
@@ -56,7 +55,7 @@ final class MarkReadApplier {
         if (upTo > before) {
             long oldest = state.messages().sealed(conversation).firstSequence();
             // Of what is gone nobody knows the senders any more, and to look for it takes long.
-            long first = state.entry().isOf(9) ? Math.max(before + 1, oldest) : before + 1;
+            long first = Math.max(before + 1, oldest);
             if (first <= upTo) {
                 long most = Math.max(1, Math.min(COST_MAX, state.looksLeft()));
                 tellSenders(
@@ -73,18 +72,16 @@ final class MarkReadApplier {
     /** Goes on where {@link #apply} stopped. */
     void goOn(ScheduledTask due, RowBudget budget, long kept) {
         begin();
-        long most = state.entry().isOf(8) ? Math.min(COST_MAX, budget.above(kept)) : COST_MAX;
+        long most = Math.min(COST_MAX, budget.above(kept));
         budget.charge(tellSenders(due, (int) Math.max(1, most)));
     }
 
     /**
-     * Tells senders what was read of theirs; since log format 7 a part of it, and the rest with ticks.
+     * Appends read receipts to the inboxes of the senders, and schedules what exceeds {@code costMax} for later ticks.
      *
-     * @param most that it may cost
-     * @return what it cost
+     * @return the cost of the work done
      */
-    private long tellSenders(ScheduledTask due, int most) {
-        int costMax = state.entry().isOf(7) ? most : Integer.MAX_VALUE;
+    private long tellSenders(ScheduledTask due, int costMax) {
         long[] cost = new long[1];
         // A receipt per membership, so that no range spans messages from between two of them.
         Interval passed = new Interval(due.number(), due.upTo());

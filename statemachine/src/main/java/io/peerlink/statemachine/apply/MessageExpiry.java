@@ -67,11 +67,7 @@ final class MessageExpiry {
         if (participants.hasBehind(done)) {
             state.dueWork().put(due.behind(done, upToMs));
         }
-        if (state.entry().isOf(7)) {
-            budget.charge(rows + run.spans() / SPANS_PER_ROW);
-        } else {
-            budget.charge(participants.peersOf(whole));
-        }
+        budget.charge(rows + run.spans() / SPANS_PER_ROW);
     }
 
     private @Nullable StoredRun run(ScheduledTask due) {
@@ -80,7 +76,7 @@ final class MessageExpiry {
             var row = state.transaction().get(Tables.MESSAGES, key);
             latestKey = key;
             latest = row == null ? null : new StoredRun(row);
-            if (row != null && state.entry().isOf(7)) {
+            if (row != null) {
                 budget.chargeFor(row);
             }
         }

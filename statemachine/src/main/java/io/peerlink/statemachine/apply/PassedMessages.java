@@ -43,8 +43,8 @@ final class PassedMessages {
 
     /**
      * What one conversation has in it: merged ranges, and per sender from the lowest to the highest, for each membership apart: a
-     * receipt that spans two would speak of what was sent between them. Since log format 9 none spans an ended message of its sender
-     * either, who may know nothing of that end any more.
+     * receipt that spans two would speak of what was sent between them. Nor does a receipt span an
+     * ended message of its sender, who may have forgotten that it ended.
      */
     private final class Passed {
         private final String conversation;
@@ -90,15 +90,14 @@ final class PassedMessages {
         }
 
         private void divideIf(boolean hasEnded, String sender) {
-            if (hasEnded && state.entry().isOf(9)) {
+            if (hasEnded) {
                 divided.add(sender);
             }
         }
 
         /** Ranges come in rising order, so that each membership is looked up once. */
         private boolean isOfTwoMemberships(long before, long after) {
-            // Until log format 7 nothing was left in an inbox of a membership that had ended.
-            if (!state.entry().isOf(7) || Conversations.isDirect(conversation)) {
+            if (Conversations.isDirect(conversation)) {
                 return false;
             }
             if (membership == null || !membership.contains(before)) {
@@ -149,12 +148,12 @@ final class PassedMessages {
         });
     }
 
-    /** Lets go of endings that no inbox row needs any more. Since log format 10 one that goes on behind this part is divided. */
+    /** Releases the undelivered ranges that no inbox row needs any more, splitting a range that extends past this part. */
     void passEndings() {
         ended.forEach((conversation, left) -> left.endings().forEach(ending -> {
             if (ending.range().last() <= left.last()) {
                 UndeliveredRanges.pass(transaction, conversation, peer, ending, oldest(conversation));
-            } else if (state.entry().isOf(10)) {
+            } else {
                 UndeliveredRanges.Ending passed =
                         UndeliveredRanges.divide(transaction, conversation, peer, ending, left.last());
                 UndeliveredRanges.pass(transaction, conversation, peer, passed, oldest(conversation));

@@ -20,7 +20,6 @@ final class ReadMessages {
     private final String conversation;
     private final String reader;
     private final int costMax;
-    private final boolean divides;
     private final Map<String, List<Interval>> senders = new TreeMap<>();
     private long cost;
     private long last;
@@ -33,7 +32,6 @@ final class ReadMessages {
         this.conversation = due.name();
         this.reader = due.peer();
         this.costMax = costMax;
-        this.divides = state.entry().isOf(9);
         var endings =
                 UndeliveredRanges.within(state.transaction(), conversation, reader, part.first(), part.last(), costMax);
         last = endings.size() < costMax
@@ -66,7 +64,7 @@ final class ReadMessages {
 
     private void tell(List<Interval> told, Interval range, long sequence) {
         Interval latest = told.isEmpty() ? null : told.get(told.size() - 1);
-        if (latest == null || (divides && latest.last() < range.first())) {
+        if (latest == null || latest.last() < range.first()) {
             told.add(new Interval(sequence, sequence));
         } else {
             told.set(told.size() - 1, new Interval(latest.first(), sequence));

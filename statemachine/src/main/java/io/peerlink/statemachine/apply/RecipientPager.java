@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Whom the work of a tick about conversations concerns. Since log format 7 work about very many is done in portions, each of which
- * leaves the rest as due work. Apply thread only; for one tick, in which nobody joins or leaves.
+ * Pages through the recipients that a scheduled task must visit.
+ *
+ * <p>A task for a large group handles one page and schedules a follow-up task for the rest. An instance serves one
+ * tick, during which no peer joins or leaves. Apply thread only.
  */
 final class RecipientPager {
     /** Memberships looked at at once. */
@@ -33,9 +35,7 @@ final class RecipientPager {
 
     /** Those who have not had their turn. */
     Participants of(ScheduledTask due) {
-        if (!state.entry().isOf(7)) {
-            return Participants.all(state.transaction(), due.name());
-        }
+
         if (Conversations.isDirect(due.name())) {
             return Participants.some(state.transaction(), due.name(), due.peer(), MEMBERSHIPS_MAX);
         }
@@ -53,6 +53,6 @@ final class RecipientPager {
 
     /** Whether a portion that took so many rows ends. */
     boolean isEnough(long rows) {
-        return state.entry().isOf(7) && rows >= ROWS_MAX;
+        return rows >= ROWS_MAX;
     }
 }

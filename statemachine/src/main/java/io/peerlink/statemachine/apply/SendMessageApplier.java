@@ -75,7 +75,7 @@ final class SendMessageApplier {
         }
         OpenConversation conversation = route.conversation();
         long sequence = conversation.append(sender, request.getTtlMs(), request.getContentType(), bodies);
-        long bytes = state.entry().isOf(4) ? bytes(bodies) : 0;
+        long bytes = bytes(bodies);
         for (OpenInbox recipient : route.inboxes()) {
             boolean isAddressed = direct || !recipient.peer().equals(sender);
             if (isAddressed
@@ -91,16 +91,16 @@ final class SendMessageApplier {
     }
 
     private @Nullable Rejection tooMany() {
-        return state.entry().isOf(8) && pointers >= POINTERS_MAX ? Rejection.FANOUT_LIMITED : null;
+        return pointers >= POINTERS_MAX ? Rejection.FANOUT_LIMITED : null;
     }
 
-    /** What of as much waits there as may wait, if anything; what one request brings may go beyond. 0 is no limit. */
+    /** Returns a rejection if the inbox is at its message or byte limit. One request may exceed a limit; 0 disables it. */
     private @Nullable Rejection fullness(OpenInbox inbox, SendMessage request) {
         if (reaches(inbox.head() - inbox.confirmed(), request.getInboxMax())) {
             return Rejection.INBOX_FULL;
         }
         if (reaches(inbox.waitingBytes(), request.getInboxBytesMax())) {
-            return state.entry().isOf(6) ? Rejection.INBOX_BYTES_FULL : Rejection.INBOX_FULL;
+            return Rejection.INBOX_BYTES_FULL;
         }
         return null;
     }

@@ -69,9 +69,7 @@ final class SessionRequestsApplier {
             settle(ledger, sequence, request, checksums, runs);
             sequence += checksums.size();
         }
-        if (state.entry().isOf(5)) {
-            settle(ledger, Math.max(1, ledger.lastSequence() - OUTCOMES_MAX));
-        }
+        settle(ledger, Math.max(1, ledger.lastSequence() - OUTCOMES_MAX));
         return new Outcome.Settled(runs.finish());
     }
 

@@ -25,7 +25,7 @@ final class SetBlockedApplier {
         }
         // Nobody who is blocked can be told from nobody who is there, so names that are free may be blocked too.
         if (other.equals(peer)) {
-            return new RequestResult.Refused(state.entry().isOf(5) ? Rejection.NOT_YOURSELF : Rejection.BAD_REQUEST);
+            return new RequestResult.Refused(Rejection.NOT_YOURSELF);
         }
         if (!Names.isStorable(other)) {
             return new RequestResult.Refused(Rejection.BAD_NAME);

@@ -25,7 +25,7 @@ final class TickApplier {
         long rowsMax = Math.max(1, Integer.toUnsignedLong(command.getRowsMax()));
         RowBudget budget = new RowBudget(rowsMax);
         // Who sends much that expires soon, or reads much, must not keep old messages from being deleted.
-        long kept = state.entry().isOf(8) ? rowsMax / 4 : 0;
+        long kept = rowsMax / 4;
         RecipientPager audience = new RecipientPager(state, budget);
         MessageExpiry expiry = new MessageExpiry(state, audience, budget);
         HistoryTrimming trimming = new HistoryTrimming(state, audience, budget);
@@ -38,7 +38,7 @@ final class TickApplier {
         work(ScheduledTask.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(kept), expiry::expire);
         long retainedMs = state.clockMs() - Math.max(0, command.getHistoryRetentionMs());
         work(ScheduledTask.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
-        if (state.entry().isOf(Formats.SESSION_DELIVERY)) {
+        if (state.entry().supports(Formats.SESSION_DELIVERY)) {
             work(
                     ScheduledTask.Type.CONFIRMED_INBOX,
                     Math.max(retainedMs, state.clockMs() - ConfirmedInboxRows.RETENTION_MS_MAX),
@@ -57,10 +57,7 @@ final class TickApplier {
     }
 
     private void forget(ScheduledTask incarnation, RowBudget budget) {
-        long outcomes = state.sessions().forget(incarnation.name(), incarnation.number());
-        if (state.entry().isOf(7)) {
-            budget.charge(outcomes);
-        }
+        budget.charge(state.sessions().forget(incarnation.name(), incarnation.number()));
     }
 
     private void work(

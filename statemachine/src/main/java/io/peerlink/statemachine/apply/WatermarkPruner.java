@@ -47,13 +47,13 @@ final class WatermarkPruner {
         if (conversation.firstSequence() != run.number()) {
             return;
         }
-        boolean isUnderWay = conversation.forgottenBelow() < conversation.firstSequence();
+        boolean inProgress = conversation.forgottenBelow() < conversation.firstSequence();
         conversation.trimmedBelow(oldest(conversation, last + 1));
         ScheduledTask work =
                 new ScheduledTask(ScheduledTask.Type.RETENTION, retainedMs, run.name(), run.number(), last, "");
-        if (!state.entry().isOf(7) || (!isUnderWay && Conversations.isDirect(run.name()))) {
+        if (!inProgress && Conversations.isDirect(run.name())) {
             goOn(work);
-        } else if (!isUnderWay) {
+        } else if (!inProgress) {
             // Behind the other runs that go now, so that one round over all members is for all of these.
             state.dueWork().put(work);
         }
@@ -62,11 +62,10 @@ final class WatermarkPruner {
     /** Does a part of a round over everybody. */
     void goOn(ScheduledTask due) {
         OpenConversation conversation = state.messages().of(due.name());
-        boolean inPortions = state.entry().isOf(7);
         // Where somebody's share is used up, the round ends there for all behind him too.
         long upTo = due.peer().isEmpty() ? conversation.firstSequence() - 1 : due.upTo();
         Interval gone = new Interval(conversation.forgottenBelow(), upTo);
-        PruneProgress forgetting = new PruneProgress(due.name(), gone, inPortions ? SHARE_ROWS : Integer.MAX_VALUE);
+        PruneProgress forgetting = new PruneProgress(due.name(), gone, SHARE_ROWS);
         Participants participants = audience.of(due);
         String done = due.peer();
         long rows = 0;
@@ -78,9 +77,7 @@ final class WatermarkPruner {
                 break;
             }
         }
-        if (inPortions) {
-            budget.charge(rows + forgetting.rows());
-        }
+        budget.charge(rows + forgetting.rows());
         if (participants.hasBehind(done)) {
             state.dueWork().put(due.behind(done, forgetting.last()));
             return;
@@ -97,7 +94,7 @@ final class WatermarkPruner {
         Marks.DELIVERED.forget(transaction, peer, forgetting);
         Marks.READ.forget(transaction, peer, forgetting);
         UndeliveredRanges.forget(transaction, peer, forgetting);
-        if (state.entry().isOf(7) && participant.membership().last() <= forgetting.last()) {
+        if (participant.membership().last() <= forgetting.last()) {
             state.groups().forget(forgetting.conversation(), peer, participant.membership());
         }
     }

@@ -43,10 +43,10 @@ public final class EntryState {
      */
     public record Entry(LogPosition position, int format, long epoch, int clusterFormat) {
         /**
-         * Whether it is of this format at least. What a format brought is not done for entries of before: the same log must give
-         * the same rows on every router, whichever version applies it.
+         * Whether the entry has this format or a later one. Behaviour that a format introduced never applies to older
+         * entries, because every version must derive the same rows from the same log.
          */
-        public boolean isOf(int least) {
+        public boolean supports(int least) {
             return format >= least;
         }
     }
@@ -68,11 +68,11 @@ public final class EntryState {
         this.clockMs = clockMs;
         this.hashes = memory.hashes();
         this.inboxes = new Inboxes(transaction);
-        this.dueWork = new TaskQueue(transaction, memory.dueProgress(), entry);
-        this.messages =
-                new Messages(transaction, entry.isOf(4) ? entry.position() : LogPosition.NONE, clockMs, dueWork);
-        this.sessions = new Sessions(transaction, dueWork, memory.sharedInboxes(), entry.isOf(5));
-        this.groups = new Groups(transaction, memory.members(), inboxes, entry, clockMs);
+        this.dueWork = new TaskQueue(
+                transaction, memory.dueProgress(), entry.position().index());
+        this.messages = new Messages(transaction, entry.position(), clockMs, dueWork);
+        this.sessions = new Sessions(transaction, dueWork, memory.sharedInboxes());
+        this.groups = new Groups(transaction, memory.members(), inboxes, clockMs);
         this.peers = new Peers(transaction, clockMs);
         this.invites = new Invites(transaction, clockMs);
     }
@@ -121,9 +121,9 @@ public final class EntryState {
         return hashes;
     }
 
-    /** How many inbox entries, messages or outcomes may still be looked at; without a bound before log format 8. */
+    /** How many more inbox entries, messages or outcomes this log entry may scan. */
     public long looksLeft() {
-        return entry.isOf(8) ? Math.max(0, LOOKS_MAX - looks) : Long.MAX_VALUE;
+        return Math.max(0, LOOKS_MAX - looks);
     }
 
     public void looked(long at) {

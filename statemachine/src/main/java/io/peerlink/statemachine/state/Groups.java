@@ -25,15 +25,13 @@ public final class Groups {
     private final Transaction transaction;
     private final MemberCache cache;
     private final Inboxes inboxes;
-    private final EntryState.Entry entry;
     private final long clockMs;
     private long changes;
 
-    Groups(Transaction transaction, MemberCache cache, Inboxes inboxes, EntryState.Entry entry, long clockMs) {
+    Groups(Transaction transaction, MemberCache cache, Inboxes inboxes, long clockMs) {
         this.transaction = transaction;
         this.cache = cache;
         this.inboxes = inboxes;
-        this.entry = entry;
         this.clockMs = clockMs;
     }
 
@@ -70,7 +68,7 @@ public final class Groups {
                 .setAfterSequence(afterSequence)
                 .setSinceMs(clockMs)
                 .setRole(role)
-                .setAfterInboxSequence(entry.isOf(7) ? inboxes.of(peer).head() : 0)
+                .setAfterInboxSequence(inboxes.of(peer).head())
                 .build();
         transaction.put(Tables.MEMBERS, KeyCodec.names(group, peer), member);
         transaction.put(Tables.MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
@@ -143,7 +141,7 @@ public final class Groups {
     /** Notes who left as a reader: else it would get its voice back by joining again. */
     public void rememberReader(String group, String peer) {
         GroupRecord.Builder record = known(group);
-        if (entry.isOf(7) && record.getFormerReaders() < FORMER_READERS_MAX) {
+        if (record.getFormerReaders() < FORMER_READERS_MAX) {
             transaction.put(Tables.FORMER_READERS, KeyCodec.names(group, peer), Empty.getDefaultInstance());
             store(group, record.setFormerReaders(record.getFormerReaders() + 1));
         }

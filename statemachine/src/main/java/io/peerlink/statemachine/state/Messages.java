@@ -17,7 +17,7 @@ public final class Messages {
     private final TreeMap<String, OpenConversation> open = new TreeMap<>();
 
     /**
-     * @param position noted with each message; {@code NONE}: none is
+     * @param position recorded with each message
      */
     Messages(Transaction transaction, LogPosition position, long clockMs, TaskQueue dueWork) {
         this.transaction = transaction;

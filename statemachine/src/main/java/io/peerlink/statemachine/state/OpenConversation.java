@@ -84,9 +84,7 @@ public final class OpenConversation {
         changed = true;
         if (open == null) {
             open = MessageRun.newBuilder().setSentAtMs(clockMs);
-            if (!position.equals(LogPosition.NONE)) {
-                open.setTerm(position.term()).setIndex(position.index());
-            }
+            open.setTerm(position.term()).setIndex(position.index());
             run = open;
             runFirst = first;
         }

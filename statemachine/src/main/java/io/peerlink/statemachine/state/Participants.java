@@ -4,7 +4,6 @@ import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -23,14 +22,6 @@ public record Participants(List<Participant> list, boolean hasMore) {
      * @param membership which messages were for the peer, its own apart
      */
     public record Participant(String place, String peer, Interval membership) {}
-
-    /** All of them, by peer. */
-    public static Participants all(Rows rows, String conversation) {
-        List<Participant> all = new ArrayList<>(some(rows, conversation, "", Integer.MAX_VALUE).list);
-        all.sort(Comparator.comparing(Participant::peer)
-                .thenComparingLong(participant -> participant.membership().first()));
-        return new Participants(List.copyOf(all), false);
-    }
 
     /**
      * Running memberships by peer, then ended ones.
@@ -82,18 +73,6 @@ public record Participants(List<Participant> list, boolean hasMore) {
                     new Interval(after + 1, row.value().getUntilSequence())));
             return found.size() < max;
         });
-    }
-
-    /** For how many peers some of a part of the conversation was. */
-    public long peersOf(Interval part) {
-        return list.stream()
-                .filter(participant -> !participant
-                        .membership()
-                        .clip(part.first(), part.last())
-                        .isEmpty())
-                .map(Participant::peer)
-                .distinct()
-                .count();
     }
 
     /** Whether others may be behind this place: that of one of them, or where the look began. */

@@ -59,18 +59,15 @@ public final class Peers {
     }
 
     /**
-     * Takes its key from a registered peer.
+     * Removes the key of a registered peer. The peer cannot register the same key again.
      *
      * @param unlock the invite that gives it another one
-     * @param forGood whether that may not be the same again
      * @return the one that was to do so before; empty if there was none
      */
-    public ByteString lock(String name, ByteString unlock, boolean forGood) {
+    public ByteString lock(String name, ByteString unlock) {
         PeerRecord before = known(name).build();
         PeerRecord.Builder locked = changed(name, ByteString.EMPTY).setUnlock(unlock);
-        if (forGood) {
-            locked.setLockedKey(before.getPublicKey().isEmpty() ? before.getLockedKey() : before.getPublicKey());
-        }
+        locked.setLockedKey(before.getPublicKey().isEmpty() ? before.getLockedKey() : before.getPublicKey());
         store(name, locked);
         return before.getUnlock();
     }

@@ -32,7 +32,6 @@ public final class SessionLedger {
     private final long incarnation;
     private final byte[] prefix;
     private final Transaction transaction;
-    private final boolean keepsNewest;
     private IncarnationRecord stored;
     private long lastSequence;
     private long lowestUnsettled;
@@ -48,16 +47,11 @@ public final class SessionLedger {
 
     private @Nullable Row<OutcomeRecord> recalled;
 
-    /**
-     * @param keepsNewest whether the newest outcomes stay in the incarnation's row, while they are few
-     */
-    SessionLedger(
-            Transaction transaction, String peer, long incarnation, IncarnationRecord stored, boolean keepsNewest) {
+    SessionLedger(Transaction transaction, String peer, long incarnation, IncarnationRecord stored) {
         this.transaction = transaction;
         this.peer = peer;
         this.incarnation = incarnation;
         this.prefix = KeyCodec.numbered(peer, incarnation);
-        this.keepsNewest = keepsNewest;
         this.newest = stored.getNewest();
         this.stored = stored;
         this.lastSequence = stored.getLastSequence();
@@ -218,14 +212,14 @@ public final class SessionLedger {
         OutcomeRecord sealed = row.addSpans(last).build();
         OutcomeRecord before = newest;
         int kept = before.getChecksumsCount() + sealed.getChecksumsCount();
-        if (keepsNewest && kept <= NEWEST_MAX) {
+        if (kept <= NEWEST_MAX) {
             newest = before.toBuilder().mergeFrom(sealed).build();
             return;
         }
         if (before.getChecksumsCount() > 0) {
             put(openFirst - before.getChecksumsCount(), before);
         }
-        if (keepsNewest && sealed.getChecksumsCount() <= NEWEST_MAX) {
+        if (sealed.getChecksumsCount() <= NEWEST_MAX) {
             newest = sealed;
         } else {
             newest = OutcomeRecord.getDefaultInstance();

@@ -12,17 +12,12 @@ public final class Sessions {
     private final Transaction transaction;
     private final TaskQueue dueWork;
     private final SharedInboxCache sharedInboxes;
-    private final boolean keepsNewest;
     private final TreeMap<String, TreeMap<Long, SessionLedger>> open = new TreeMap<>();
 
-    /**
-     * @param keepsNewest whether the newest outcomes stay in the incarnation's row, while they are few
-     */
-    Sessions(Transaction transaction, TaskQueue dueWork, SharedInboxCache sharedInboxes, boolean keepsNewest) {
+    Sessions(Transaction transaction, TaskQueue dueWork, SharedInboxCache sharedInboxes) {
         this.sharedInboxes = sharedInboxes;
         this.transaction = transaction;
         this.dueWork = dueWork;
-        this.keepsNewest = keepsNewest;
     }
 
     /** The incarnation's ledger, or null if it is not known. */
@@ -34,7 +29,7 @@ public final class Sessions {
             if (stored == null) {
                 return null;
             }
-            ledger = new SessionLedger(transaction, peer, incarnation, stored, keepsNewest);
+            ledger = new SessionLedger(transaction, peer, incarnation, stored);
             ledgers.put(incarnation, ledger);
         }
         return ledger;
@@ -49,7 +44,7 @@ public final class Sessions {
         transaction.put(Tables.INCARNATIONS, KeyCodec.numbered(peer, incarnation), fresh);
         sharedInboxes.invalidate(peer);
         dueWork.put(new ScheduledTask(ScheduledTask.Type.INCARNATION, clockMs, peer, incarnation));
-        SessionLedger ledger = new SessionLedger(transaction, peer, incarnation, fresh, keepsNewest);
+        SessionLedger ledger = new SessionLedger(transaction, peer, incarnation, fresh);
         open.computeIfAbsent(peer, any -> new TreeMap<>()).put(incarnation, ledger);
         return ledger;
     }

@@ -25,15 +25,15 @@ public final class TaskQueue {
 
     private final Transaction transaction;
     private final TaskProgress progress;
-    private final EntryState.Entry entry;
+    private final long logIndex;
     private final TreeMap<Slot, List<DueRun>> gathered = new TreeMap<>();
     private @Nullable OpenGroup open;
     private boolean hasStored;
 
-    TaskQueue(Transaction transaction, TaskProgress progress, EntryState.Entry entry) {
+    TaskQueue(Transaction transaction, TaskProgress progress, long logIndex) {
         this.transaction = transaction;
         this.progress = progress;
-        this.entry = entry;
+        this.logIndex = logIndex;
     }
 
     /** What one row may hold. */
@@ -88,11 +88,11 @@ public final class TaskQueue {
     }
 
     /**
-     * Work for when messages of a run expire. Thousands of messages may have a time of their own each: since log format 7 one
-     * piece of work leads to the next.
+     * Schedules the expiry of a run's messages. Thousands of them may expire at different times, so each task schedules
+     * the next one.
      */
     void putExpiries(String conversation, long first, SortedSet<Long> timesMs) {
-        if (timesMs.size() > 1 && entry.isOf(7)) {
+        if (timesMs.size() > 1) {
             put(new ScheduledTask(
                     ScheduledTask.Type.EXPIRY, timesMs.first(), conversation, first, ScheduledTask.EVER, ""));
         } else {
@@ -142,14 +142,7 @@ public final class TaskQueue {
     }
 
     private void store(Slot slot, List<DueRun> runs) {
-        if (!entry.isOf(5)) {
-            runs.forEach(run -> putRow(
-                    new ScheduledTask(slot.type, slot.timeMs, run.getConversation(), run.getFirstSequence()),
-                    DueRecord.getDefaultInstance()));
-            return;
-        }
-        ScheduledTask group =
-                ScheduledTask.group(slot.type, slot.timeMs, entry.position().index());
+        ScheduledTask group = ScheduledTask.group(slot.type, slot.timeMs, logIndex);
         // Only if a tick of this very entry wanted to see what came before it.
         DueRecord before = hasStored ? transaction.get(Tables.DUE, group.key()) : null;
         if (before != null) {

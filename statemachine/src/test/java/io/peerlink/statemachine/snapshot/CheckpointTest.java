@@ -9,6 +9,7 @@ import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.state.v1.CheckpointManifest;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateMachine;
@@ -275,7 +276,7 @@ final class CheckpointTest {
 
     private static Batch batch(String name) {
         return Batch.newBuilder()
-                .setFormat(2)
+                .setFormat(Formats.BASELINE)
                 .setTimeMs(1)
                 .addCommands(Command.newBuilder()
                         .setRegisterPeer(

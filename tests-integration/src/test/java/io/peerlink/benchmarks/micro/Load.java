@@ -9,6 +9,7 @@ import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SessionRequests;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 final class Load implements AutoCloseable {
     static final int BODY_BYTES = 100;
 
-    private static final int FORMAT = 5;
     private static final long DAY_MS = 86_400_000;
 
     final StateMachine machine;
@@ -118,7 +118,7 @@ final class Load implements AutoCloseable {
         machine.apply(
                 new LogPosition(1, index),
                 Batch.newBuilder()
-                        .setFormat(FORMAT)
+                        .setFormat(Formats.NEWEST)
                         .setTimeMs(1_000 + index)
                         .addAllCommands(commands)
                         .build());

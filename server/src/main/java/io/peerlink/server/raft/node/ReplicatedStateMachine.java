@@ -18,6 +18,7 @@ import io.peerlink.statemachine.ApplyResult;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.UnsupportedFormatException;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import io.peerlink.statemachine.store.StoreUsage;
@@ -133,6 +134,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             long nanos = System.nanoTime() - start;
             runs.applied(nanos);
             counts.applied(batch.getCommandsCount(), nanos);
+        } catch (UnsupportedFormatException e) {
+            FatalFault.CANNOT_APPLY.halt(String.valueOf(e.getMessage()), e);
         } catch (Throwable t) {
             FatalFault.CANNOT_APPLY.halt("cannot apply log entry " + entry.getTerm() + ":" + entry.getIndex(), t);
         }

@@ -190,7 +190,8 @@ final class AdministrationServiceTest {
         data.claim();
         Checkpoint newest;
         try (StateMachine machine = StateMachine.open(directory.resolve("live"), null)) {
-            machine.apply(POSITION, Batch.newBuilder().setFormat(2).build());
+            machine.apply(
+                    POSITION, Batch.newBuilder().setFormat(Formats.BASELINE).build());
             newest = machine.checkpoint(directory.resolve("checkpoints"), POSITION);
         }
         AuditLog audit =

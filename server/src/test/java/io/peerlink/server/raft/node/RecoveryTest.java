@@ -9,6 +9,7 @@ import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.server.raft.DamagedDataException;
 import io.peerlink.server.raft.storage.RaftConfigBackup;
 import io.peerlink.server.raft.storage.StoredData;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
@@ -49,7 +50,7 @@ final class RecoveryTest {
         LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(term).setIndex(index);
         if (commands) {
             Batch batch = Batch.newBuilder()
-                    .setFormat(1)
+                    .setFormat(Formats.BASELINE)
                     .setTimeMs(index)
                     .addCommands(Command.newBuilder()
                             .setRegisterPeer(RegisterPeer.newBuilder()

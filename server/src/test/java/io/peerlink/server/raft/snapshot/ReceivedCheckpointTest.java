@@ -11,6 +11,7 @@ import io.peerlink.server.raft.Stubs;
 import io.peerlink.server.raft.node.InFlightBatches;
 import io.peerlink.server.raft.node.ReplicatedStateMachine;
 import io.peerlink.statemachine.Effect;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
@@ -95,7 +96,7 @@ final class ReceivedCheckpointTest {
             leader.apply(
                     new LogPosition(1, 5),
                     Batch.newBuilder()
-                            .setFormat(2)
+                            .setFormat(Formats.BASELINE)
                             .setTimeMs(1)
                             .addCommands(Command.newBuilder().setRegisterPeer(register))
                             .build());
