@@ -100,7 +100,7 @@ final class ShellIT {
             amy.type("invite DEN Bob", "Invited bob (den)");
             bob.type("JOIN_GROUP den", "Joined den");
             amy.type("ROLE den bob Reader", "Made reader bob (den)");
-            bob.type("SEND_MSG den x", "error: READ_ONLY you may only read in this group (line 4)");
+            bob.type("SEND_MSG den x", "error: READ_ONLY you have read-only access to this group (line 4)");
             amy.type("KICK den bob", "Removed bob (den)");
             amy.type("BAN den bob", "Banned bob (den)");
             amy.type("UNBAN den bob", "Unbanned bob (den)");

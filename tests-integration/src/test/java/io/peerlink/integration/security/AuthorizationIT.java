@@ -199,7 +199,7 @@ final class AuthorizationIT {
                 .doesNotContain("loopback");
         assertThat(Files.readString(leader.log()))
                 .as("a stranger writes nothing into the log")
-                .doesNotContain("a backup did not end well");
+                .doesNotContain("backup failed");
     }
 
     @Test

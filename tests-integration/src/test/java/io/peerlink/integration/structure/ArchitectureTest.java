@@ -13,11 +13,14 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The dependency rules of the design: who may see whom. */
+/** Enforces the dependency rules between modules and packages. */
 final class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.peerlink");
+
+    /** One package for each client protocol. Everything else below {@code server.edge} is the core. */
+    private static final String[] ADAPTERS = {"io.peerlink.server.edge.grpc.."};
 
     @Test
     void theImportFoundTheModules() {
@@ -122,12 +125,12 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyTheEdgesSeeGrpc() {
-        // server.tls: for the managers of keys that follow their files, which serve our edge and Ratis' port alike.
+    void onlyTransportPackagesSeeGrpc() {
+        // server.tls uses gRPC's reloading key managers; server.cluster calls other routers.
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        "io.peerlink.server.edge..",
+                        "io.peerlink.server.edge.grpc..",
                         "io.peerlink.server.cluster..",
                         "io.peerlink.server.tls..",
                         "io.peerlink.client.session..",
@@ -136,6 +139,36 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.grpc.."));
+    }
+
+    @Test
+    void theSessionCoreImportsNoTransport() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("io.peerlink.server.edge..")
+                .and()
+                .resideOutsideOfPackages(ADAPTERS)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(ADAPTERS)
+                .orShould()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.grpc..", "..io.netty..", "com.google.rpc..", "com.sun.net.httpserver..")
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching("io\\.peerlink\\.protocol\\..*Grpc(\\$.*)?"));
+    }
+
+    @Test
+    void onlyTheServerAssemblesAdapters() {
+        for (String adapter : ADAPTERS) {
+            check(noClasses()
+                    .that()
+                    .resideOutsideOfPackages(adapter, "io.peerlink.server")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(adapter));
+        }
     }
 
     @Test
@@ -176,9 +209,7 @@ final class ArchitectureTest {
 
     @Test
     void oneMapperTurnsProtocolRequestsIntoCommands() {
-        // RequestMapper and CommandWriter are the mapper's parts for requests. The session counts what a command the
-        // mapper
-        // made asks for.
+        // AttachedSession only counts the requests in the commands that the mappers build.
         check(noClasses()
                 .that()
                 .resideInAPackage("io.peerlink.server.edge..")
@@ -234,6 +265,10 @@ final class ArchitectureTest {
         for (String module : new String[] {"statemachine", "client", "server", "cli"}) {
             check(slices().matching("io.peerlink." + module + ".(*)..").should().beFreeOfCycles());
         }
+        for (String group : new String[] {"cli.command", "cli.bench"}) {
+            check(slices().matching("io.peerlink." + group + ".(*)..").should().beFreeOfCycles());
+        }
+        check(slices().matching("io.peerlink.server.(**)").should().beFreeOfCycles());
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.peerlink.server.config.ServerConfig.Registration;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.Rejection;
@@ -23,8 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The part of {@code AdministrationService} about who may register and act as whom. On the leader only; work threads. */
-public final class AccessAdministration {
+/** Creates, lists and revokes invites, and locks peers. Runs on the work threads of the leader. */
+final class AccessAdministration {
     private static final int INVITES_MAX = 10_000;
     private static final long TTL_MIN_MS = Duration.ofMinutes(1).toMillis();
     private static final long TTL_MAX_MS = Duration.ofDays(365).toMillis();
@@ -33,18 +34,18 @@ public final class AccessAdministration {
     private final LinearizableReads reads;
     private final AccessChanges changes;
 
-    public AccessAdministration(EdgeContext context, LinearizableReads reads) {
+    AccessAdministration(EdgeContext context, LinearizableReads reads) {
         this.context = context;
         this.reads = reads;
         this.changes = new AccessChanges(context.batcher());
     }
 
-    public CompletableFuture<CreateInviteResponse> createInvite(CreateInviteRequest request, String operator) {
+    CompletableFuture<CreateInviteResponse> createInvite(CreateInviteRequest request, String operator) {
         if (context.config().registration() == Registration.CLOSED) {
-            throw ErrorMapper.exception(ErrorMapper.error(
+            throw new RouterException(
                     ErrorCode.REGISTRATION_CLOSED,
-                    "access.registration is closed: nobody could register with the code",
-                    "set it to invite on all routers first"));
+                    "access.registration is closed, so no peer could use the invite",
+                    "set it to invite on all routers first");
         }
         long ttlMs = ttl(request.getTtlMs());
         String name = request.getName().isEmpty() ? "" : name(request.getName());
@@ -54,11 +55,11 @@ public final class AccessAdministration {
                         .build());
     }
 
-    public CompletableFuture<RevokeInviteResponse> revokeInvite(RevokeInviteRequest request) {
+    CompletableFuture<RevokeInviteResponse> revokeInvite(RevokeInviteRequest request) {
         return changes.revoke(hash(request.getCodeHash())).thenApply(done -> RevokeInviteResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<LockPeerResponse> lockPeer(LockPeerRequest request, String operator) {
+    CompletableFuture<LockPeerResponse> lockPeer(LockPeerRequest request, String operator) {
         long ttlMs = ttl(request.getTtlMs());
         String peer = name(request.getPeer());
         return changes.lock(new AccessChanges.Invite(hash(request.getCodeHash()), peer, ttlMs, operator))
@@ -70,7 +71,7 @@ public final class AccessAdministration {
                 });
     }
 
-    public CompletableFuture<ListInvitesResponse> listInvites(ListInvitesRequest request) {
+    CompletableFuture<ListInvitesResponse> listInvites(ListInvitesRequest request) {
         ByteString after = request.getAfterCodeHash().isEmpty() ? ByteString.EMPTY : hash(request.getAfterCodeHash());
         long asked = Integer.toUnsignedLong(request.getPageSize());
         int max = asked == 0 ? INVITES_MAX : (int) Math.min(asked, INVITES_MAX);
@@ -95,21 +96,22 @@ public final class AccessAdministration {
 
     private static long ttl(long ttlMs) {
         if (ttlMs < TTL_MIN_MS || ttlMs > TTL_MAX_MS) {
-            throw ErrorMapper.exception(ErrorMapper.error(
-                    ErrorCode.BAD_TTL, "an invite is good for 1 minute to 365 days", "give another time"));
+            throw new RouterException(
+                    ErrorCode.BAD_TTL,
+                    "the lifetime of an invite must be between 1 minute and 365 days",
+                    "choose a lifetime in that range");
         }
         return ttlMs;
     }
 
     private static ByteString hash(ByteString given) {
         if (given.size() != 32) {
-            throw ErrorMapper.exception(
-                    ErrorMapper.error(ErrorCode.BAD_REQUEST, "code_hash must be a SHA-256", "hash the code"));
+            throw new RouterException(ErrorCode.BAD_REQUEST, "code_hash must be a SHA-256 hash", "hash the code");
         }
         return given;
     }
 
     private static String name(String given) {
-        return Names.canonical(given).orElseThrow(() -> ErrorMapper.exception(ErrorMapper.error(Rejection.BAD_NAME)));
+        return Names.canonical(given).orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_NAME)));
     }
 }

@@ -2,10 +2,7 @@ package io.peerlink.server.edge.admin;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
 import com.google.protobuf.MessageOrBuilder;
-import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetChallengeResponse;
 import io.peerlink.protocol.v1.OperatorProof;
@@ -15,10 +12,8 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.Operator;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.auth.Signatures;
-import io.peerlink.server.edge.grpc.ChannelBindingInterceptor;
-import io.peerlink.server.edge.grpc.OperatorProofInterceptor;
-import io.peerlink.server.edge.grpc.RemoteAddressInterceptor;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.RouterException;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,14 +26,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets operators' calls in, and nobody else's: each proves the possession of a listed key over a challenge that is good once, and
- * over what is asked. Where no operators are listed and only this machine reaches the router, everybody may. What is let in is
- * written to the audit log before and after, but for what nobody in particular reads; so is some of what is not. Any thread.
+ * Authenticates and audits administrative calls.
+ *
+ * <p>An operator signs a single-use challenge and the request with a listed key. No proof is needed if no operators are
+ * listed and the router listens only on loopback. The gate writes each admitted change to the audit log before and
+ * after it runs, and a rate-limited sample of denied calls. Thread-safe.
  */
 public final class OperatorGate {
     private static final Logger LOGGER = LoggerFactory.getLogger(OperatorGate.class);
 
-    private static final String STALE = "the challenge is used, too old, or not this router's";
+    private static final String STALE = "the challenge was already used, has expired, or came from another router";
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-operator-v1");
 
     private final ServerConfig config;
@@ -69,23 +66,6 @@ public final class OperatorGate {
         this.proofNeeded = operators.isKept() || config.listensBeyondLoopback();
     }
 
-    /** What a call says of its caller; taken on the event loop, where the call's context is. */
-    public record Call(
-            MethodDescriptor<?, ?> method, MessageLite request, ByteString proof, ByteString certificate, String from) {
-        public static Call current(MethodDescriptor<?, ?> method, MessageLite request) {
-            return new Call(
-                    method,
-                    request,
-                    OperatorProofInterceptor.current(),
-                    ChannelBindingInterceptor.current(),
-                    String.valueOf(RemoteAddressInterceptor.current()));
-        }
-
-        private String name() {
-            return String.valueOf(method.getBareMethodName());
-        }
-    }
-
     public GetChallengeResponse challenge() {
         return GetChallengeResponse.newBuilder()
                 .setNonce(challenges.issue())
@@ -102,13 +82,14 @@ public final class OperatorGate {
      * @param work where the task runs
      * @param task given the operator's name
      */
-    public <T> CompletableFuture<T> admit(Call call, Executor work, Function<String, CompletableFuture<T>> task) {
+    public <T> CompletableFuture<T> admit(
+            OperatorCall<?> call, Executor work, Function<String, CompletableFuture<T>> task) {
         String operator = requireWritten(call);
         CompletableFuture<Void> asked = write(operator, call, "asked");
         return asked.thenComposeAsync(written -> task.apply(operator), work)
                 .handle((answer, failure) -> asked.isCompletedExceptionally()
                         ? CompletableFuture.<T>failedFuture(unwritable(call, failure))
-                        : told(operator, call, answer, failure))
+                        : audited(operator, call, answer, failure))
                 .thenCompose(Function.identity());
     }
 
@@ -116,24 +97,37 @@ public final class OperatorGate {
      * As {@link #admit}, for a call that only reads: where nobody needs a key it is not written down. It tells nothing of anybody there,
      * and whoever is on the machine could fill the disk with such lines.
      */
-    public <T> CompletableFuture<T> admitReader(Call call, Executor work, Function<String, CompletableFuture<T>> task) {
+    public <T> CompletableFuture<T> admitReader(
+            OperatorCall<?> call, Executor work, Function<String, CompletableFuture<T>> task) {
         return proofNeeded
                 ? admit(call, work, task)
                 : CompletableFuture.completedFuture(require(call)).thenComposeAsync(task, work);
     }
 
-    private static StatusRuntimeException unwritable(Call call, @Nullable Throwable failure) {
-        LOGGER.error("{} was refused, because the audit log cannot be written", call.name(), failure);
-        return ErrorMapper.exception(ErrorMapper.error(
-                ErrorCode.INTERNAL, "the audit log cannot be written, so nothing is done", "see the router's log"));
+    private static RouterException unwritable(OperatorCall<?> call, @Nullable Throwable failure) {
+        LOGGER.error("refused {} because the audit log cannot be written", call.name(), failure);
+        return new RouterException(
+                ErrorCode.INTERNAL,
+                "the request was not executed because the audit log cannot be written",
+                "see the router's log");
     }
 
     /** What was done stays done, whether or not that can be written down: the caller must know. */
-    private <T> CompletableFuture<T> told(String operator, Call call, @Nullable T answer, @Nullable Throwable failure) {
-        return write(operator, call, failure == null ? "done" : ErrorMapper.codeOf(failure))
+    private <T> CompletableFuture<T> audited(
+            String operator, OperatorCall<?> call, @Nullable T answer, @Nullable Throwable failure) {
+        return write(
+                        operator,
+                        call,
+                        failure == null
+                                ? "done"
+                                : ErrorMapper.error(failure).getCode().name())
                 .handle((written, unwritten) -> {
                     if (unwritten != null) {
-                        LOGGER.error("what came of {} by {} is not in the audit log", call.name(), operator, unwritten);
+                        LOGGER.error(
+                                "failed to write the result of {} by {} to the audit log",
+                                call.name(),
+                                operator,
+                                unwritten);
                     }
                     return null;
                 })
@@ -142,28 +136,28 @@ public final class OperatorGate {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private String requireWritten(Call call) {
+    private String requireWritten(OperatorCall<?> call) {
         try {
             return require(call);
-        } catch (StatusRuntimeException e) {
-            refused.write(call.from(), call.name(), String.valueOf(e.getStatus().getDescription()));
+        } catch (RouterException e) {
+            refused.write(call.from(), call.name(), String.valueOf(e.getMessage()));
             throw e;
         }
     }
 
     /** Who calls; nothing is written down. */
-    public String require(Call call) {
+    public String require(OperatorCall<?> call) {
         try {
             String operator = proven(call);
             observer.operatorCalled(true);
             return operator;
-        } catch (StatusRuntimeException e) {
+        } catch (RouterException e) {
             observer.operatorCalled(false);
             throw e;
         }
     }
 
-    private String proven(Call call) {
+    private String proven(OperatorCall<?> call) {
         if (!proofNeeded) {
             return ServerConfig.NO_OPERATOR;
         }
@@ -174,7 +168,7 @@ public final class OperatorGate {
         try {
             proof = OperatorProof.parseFrom(call.proof());
         } catch (InvalidProtocolBufferException e) {
-            throw refusal("the proof cannot be read");
+            throw refusal("the operator's proof is malformed");
         }
         Optional<Operator> operator = operators.withKey(proof.getPublicKey());
         if (operator.isEmpty()) {
@@ -187,12 +181,12 @@ public final class OperatorGate {
                 PURPOSE,
                 ByteString.copyFromUtf8(config.clusterId()),
                 ByteString.copyFromUtf8(config.routerId()),
-                ByteString.copyFromUtf8(call.method().getFullMethodName()),
+                ByteString.copyFromUtf8(call.method()),
                 proof.getNonce(),
                 Signatures.sha256(call.request().toByteString()),
-                call.certificate());
+                call.channelBinding());
         if (Signatures.fault(proof.getPublicKey(), signed, proof.getSignature()).isPresent()) {
-            throw refusal("the signature does not fit the call");
+            throw refusal("the signature does not match the call");
         }
         if (!challenges.use(proof.getNonce())) {
             throw refusal(STALE);
@@ -200,16 +194,15 @@ public final class OperatorGate {
         return operator.get().name();
     }
 
-    private static StatusRuntimeException refusal(String message) {
-        return ErrorMapper.exception(
-                ErrorMapper.error(
-                        ErrorCode.OPERATOR_NEEDED,
-                        message,
-                        "peerlink operator init makes a key; list it on every router (access.operators-file), and name it: --operator"));
+    private static RouterException refusal(String message) {
+        return new RouterException(
+                ErrorCode.OPERATOR_NEEDED,
+                message,
+                "create a key with peerlink operator init, list it in access.operators-file on every router, and pass it with --operator");
     }
 
-    private CompletableFuture<Void> write(String operator, Call call, String result) {
-        return audit.write(operator, call.name(), what((MessageOrBuilder) call.request()), result);
+    private CompletableFuture<Void> write(String operator, OperatorCall<?> call, String result) {
+        return audit.write(operator, call.name(), what(call.request()), result);
     }
 
     /** The request for people: hashes in hex, as commands show them. */

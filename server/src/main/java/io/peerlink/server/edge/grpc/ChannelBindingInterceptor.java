@@ -19,12 +19,12 @@ import javax.net.ssl.SSLSession;
  * Tells a stream which certificate its connection was shown, for the proof to be bound to it: who stands between a client and
  * the router cannot pass a proof on, as it shows another one. After a new certificate old connections keep theirs.
  */
-public final class ChannelBindingInterceptor implements ServerInterceptor {
+final class ChannelBindingInterceptor implements ServerInterceptor {
     private static final Context.Key<ByteString> CONTEXT =
             Context.keyWithDefault("peerlink-certificate", ByteString.EMPTY);
 
     /** SHA-256 of the certificate that the call being handled was shown; empty without TLS. */
-    public static ByteString current() {
+    static ByteString current() {
         return CONTEXT.get();
     }
 

@@ -14,7 +14,9 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.peerlink.protocol.v1.RouterGrpc;
 import io.peerlink.server.config.ServerConfig.Connections;
 import io.peerlink.server.config.ServerConfig.HostPort;
+import io.peerlink.server.edge.admin.AdminHandler;
 import io.peerlink.server.edge.admin.ClusterAccess;
+import io.peerlink.server.edge.admin.ClusterHandler;
 import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.grpc.http2.ConnectionGate;
@@ -123,8 +125,8 @@ public final class EdgeServer implements AutoCloseable {
 
     private List<ServerServiceDefinition> services(ClusterAccess cluster, OperatorGate gate) {
         List<ServerServiceDefinition> services = new ArrayList<>(PeerServices.of(context, cluster.reads()));
-        services.add(guarded(new ClusterService(context, cluster, gate)));
-        services.add(guarded(new AdministrationService(context, cluster, gate)));
+        services.add(guarded(new ClusterService(new ClusterHandler(context, cluster, gate))));
+        services.add(guarded(new AdministrationService(new AdminHandler(context, cluster, gate))));
         services.add(health.getHealthService().bindService());
         services.add(ProtoReflectionServiceV1.newInstance().bindService());
         return services;

@@ -55,10 +55,10 @@ final class MalformedRequestHandler implements ServerInterceptor {
                 } catch (StatusRuntimeException e) {
                     if (call.getMethodDescriptor().getType().clientSendsOneMessage()) {
                         ended = true;
-                        StatusRuntimeException refusal = ErrorMapper.exception(ErrorMapper.error(
+                        StatusRuntimeException refusal = GrpcErrors.status(ErrorMapper.error(
                                 ErrorCode.PROTOCOL_VIOLATION,
-                                "the request cannot be read",
-                                "is it of another version?"));
+                                "the request cannot be parsed",
+                                "check that the client uses the peerlink.v1 schemas"));
                         Metadata trailers = refusal.getTrailers();
                         call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
                     } else {

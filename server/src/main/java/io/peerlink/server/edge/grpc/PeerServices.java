@@ -2,11 +2,13 @@ package io.peerlink.server.edge.grpc;
 
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.peerlink.server.edge.query.QueryHandler;
+import io.peerlink.server.edge.session.AccountHandler;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.raft.LinearizableReads;
 import java.util.List;
 
-/** What a router offers to peers, without the port: whoever can carry gRPC calls can put it in front of clients. */
+/** The gRPC services for peers, without a port. The simulation serves them over its own network. */
 public final class PeerServices {
     private PeerServices() {}
 
@@ -15,7 +17,10 @@ public final class PeerServices {
         return List.of(
                 ServerInterceptors.intercept(
                         new SessionService(context), new ChannelBindingInterceptor(), new RemoteAddressInterceptor()),
-                ServerInterceptors.intercept(new QueryService(context, reads), new SessionTokenInterceptor()),
-                ServerInterceptors.intercept(new AccountService(context), new SessionTokenInterceptor()));
+                ServerInterceptors.intercept(
+                        new QueryService(context, new QueryHandler(reads, context.queries())),
+                        new SessionTokenInterceptor()),
+                ServerInterceptors.intercept(
+                        new AccountService(new AccountHandler(context)), new SessionTokenInterceptor()));
     }
 }

@@ -11,11 +11,11 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the other end of a call's connection to the service: with its port it names the connection. */
-public final class RemoteAddressInterceptor implements ServerInterceptor {
+final class RemoteAddressInterceptor implements ServerInterceptor {
     private static final Context.Key<SocketAddress> CONTEXT = Context.key("peerlink-remote");
 
     /** The other end of the connection of the call being handled; null where there is none, as in simulations. */
-    public static @Nullable SocketAddress current() {
+    static @Nullable SocketAddress current() {
         return CONTEXT.get();
     }
 

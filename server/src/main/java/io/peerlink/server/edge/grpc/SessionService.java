@@ -9,7 +9,7 @@ import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.PeerStream;
 
-/** Takes session streams in. */
+/** Connects each gRPC session call to a {@link PeerStream}. */
 final class SessionService extends RouterGrpc.RouterImplBase {
     private final EdgeContext context;
     private final FrameMapper mapper;
@@ -21,11 +21,28 @@ final class SessionService extends RouterGrpc.RouterImplBase {
 
     @Override
     public StreamObserver<ClientFrame> session(StreamObserver<RouterFrame> responses) {
-        return new PeerStream(
-                context,
-                mapper,
-                (ServerCallStreamObserver<RouterFrame>) responses,
-                ChannelBindingInterceptor.current(),
-                RemoteAddressInterceptor.current());
+        var call = (ServerCallStreamObserver<RouterFrame>) responses;
+        call.disableAutoRequest();
+        PeerStream stream = new PeerStream(context, mapper, GrpcSessionTransport.current(call));
+        call.setOnReadyHandler(stream::onWritable);
+        call.setOnCancelHandler(stream::onClosed);
+        // A call that the router ended, after Detach or with an error, is closed and not cancelled.
+        call.setOnCloseHandler(stream::onClosed);
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(ClientFrame frame) {
+                stream.onFrame(frame);
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                stream.onClosed();
+            }
+
+            @Override
+            public void onCompleted() {
+                stream.onHalfClose();
+            }
+        };
     }
 }

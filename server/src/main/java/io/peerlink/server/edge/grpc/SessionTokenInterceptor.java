@@ -6,16 +6,15 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import org.jspecify.annotations.Nullable;
 
 /** Carries the session token of a unary call from its metadata to the service. */
 final class SessionTokenInterceptor implements ServerInterceptor {
     private static final Metadata.Key<String> METADATA =
             Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Context.Key<String> CONTEXT = Context.key("peerlink-session");
+    private static final Context.Key<String> CONTEXT = Context.keyWithDefault("peerlink-session", "");
 
-    /** The token of the call being handled, or null. */
-    static @Nullable String current() {
+    /** The token of the call being handled, or an empty string. */
+    static String current() {
         return CONTEXT.get();
     }
 

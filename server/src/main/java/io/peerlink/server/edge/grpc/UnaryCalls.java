@@ -1,21 +1,29 @@
 package io.peerlink.server.edge.grpc;
 
 import io.grpc.stub.StreamObserver;
-import io.peerlink.server.edge.protocol.ErrorMapper;
-import org.jspecify.annotations.Nullable;
+import io.peerlink.server.edge.protocol.RouterException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** Ends a unary call. */
+/** Connects unary gRPC calls to the handlers of the core. */
 final class UnaryCalls {
     private UnaryCalls() {}
 
-    /** Sends the answer, or the failure as the status of the call. */
-    static <T> void send(StreamObserver<T> response, @Nullable T answer, @Nullable Throwable failure) {
-        if (answer != null) {
-            response.onNext(answer);
-            response.onCompleted();
-        } else {
-            response.onError(ErrorMapper.exception(
-                    failure == null ? new IllegalStateException("no answer and no failure") : failure));
+    /** Runs the handler and ends the call with its result, or with its failure as the status. */
+    static <T> void respond(StreamObserver<T> response, Supplier<CompletableFuture<T>> handler) {
+        CompletableFuture<T> result;
+        try {
+            result = handler.get();
+        } catch (RouterException e) {
+            result = CompletableFuture.failedFuture(e);
         }
+        result.whenComplete((answer, failure) -> {
+            if (failure != null) {
+                response.onError(GrpcErrors.status(failure));
+            } else {
+                response.onNext(answer);
+                response.onCompleted();
+            }
+        });
     }
 }

@@ -89,7 +89,7 @@ public final class AccessChanges {
             if (outcome instanceof Outcome.AccessChanged changed) {
                 done.complete(changed);
             } else if (outcome instanceof Outcome.Refused refused) {
-                done.completeExceptionally(ErrorMapper.exception(ErrorMapper.error(refused.rejection())));
+                done.completeExceptionally(new RouterException(ErrorMapper.error(refused.rejection())));
             } else {
                 done.completeExceptionally(new IllegalStateException("an outcome of another command: " + outcome));
             }
@@ -97,8 +97,8 @@ public final class AccessChanges {
 
         @Override
         public void onUnknown(String reason, Optional<String> leaderAddress) {
-            done.completeExceptionally(ErrorMapper.exception(
-                    ErrorMapper.error(ErrorCode.OUTCOME_UNKNOWN, reason, "it may be asked for again")));
+            done.completeExceptionally(
+                    new RouterException(ErrorCode.OUTCOME_UNKNOWN, reason, "the request is safe to repeat"));
         }
     }
 }

@@ -37,19 +37,22 @@ import io.peerlink.statemachine.StateView.InboxRange;
 import io.peerlink.statemachine.StateView.MessagesView;
 import io.peerlink.statemachine.StateView.ReceiptView;
 import io.peerlink.statemachine.StateView.RecipientState;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Translates between the public protocol and the replicated commands and state. With {@link RequestMapper} and
- * {@link CommandWriter}, its parts for requests, the only place that sees both, so a change at the edge cannot alter what
- * replay does.
+ * Translates session frames into replicated commands, and outcomes and inbox pages into frames. The public protocol and
+ * the log have separate schemas, so a change to the protocol cannot alter what a replay of the log does.
  */
 public final class FrameMapper {
     private final RequestMapper form;
     private final Admission admission;
+    private final Map<Rejection, Error> errors = new EnumMap<>(Rejection.class);
 
     /**
      * Looks up names of hosts: not on an event loop.
@@ -58,11 +61,19 @@ public final class FrameMapper {
      */
     public FrameMapper(ServerConfig config, BooleanSupplier storageLow) {
         this.form = new RequestMapper(config.limits(), storageLow);
+        for (Rejection rejection : Rejection.values()) {
+            errors.put(rejection, ErrorMapper.error(rejection, config.limits()));
+        }
         this.admission = switch (config.registration()) {
             case OPEN -> Admission.ADMISSION_OPEN;
             case AUTO, INVITE -> Admission.ADMISSION_INVITED;
             case CLOSED -> Admission.ADMISSION_NOBODY;
         };
+    }
+
+    /** Returns the error for a rejection, with the configured limit that caused it. */
+    public Error error(Rejection rejection) {
+        return Objects.requireNonNull(errors.get(rejection));
     }
 
     public Command registerPeer(String name, Attach attach) {
@@ -150,7 +161,7 @@ public final class FrameMapper {
         return RouterFrame.newBuilder().setOutcomes(outcomes).build();
     }
 
-    private static OutcomeRun outcome(RequestRun run) {
+    private OutcomeRun outcome(RequestRun run) {
         OutcomeRun.Builder outcome =
                 OutcomeRun.newBuilder().setFirstSequence(run.firstSequence()).setCount(run.count());
         if (run.result() instanceof RequestResult.Sent sent) {
@@ -162,7 +173,7 @@ public final class FrameMapper {
         } else if (run.result() instanceof RequestResult.Done done) {
             outcome.setDone(Done.newBuilder().setSubject(done.subject()).setAtMs(done.atMs()));
         } else if (run.result() instanceof RequestResult.Refused refused) {
-            outcome.setRefused(ErrorMapper.error(refused.rejection()));
+            outcome.setRefused(error(refused.rejection()));
         }
         return outcome.build();
     }

@@ -10,17 +10,17 @@ import java.util.concurrent.Executor;
  * Work of many peers on a few threads. Peers take turns with one piece each, so whoever asks for much waits for himself, and not the
  * others for him. Any thread. Bound: that of the threads' queue. The threads must be others than those who ask.
  */
-public final class FairExecutor {
+final class FairExecutor {
     private final Executor threads;
     /** Peers with work that waits, in the order of their turns. */
     private final Map<String, ArrayDeque<Runnable>> waiting = new LinkedHashMap<>();
 
-    public FairExecutor(Executor threads) {
+    FairExecutor(Executor threads) {
         this.threads = threads;
     }
 
     /** Throws {@link java.util.concurrent.RejectedExecutionException} as the threads do. */
-    public synchronized void execute(String peer, Runnable task) {
+    synchronized void execute(String peer, Runnable task) {
         // First, as it may refuse; what it runs waits for this lock.
         threads.execute(this::runNext);
         waiting.computeIfAbsent(peer, name -> new ArrayDeque<>()).add(task);

@@ -9,7 +9,7 @@ import java.util.Optional;
  * answers so many bytes: a peer may have less of them than is free, as with what waits for the log ({@code FairQueue}). One that
  * takes no answers gets half, n get a share each and leave one for the others. Any thread.
  */
-public final class QueryLimiter {
+final class QueryLimiter {
     /** As many as one connection may have by default. */
     static final int PER_PEER_MAX = 100;
 
@@ -25,7 +25,7 @@ public final class QueryLimiter {
     }
 
     /** One query, until nobody works on it and its client has left it. */
-    public final class Query {
+    final class Query {
         private final String name;
         private long answerBytes;
         private boolean worked;
@@ -36,14 +36,14 @@ public final class QueryLimiter {
         }
 
         /** Whether the client still waits for it. */
-        public boolean isWanted() {
+        boolean isWanted() {
             synchronized (QueryLimiter.this) {
                 return !left;
             }
         }
 
         /** Whether there is room for an answer. It may go beyond. */
-        public boolean hasRoom() {
+        boolean hasRoom() {
             synchronized (QueryLimiter.this) {
                 Peer peer = byPeer.get(name);
                 return peer == null || peer.bytes < ANSWER_BYTES_MAX - bytes;
@@ -51,7 +51,7 @@ public final class QueryLimiter {
         }
 
         /** The work for it has ended, and an answer of this size is about to be sent. To be called once. */
-        public void answered(long size) {
+        void answered(long size) {
             synchronized (QueryLimiter.this) {
                 worked = true;
                 if (left) {
@@ -66,7 +66,7 @@ public final class QueryLimiter {
         }
 
         /** The client has its answer, or wants none. Idempotent. */
-        public void over() {
+        void over() {
             synchronized (QueryLimiter.this) {
                 if (left) {
                     return;
@@ -94,7 +94,7 @@ public final class QueryLimiter {
     }
 
     /** A query of this peer; empty if it has as many as it may. */
-    public synchronized Optional<Query> begin(String peer) {
+    synchronized Optional<Query> begin(String peer) {
         Peer of = of(peer);
         if (of.queries >= PER_PEER_MAX) {
             return Optional.empty();

@@ -6,7 +6,6 @@ import io.peerlink.protocol.v1.Credit;
 import io.peerlink.protocol.v1.CursorAck;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.protocol.v1.GoingAway;
 import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
@@ -38,10 +37,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one attached session asks for: requests into the log, outcomes back, deliveries within credit, cursor acks.
+ * Handles the frames of one attached session: it submits requests to the log, returns their outcomes, pushes deliveries
+ * within the client's credit and submits confirmations.
  *
- * <p>Threads: frames and outcomes on the event loop of the connection, pushes on a pump thread. Memory is bounded:
- * requests by the unsettled limit, acks by coalescing (one on its way, two waiting), deliveries by credit.
+ * <p>Frames and outcomes run on the transport's executor, and pushes run on a pump thread. The limit on unsettled
+ * requests, the coalescing of confirmations and the credit bound its memory.
  */
 final class AttachedSession implements DeliverySink {
     private static final int REQUESTS_PER_FRAME_MAX = 1_000;
@@ -117,11 +117,11 @@ final class AttachedSession implements DeliverySink {
             case HELLO, ATTACH, KIND_NOT_SET ->
                 throw new IllegalStateException("PeerStream handles " + frame.getKindCase());
         }
-        readOnAfter(allowance().otherFrame());
+        readOnAfter(quota().otherFrame());
     }
 
     private void readOnAfter(long pauseNanos) {
-        // Only while there is room for what may come: back-pressure reaches the client through HTTP/2.
+        // Only while there is room for what may come: back-pressure reaches the client through the transport.
         if (pauseNanos > 0) {
             context.timer().schedule(this::readOn, pauseNanos, TimeUnit.NANOSECONDS);
         } else {
@@ -129,8 +129,8 @@ final class AttachedSession implements DeliverySink {
         }
     }
 
-    /** Looked up anew, so that it is kept for as long as the session asks for anything. */
-    private PeerQuota allowance() {
+    /** Looked up on each use, which keeps the quota cached while the session is active. */
+    private PeerQuota quota() {
         return context.limits().sends().of(key.peer());
     }
 
@@ -161,15 +161,19 @@ final class AttachedSession implements DeliverySink {
     private void onRequests(Requests frame) {
         if (context.batcher().isOverfull()) {
             // It comes back with the same requests; those that were carried out are not again.
-            sendAway("too much waits here", Optional.empty());
+            goAway("too many commands are waiting for the log (raft.waiting-bytes)", Optional.empty());
             return;
         }
         Asked asked = Asked.of(frame, context.config().limits().bodyBytes());
         if (asked.requests() == 0 || asked.requests() > REQUESTS_PER_FRAME_MAX) {
-            refuse(ErrorCode.PROTOCOL_VIOLATION, "a frame holds 1 to " + REQUESTS_PER_FRAME_MAX + " requests");
+            refuse(ErrorCode.PROTOCOL_VIOLATION, "a frame must hold 1 to " + REQUESTS_PER_FRAME_MAX + " requests");
         } else if (unsettled.addAndGet(asked.requests())
                 > context.config().limits().unsettledRequests()) {
-            refuse(ErrorCode.WINDOW_EXCEEDED, "too many requests without an outcome; Attached tells the limit");
+            refuse(
+                    ErrorCode.WINDOW_EXCEEDED,
+                    "too many requests in flight"
+                            + ErrorMapper.limit(
+                                    context.config().limits().unsettledRequests(), "limits.unsettled-requests"));
         } else if (frame.getRequestsList().stream().anyMatch(Request::hasMarkRead)) {
             // The mark may only cover what was confirmed before it in stream order.
             acks.runBehind(() -> carryOut(frame, asked));
@@ -180,10 +184,9 @@ final class AttachedSession implements DeliverySink {
 
     private void carryOut(Requests frame, Asked asked) {
         context.observer().requested(asked.requests());
-        Optional<Rejection> overdrawn = allowance().refusal();
+        Optional<Rejection> overdrawn = quota().refusal();
         // Refused sends cost next to nothing, if they are not large; other requests are carried out all the same.
-        allowance()
-                .asked(
+        quota().asked(
                         (overdrawn.isPresent() ? 0 : asked.sends()) + asked.kibTooLarge(),
                         asked.requests() - asked.sends());
         if (frame.getRequestsList().stream().anyMatch(this::isTooNew)) {
@@ -191,7 +194,7 @@ final class AttachedSession implements DeliverySink {
         } else {
             submit(frame, overdrawn);
         }
-        readOnAfter(allowance().pauseNanos());
+        readOnAfter(quota().pauseNanos());
     }
 
     private boolean isTooNew(Request request) {
@@ -248,10 +251,10 @@ final class AttachedSession implements DeliverySink {
             if (outcome instanceof Outcome.Settled settled) {
                 writer.write(reply.apply(settled.runs()));
                 Outcome.Settled done = settled.after(carriedOutBefore);
-                allowance().delivers(done.runs());
+                quota().delivers(done.runs());
                 done.runs().forEach(AttachedSession.this::observe);
             } else if (outcome instanceof Outcome.Refused refused) {
-                Error error = ErrorMapper.error(refused.rejection());
+                Error error = mapper.error(refused.rejection());
                 context.observer().refused(error.getCode(), count);
                 endWith(error);
             }
@@ -263,7 +266,7 @@ final class AttachedSession implements DeliverySink {
         @Override
         public void onUnknown(String reason, Optional<String> leaderAddress) {
             context.observer().unknown(count);
-            sendAway(reason, leaderAddress);
+            goAway(reason, leaderAddress);
         }
     }
 
@@ -271,7 +274,7 @@ final class AttachedSession implements DeliverySink {
         if (run.result() instanceof RequestResult.Sent) {
             context.observer().sent(run.count());
         } else if (run.result() instanceof RequestResult.Refused refused) {
-            context.observer().refused(ErrorMapper.error(refused.rejection()).getCode(), run.count());
+            context.observer().refused(mapper.error(refused.rejection()).getCode(), run.count());
         } else {
             context.observer().done(run.count());
         }
@@ -279,7 +282,7 @@ final class AttachedSession implements DeliverySink {
 
     private void onSubscribe(InboxPump.Subscription wanted, int credit) {
         if (pump != null) {
-            refuse(ErrorCode.PROTOCOL_VIOLATION, "subscribed already");
+            refuse(ErrorCode.PROTOCOL_VIOLATION, "this stream is already subscribed");
             return;
         }
         if (credit == 0) {
@@ -346,22 +349,23 @@ final class AttachedSession implements DeliverySink {
                 }
                 acks.advanced(ack, advanced.cursor());
             } else if (outcome instanceof Outcome.Refused refused) {
-                tell(ErrorMapper.error(refused.rejection()));
+                sendError(mapper.error(refused.rejection()));
                 acks.ended(ack);
             }
         }
 
         @Override
         public void onUnknown(String reason, Optional<String> leaderAddress) {
-            sendAway(reason, leaderAddress);
+            goAway(reason, leaderAddress);
         }
     }
 
     private void notSubscribed() {
-        tell(ErrorMapper.error(ErrorCode.NOT_SUBSCRIBED, "no subscription on this stream", "send Subscribe first"));
+        sendError(
+                ErrorMapper.error(ErrorCode.NOT_SUBSCRIBED, "no subscription on this stream", "send Subscribe first"));
     }
 
-    private void tell(Error error) {
+    private void sendError(Error error) {
         writer.write(RouterFrame.newBuilder().setError(error).build());
     }
 
@@ -390,11 +394,11 @@ final class AttachedSession implements DeliverySink {
 
         @Override
         public void onUnknown(String reason, Optional<String> leaderAddress) {
-            sendAway(reason, leaderAddress);
+            goAway(reason, leaderAddress);
         }
     }
 
-    void onReady() {
+    void onWritable() {
         InboxPump current = pump;
         if (current != null) {
             current.wake();
@@ -403,7 +407,7 @@ final class AttachedSession implements DeliverySink {
 
     @Override
     public boolean isReady() {
-        return writer.isReady();
+        return writer.isWritable();
     }
 
     @Override
@@ -422,7 +426,7 @@ final class AttachedSession implements DeliverySink {
     @Override
     public void verified(boolean sameHistory) {
         if (sameHistory) {
-            readOnAfter(allowance().otherFrame());
+            readOnAfter(quota().otherFrame());
         } else {
             endWith(ErrorMapper.error(
                     ErrorCode.CLUSTER_CHANGED,
@@ -433,13 +437,11 @@ final class AttachedSession implements DeliverySink {
 
     @Override
     public void fail(RuntimeException cause) {
-        sendAway("the inbox cannot be read here", Optional.empty());
+        goAway("this router failed to read the inbox", Optional.empty());
     }
 
-    private void sendAway(String reason, Optional<String> leaderAddress) {
-        writer.end(RouterFrame.newBuilder()
-                .setGoingAway(GoingAway.newBuilder().setReason(reason).setLeaderAddress(leaderAddress.orElse("")))
-                .build());
+    private void goAway(String reason, Optional<String> leaderAddress) {
+        writer.goAway(reason, leaderAddress);
         onEnd.run();
     }
 
@@ -449,7 +451,7 @@ final class AttachedSession implements DeliverySink {
 
     private void endWith(Error error) {
         context.observer().ended(error.getCode());
-        writer.end(RouterFrame.newBuilder().setError(error).build());
+        writer.end(error);
         onEnd.run();
     }
 

@@ -1,87 +1,88 @@
 package io.peerlink.server.edge.session;
 
-import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
-import io.grpc.stub.ServerCallStreamObserver;
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.GoingAway;
 import io.peerlink.protocol.v1.Ping;
 import io.peerlink.protocol.v1.Pong;
 import io.peerlink.protocol.v1.RouterFrame;
-import io.peerlink.server.submit.OutcomeListener;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * The sending side of one stream. gRPC's observer is not thread-safe, and outcomes, deliveries and errors come from different
- * threads: one lock, held only while a frame is handed to gRPC, which never blocks.
+ * Serializes access to one {@link SessionTransport}.
+ *
+ * <p>Outcomes, deliveries and errors come from different threads. The lock is held only while a frame is handed to the
+ * transport, which never blocks.
  */
 final class FrameWriter {
-    private final ServerCallStreamObserver<RouterFrame> observer;
-    private final Executor eventLoop;
+    private final SessionTransport transport;
     private boolean ended;
-    private boolean readWaits;
+    private boolean readPending;
 
-    /** For the stream that the calling thread has just begun: gRPC does that on the event loop of its connection. */
-    FrameWriter(ServerCallStreamObserver<RouterFrame> observer) {
-        this.observer = observer;
-        this.eventLoop = Objects.requireNonNullElse(ThreadExecutorMap.currentExecutor(), OutcomeListener.DIRECT);
+    FrameWriter(SessionTransport transport) {
+        this.transport = transport;
     }
 
-    /** What it writes in one piece goes to the client in one piece, with what other streams of the connection write. */
+    /** Frames written by one task on this executor are flushed together. */
     Executor eventLoop() {
-        return eventLoop;
+        return transport.executor();
     }
 
     /** Sends a frame, unless the stream has ended. */
     synchronized void write(RouterFrame frame) {
-        if (!ended && !observer.isCancelled()) {
-            observer.onNext(frame);
+        if (!ended) {
+            transport.write(frame);
         }
     }
 
-    /** Answers a ping. */
     void pong(Ping ping) {
         write(RouterFrame.newBuilder()
                 .setPong(Pong.newBuilder().setNonce(ping.getNonce()))
                 .build());
     }
 
-    /** Sends a last frame and ends the stream; only the first call does anything. */
-    synchronized void end(RouterFrame lastFrame) {
-        write(lastFrame);
+    /** Asks the client to reconnect, to the leader if one is known, and ends the stream. */
+    synchronized void goAway(String reason, Optional<String> leaderAddress) {
+        write(RouterFrame.newBuilder()
+                .setGoingAway(GoingAway.newBuilder().setReason(reason).setLeaderAddress(leaderAddress.orElse("")))
+                .build());
         end();
     }
 
-    /** Ends the stream; only the first call does anything. */
+    /** Sends an error and ends the stream. */
+    synchronized void end(Error error) {
+        write(RouterFrame.newBuilder().setError(error).build());
+        end();
+    }
+
+    /** Ends the stream. Idempotent. */
     synchronized void end() {
         if (!ended) {
             ended = true;
-            if (!observer.isCancelled()) {
-                observer.onCompleted();
-            }
+            transport.close();
         }
     }
 
     /**
-     * Asks for one more frame of the client, once the client has taken what it was sent: who does not read answers is not
-     * read from, so nothing piles up here.
+     * Requests the next frame once the transport is writable. A client that does not read its responses is not read
+     * from, so responses cannot pile up.
      */
     synchronized void requestNext() {
-        if (observer.isReady()) {
-            observer.request(1);
+        if (transport.isWritable()) {
+            transport.requestNext();
         } else {
-            readWaits = true;
+            readPending = true;
         }
     }
 
-    /** The transport takes more again. */
-    synchronized void onReady() {
-        if (readWaits) {
-            readWaits = false;
-            observer.request(1);
+    synchronized void onWritable() {
+        if (readPending) {
+            readPending = false;
+            transport.requestNext();
         }
     }
 
-    /** Whether gRPC would send more at once instead of buffering it. */
-    boolean isReady() {
-        return observer.isReady();
+    boolean isWritable() {
+        return transport.isWritable();
     }
 }

@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.RouterException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +55,13 @@ public final class LeaderGate {
 
     public boolean isServing() {
         return term > 0;
+    }
+
+    /** Throws {@code NOT_LEADER}, with the leader's address if it is known, unless this router serves clients. */
+    public void requireServing() {
+        if (!isServing()) {
+            throw new RouterException(ErrorMapper.notLeader(otherLeaderAddress()));
+        }
     }
 
     /** The term in which this router leads; 0 if it does not. */

@@ -1,15 +1,12 @@
 package io.peerlink.server.edge.session;
 
 import com.google.protobuf.ByteString;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 import io.peerlink.protocol.v1.Attach;
 import io.peerlink.protocol.v1.Attached;
 import io.peerlink.protocol.v1.Challenge;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.protocol.v1.GoingAway;
 import io.peerlink.protocol.v1.Hello;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.edge.AttachLimit;
@@ -31,17 +28,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's stream from Hello to its end: who is it, may it attach, and what happens when either side goes. What an
- * attached session does is {@link AttachedSession}'s.
+ * The life cycle of one client stream on any transport: the handshake, the attach and the end. Once the stream is
+ * attached, {@link AttachedSession} handles its frames.
  *
- * <p>Threads: gRPC calls {@code onNext}, {@code onError}, {@code onCompleted} one at a time on an event loop, which is never
- * blocked; the attach is continued on a work thread and the replies thread; {@link #goAway} and {@link #end} come from any.
- * {@link #state} is guarded by this.
+ * <p>The adapter calls {@link #onFrame}, {@link #onWritable}, {@link #onHalfClose} and {@link #onClosed} one at a time
+ * on the transport's executor, and none of them blocks. The attach continues on a work thread and on the replies
+ * thread. Any thread may call {@link #goAway} and {@link #end}. This object's lock guards {@link #state}.
  */
-public final class PeerStream implements StreamObserver<ClientFrame> {
+public final class PeerStream {
     private static final int PROTOCOL_VERSION = 1;
-    /** While it is not attached, which takes seconds at most. */
-    private static final int STRANGERS_PINGS_MAX = 100;
+    /** The pings answered before the attach, which takes seconds at most. */
+    private static final int UNATTACHED_PINGS_MAX = 100;
 
     private final EdgeContext context;
     private final FrameMapper mapper;
@@ -52,33 +49,18 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
     private final Runnable onDecided = this::onDecided;
     private StreamState state = new StreamState.AwaitingHello();
     private boolean registered;
-    private int strangersPings;
+    private int unattachedPings;
     private volatile long turn;
     private volatile String lostLeader = "";
     private volatile String agent = "";
 
-    /**
-     * A new stream.
-     *
-     * @param certificate SHA-256 of the one that its connection was shown; empty without TLS
-     * @param remote names the connection, if there is one
-     */
-    public PeerStream(
-            EdgeContext context,
-            FrameMapper mapper,
-            ServerCallStreamObserver<RouterFrame> observer,
-            ByteString certificate,
-            @Nullable SocketAddress remote) {
-        this.remote = remote;
+    /** Starts the attach timeout and requests the first frame. */
+    public PeerStream(EdgeContext context, FrameMapper mapper, SessionTransport transport) {
         this.context = context;
         this.mapper = mapper;
-        this.certificate = certificate;
-        this.writer = new FrameWriter(observer);
-        observer.disableAutoRequest();
-        observer.setOnReadyHandler(this::onReady);
-        observer.setOnCancelHandler(this::onGone);
-        // A stream that this side ended (after Detach, or with a refusal) is not cancelled but closed.
-        observer.setOnCloseHandler(this::onGone);
+        this.remote = transport.remoteAddress();
+        this.certificate = transport.channelBinding();
+        this.writer = new FrameWriter(transport);
         this.attachTimeout = context.timer()
                 .schedule(
                         this::onAttachTimeout,
@@ -87,8 +69,8 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
         writer.requestNext();
     }
 
-    @Override
-    public void onNext(ClientFrame frame) {
+    /** Handles the frame that {@link SessionTransport#requestNext} asked for. */
+    public void onFrame(ClientFrame frame) {
         StreamState now = state();
         switch (frame.getKindCase()) {
             case HELLO -> onHello(now, frame.getHello());
@@ -96,15 +78,14 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
             case REQUESTS, SUBSCRIBE, CREDIT, CURSOR_ACK, DETACH, PING -> {
                 if (now instanceof StreamState.Open open) {
                     open.session().onFrame(frame);
-                } else if (frame.hasPing() && strangersPings++ < STRANGERS_PINGS_MAX) {
+                } else if (frame.hasPing() && unattachedPings++ < UNATTACHED_PINGS_MAX) {
                     writer.pong(frame.getPing());
                     writer.requestNext();
                 } else {
                     violation("send Hello and Attach before " + frame.getKindCase());
                 }
             }
-            case KIND_NOT_SET ->
-                violation("the frame cannot be read, is empty, or of a kind that this router does not know");
+            case KIND_NOT_SET -> violation("the frame is malformed, empty or of an unknown kind");
         }
     }
 
@@ -116,7 +97,7 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
         if (hello.getProtocolVersion() != PROTOCOL_VERSION) {
             end(ErrorMapper.error(
                     ErrorCode.UNSUPPORTED_VERSION,
-                    "this router speaks protocol version " + PROTOCOL_VERSION,
+                    "this router supports only protocol version " + PROTOCOL_VERSION,
                     "use a client of that version"));
             return;
         }
@@ -133,7 +114,7 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
             end(ErrorMapper.notLeader(otherLeader));
             return;
         }
-        // Also while nobody leads: who proves its name meanwhile need not do so when the processors are wanted most.
+        // Challenge even during an election, so that signatures are verified before the new leader needs the CPU.
         AttachProof proof =
                 AttachProof.challenge(context.config().clusterId(), name.get(), certificate, context.random());
         turn = context.sessions().nextTurn();
@@ -155,20 +136,24 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
             return;
         }
         if (!context.sessions().hasRoom()) {
-            end(ErrorMapper.error(ErrorCode.OVERLOADED, "too many sessions are attached", "try again later"));
+            end(ErrorMapper.error(
+                    ErrorCode.OVERLOADED,
+                    "too many sessions on this router"
+                            + ErrorMapper.limit(context.config().limits().sessions(), "limits.sessions"),
+                    "try again later"));
             return;
         }
         // One that resumes may take its own place.
         if (attach.getResumeIncarnation() == 0
                 && !context.sessions().hasRoomFor(awaiting.proof().name())) {
-            end(SessionRegistry.tooMany());
+            end(context.sessions().tooMany());
             return;
         }
         if (move(now, new StreamState.Proving(awaiting.proof()))) {
             try {
                 context.work().execute(() -> checkProof(awaiting.proof(), attach));
             } catch (RejectedExecutionException e) {
-                end(ErrorMapper.error(ErrorCode.OVERLOADED, "too many clients attach at once", "try again"));
+                end(ErrorMapper.error(ErrorCode.OVERLOADED, "too many clients are attaching", "try again"));
             }
         }
     }
@@ -179,7 +164,7 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
             end(ErrorMapper.error(
                     fault.get(),
                     fault.get() == ErrorCode.BAD_KEY ? "not an Ed25519 public key" : "the signature does not match",
-                    "see Attach in session.proto for what to sign; over TLS nothing may stand between that ends it"));
+                    "see Attach in session.proto for what to sign; a proxy must not terminate TLS"));
             return;
         }
         if (state() instanceof StreamState.Proving proving
@@ -203,7 +188,7 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
         Optional<AttachLimit> beyond = context.limits().attaches().admit(remote, name, attach.getPublicKey());
         if (beyond.isPresent()) {
             context.observer().attachLimited(beyond.get());
-            end(ErrorMapper.error(beyond.get()));
+            end(ErrorMapper.error(beyond.get(), context.config().limits()));
             return;
         }
         // In one entry: nothing is waited for, and no session is refused because a registration before it got lost.
@@ -226,7 +211,7 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
             return;
         }
         SessionKey key = new SessionKey(before.name(), opened.incarnation());
-        AttachedSession session = new AttachedSession(context, mapper, writer, key, this::onGone);
+        AttachedSession session = new AttachedSession(context, mapper, writer, key, this::onClosed);
         if (!move(before, new StreamState.Open(session))) {
             return;
         }
@@ -245,7 +230,7 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
         }
         if (!context.leadership().isServing()) {
             // Leadership went before this session was in the registry, so it was not among those sent away.
-            goAway("leads no longer", context.leadership().otherLeaderAddress());
+            goAway("this router is no longer the leader", context.leadership().otherLeaderAddress());
             return;
         }
         context.sessions().agents().attached(key.peer(), key.incarnation(), agent);
@@ -285,7 +270,7 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
         @Override
         public void onOutcome(Outcome outcome) {
             if (outcome instanceof Outcome.Refused refused) {
-                end(ErrorMapper.error(refused.rejection()));
+                end(mapper.error(refused.rejection()));
             } else {
                 next.accept(outcome);
             }
@@ -311,10 +296,8 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
 
     /** Ends the stream because this router cannot serve it any longer. */
     void goAway(String reason, Optional<String> leaderAddress) {
-        writer.end(RouterFrame.newBuilder()
-                .setGoingAway(GoingAway.newBuilder().setReason(reason).setLeaderAddress(leaderAddress.orElse("")))
-                .build());
-        onGone();
+        writer.goAway(reason, leaderAddress);
+        onClosed();
     }
 
     /** Ends the stream with a refusal. */
@@ -322,18 +305,19 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
         if (!(state() instanceof StreamState.Ended)) {
             context.observer().ended(error.getCode());
         }
-        writer.end(RouterFrame.newBuilder().setError(error).build());
-        onGone();
+        writer.end(error);
+        onClosed();
     }
 
     private void violation(String message) {
         end(ErrorMapper.error(ErrorCode.PROTOCOL_VIOLATION, message, "see session.proto"));
     }
 
-    private void onReady() {
-        writer.onReady();
+    /** The transport accepts frames again. */
+    public void onWritable() {
+        writer.onWritable();
         if (state() instanceof StreamState.Open open) {
-            open.session().onReady();
+            open.session().onWritable();
         }
     }
 
@@ -341,32 +325,26 @@ public final class PeerStream implements StreamObserver<ClientFrame> {
         StreamState now = state();
         if (now instanceof StreamState.Attaching) {
             // The client did its part; it is this router, or its majority, that takes so long.
-            goAway("opening the session takes too long here", Optional.empty());
+            goAway("timed out while opening the session", Optional.empty());
         } else if (!(now instanceof StreamState.Open)) {
             context.observer().attachTimedOut();
             // No violation, which clients take as final: one whose process or network stood still may try again.
-            goAway("not attached in time", Optional.empty());
+            goAway("the client did not attach in time (limits.attach-timeout)", Optional.empty());
         }
     }
 
-    @Override
-    public void onError(Throwable t) {
-        onGone();
-    }
-
-    /** The client sends no more: like Detach without forgetting. */
-    @Override
-    public void onCompleted() {
+    /** The client will send no more frames. This acts like a Detach that keeps the incarnation. */
+    public void onHalfClose() {
         if (state() instanceof StreamState.Open open) {
             open.session().detach(false);
         } else {
             writer.end();
-            onGone();
+            onClosed();
         }
     }
 
-    /** Forgets the session; idempotent. */
-    private void onGone() {
+    /** The stream has ended for any reason. Releases the session. Idempotent, any thread. */
+    public void onClosed() {
         StreamState before;
         synchronized (this) {
             before = state;

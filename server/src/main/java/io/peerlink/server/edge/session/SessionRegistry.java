@@ -103,12 +103,12 @@ public final class SessionRegistry {
         return Optional.of(token);
     }
 
-    static Error tooMany() {
+    Error tooMany() {
         return ErrorMapper.error(
                 ErrorCode.TOO_MANY_SESSIONS,
-                "this peer has as many sessions as a peer may have",
-                "close another shell or program of this peer, or give it a name of its own; a session whose connection was lost"
-                        + " ends within a minute");
+                "too many sessions for this peer" + ErrorMapper.limit(perPeerMax, "limits.sessions-per-peer"),
+                "close another session of this peer, or use another name; a session that lost its connection ends"
+                        + " within a minute");
     }
 
     private static Error replaced() {
@@ -124,15 +124,9 @@ public final class SessionRegistry {
     }
 
     /** The session that holds this token, if it is attached here. */
-    public Optional<SessionKey> sessionOf(String token) {
+    Optional<SessionKey> sessionOf(String token) {
         PeerStream stream = byToken.get(token);
         return stream == null ? Optional.empty() : stream.session();
-    }
-
-    /** The peer that holds this token, if its session is attached here. */
-    public Optional<String> peerOf(@Nullable String token) {
-        PeerStream stream = token == null ? null : byToken.get(token);
-        return stream == null ? Optional.empty() : stream.peer();
     }
 
     /** Ends the sessions of a peer, but for the one with this token. */

@@ -17,6 +17,7 @@ import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.metrics.EdgeMeters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,7 +88,7 @@ final class OperatorGateTest {
     void refusesWhoProvesNothing() throws Exception {
         KeyPair stranger = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         refused(call(REQUEST, ByteString.EMPTY), "needs an operator's key");
-        refused(call(REQUEST, ByteString.copyFromUtf8("\u0001\u0002")), "cannot be read");
+        refused(call(REQUEST, ByteString.copyFromUtf8("\u0001\u0002")), "is malformed");
         refused(call(REQUEST, proof(gate.challenge(), stranger, LOCK, REQUEST)), "not among this router's operators");
         refused(
                 call(
@@ -101,27 +102,28 @@ final class OperatorGateTest {
                                 keys,
                                 LOCK,
                                 REQUEST)),
-                "used, too old, or not this router's");
+                "came from another router");
     }
 
     @Test
     void takesAProofOnceAndForWhatItWasMade() throws Exception {
         ByteString proof = proof(gate.challenge(), keys, LOCK, REQUEST);
         gate.require(call(REQUEST, proof));
-        refused(call(REQUEST, proof), "used, too old");
+        refused(call(REQUEST, proof), "already used");
 
         LockPeerRequest other = REQUEST.toBuilder().setPeer("eve").build();
-        refused(call(other, proof(gate.challenge(), keys, LOCK, REQUEST)), "does not fit the call");
+        refused(call(other, proof(gate.challenge(), keys, LOCK, REQUEST)), "does not match the call");
         refused(
                 call(REQUEST, proof(gate.challenge(), keys, AdministrationGrpc.getBackupMethod(), REQUEST)),
-                "does not fit the call");
+                "does not match the call");
         GetChallengeResponse elsewhere =
                 gate.challenge().toBuilder().setRouterId("n2").build();
-        refused(call(REQUEST, proof(elsewhere, keys, LOCK, REQUEST)), "does not fit the call");
+        refused(call(REQUEST, proof(elsewhere, keys, LOCK, REQUEST)), "does not match the call");
         ByteString good = proof(gate.challenge(), keys, LOCK, REQUEST);
         refused(
-                new OperatorGate.Call(LOCK, REQUEST, good, ByteString.copyFromUtf8("another certificate"), FROM),
-                "does not fit the call");
+                new OperatorCall<>(
+                        LOCK.getFullMethodName(), REQUEST, good, ByteString.copyFromUtf8("another certificate"), FROM),
+                "does not match the call");
     }
 
     @Test
@@ -149,7 +151,7 @@ final class OperatorGateTest {
                 .hasMessageContaining("OPERATOR_NEEDED");
         ByteString second = proof(gate.challenge(), keys, LOCK, REQUEST);
         assertThatThrownBy(() -> gate.admit(call(REQUEST, second), Runnable::run, operator -> {
-                            throw ErrorMapper.exception(
+                            throw new RouterException(
                                     ErrorMapper.error(io.peerlink.statemachine.Rejection.UNKNOWN_NAME));
                         })
                         .join())
@@ -162,7 +164,7 @@ final class OperatorGateTest {
                         "\"operator\":\"ann\",\"call\":\"LockPeer\",\"what\":\"peer=bob ttl_ms=60000\",\"result\":\"asked\"",
                         "\"operator\":\"ann\",\"call\":\"LockPeer\",\"what\":\"peer=bob ttl_ms=60000\",\"result\":\"done\"",
                         "\"operator\":\"stranger\",\"call\":\"LockPeer\",\"what\":\"from=/192.0.2.7:4711 OPERATOR_NEEDED:"
-                                + " the challenge is used, too old, or not this router's\",\"result\":\"OPERATOR_NEEDED\"",
+                                + " the challenge was already used, has expired, or came from another router\",\"result\":\"OPERATOR_NEEDED\"",
                         "\"operator\":\"ann\",\"call\":\"LockPeer\",\"what\":\"peer=bob ttl_ms=60000\",\"result\":\"asked\"",
                         "\"operator\":\"ann\",\"call\":\"LockPeer\",\"what\":\"peer=bob ttl_ms=60000\","
                                 + "\"result\":\"UNKNOWN_NAME\"");
@@ -290,14 +292,14 @@ final class OperatorGateTest {
                 + Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()) + "\" }\n";
     }
 
-    private void refused(OperatorGate.Call call, String why) {
+    private void refused(OperatorCall<?> call, String why) {
         assertThatThrownBy(() -> gate.require(call))
                 .hasMessageContaining("OPERATOR_NEEDED")
                 .hasMessageContaining(why);
     }
 
-    private static OperatorGate.Call call(LockPeerRequest request, ByteString proof) {
-        return new OperatorGate.Call(LOCK, request, proof, CERTIFICATE, FROM);
+    private static OperatorCall<?> call(LockPeerRequest request, ByteString proof) {
+        return new OperatorCall<>(LOCK.getFullMethodName(), request, proof, CERTIFICATE, FROM);
     }
 
     private static ByteString proof(

@@ -20,6 +20,7 @@ import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.edge.admin.AdminHandler;
 import io.peerlink.server.edge.admin.ClusterAccess;
 import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.admin.RouterLoad;
@@ -27,7 +28,6 @@ import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
-import io.peerlink.server.edge.session.RecordedCall;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.identity.DataDirectory;
@@ -110,7 +110,7 @@ final class AdministrationServiceTest {
 
         proof.answer.completeExceptionally(new NotLeaderException(Optional.of("10.0.0.2:7401")));
 
-        assertRefused(Status.Code.UNAVAILABLE, "NOT_LEADER", "connect there");
+        assertRefused(Status.Code.UNAVAILABLE, "NOT_LEADER", "connect to the leader");
         assertThat(info().getMetadataMap()).containsEntry("leader_address", "10.0.0.2:7401");
     }
 
@@ -129,7 +129,7 @@ final class AdministrationServiceTest {
         backup(false);
 
         assertThat(proof.asked).hasValue(0);
-        assertRefused(Status.Code.UNAVAILABLE, "NOT_LEADER", "connect there");
+        assertRefused(Status.Code.UNAVAILABLE, "NOT_LEADER", "connect to the leader");
     }
 
     @Test
@@ -206,7 +206,7 @@ final class AdministrationServiceTest {
                 new RouterClient(Optional.empty()),
                 OperatorList.of(config),
                 audit);
-        return new AdministrationService(
+        return new AdministrationService(new AdminHandler(
                 context(config),
                 cluster,
                 new OperatorGate(
@@ -214,7 +214,7 @@ final class AdministrationServiceTest {
                         OperatorList.of(config),
                         audit,
                         new Random(1),
-                        new EdgeMeters(new SimpleMeterRegistry())));
+                        new EdgeMeters(new SimpleMeterRegistry()))));
     }
 
     private EdgeContext context(ServerConfig config) {

@@ -3,7 +3,11 @@ package io.peerlink.server.edge.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.protocol.v1.Error;
+import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.statemachine.Rejection;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -15,5 +19,15 @@ final class ErrorMapperTest {
 
         assertThat(error.getCode().name()).isEqualTo(rejection.name());
         assertThat(error.getMessage()).isNotBlank();
+    }
+
+    @Test
+    void anExceededLimitIsNamedWithItsValueAndKey() {
+        var config = ConfigLoader.load(Optional.empty(), Map.of("PEERLINK_LIMITS_MEMBERS_PER_GROUP", "1500"));
+
+        assertThat(new FrameMapper(config, () -> false)
+                        .error(Rejection.TOO_MANY_BANNED)
+                        .getMessage())
+                .isEqualTo("the ban list is full (limit 1,500; limits.members-per-group)");
     }
 }

@@ -57,7 +57,7 @@ final class AttachedSessionTest extends EdgeFixture {
         log.answer(new Outcome.Refused(Rejection.CURSOR_BEYOND_HEAD));
         await().untilAsserted(() -> assertThat(errors()).hasSize(1));
         assertThat(errors().get(0).getCode()).isEqualTo(ErrorCode.CURSOR_BEYOND_HEAD);
-        assertThat(errors().get(0).getHint()).isEqualTo("confirm what was delivered");
+        assertThat(errors().get(0).getHint()).isEqualTo("confirm only what was delivered");
         assertThat(client.ended).as("the session goes on").isNotDone();
     }
 
@@ -151,7 +151,7 @@ final class AttachedSessionTest extends EdgeFixture {
                 .build());
 
         assertThat(client.sent.get(client.sent.size() - 1).getGoingAway().getReason())
-                .isEqualTo("too much waits here");
+                .contains("raft.waiting-bytes");
         assertThat(client.ended).isDone();
     }
 

@@ -31,7 +31,7 @@ final class PeerStreamTest extends EdgeFixture {
 
     private final KeyPair keys = newKeys();
     private final ByteString publicKey = ByteString.copyFrom(keys.getPublic().getEncoded());
-    private PeerStream stream = new PeerStream(context, mapper, client, ByteString.EMPTY, null);
+    private PeerStream stream = new PeerStream(context, mapper, client);
 
     private static KeyPair newKeys() {
         try {
@@ -42,7 +42,7 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     private void hello() {
-        stream.onNext(ClientFrame.newBuilder()
+        stream.onFrame(ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder().setProtocolVersion(1).setName("alice"))
                 .build());
     }
@@ -53,7 +53,7 @@ final class PeerStreamTest extends EdgeFixture {
         signature.initSign(keys.getPrivate());
         signature.update(new AttachProof(challenge.getClusterId(), "alice", challenge.getNonce(), ByteString.EMPTY)
                 .signedBytes(publicKey));
-        stream.onNext(ClientFrame.newBuilder()
+        stream.onFrame(ClientFrame.newBuilder()
                 .setAttach(Attach.newBuilder()
                         .setPublicKey(publicKey)
                         .setSignature(ByteString.copyFrom(signature.sign()))
@@ -95,11 +95,11 @@ final class PeerStreamTest extends EdgeFixture {
         ClientFrame ping =
                 ClientFrame.newBuilder().setPing(Ping.newBuilder().setNonce(7)).build();
         for (int i = 0; i < 100; i++) {
-            stream.onNext(ping);
+            stream.onFrame(ping);
         }
         assertThat(client.sent).hasSize(100).allMatch(RouterFrame::hasPong);
 
-        stream.onNext(ping);
+        stream.onFrame(ping);
         assertThat(errors().get(0).getCode()).isEqualTo(ErrorCode.PROTOCOL_VIOLATION);
     }
 
@@ -150,7 +150,7 @@ final class PeerStreamTest extends EdgeFixture {
     @Test
     void waitsWhereTheOnlyKnownLeaderIsTheOneThatItLost() throws Exception {
         otherLeader.set(Optional.of("10.0.0.2:7401"));
-        stream.onNext(ClientFrame.newBuilder()
+        stream.onFrame(ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder()
                         .setProtocolVersion(1)
                         .setName("alice")
@@ -174,7 +174,8 @@ final class PeerStreamTest extends EdgeFixture {
                     .isEmpty();
         }
         leadership.gained(7);
-        stream = new PeerStream(context, mapper, client, ByteString.EMPTY, STRANGER);
+        client.address = STRANGER;
+        stream = new PeerStream(context, mapper, client);
         hello();
     }
 
@@ -209,7 +210,8 @@ final class PeerStreamTest extends EdgeFixture {
                     .isEmpty();
         }
         leadership.gained(7);
-        stream = new PeerStream(context, mapper, client, ByteString.EMPTY, STRANGER);
+        client.address = STRANGER;
+        stream = new PeerStream(context, mapper, client);
         hello();
     }
 
@@ -222,7 +224,7 @@ final class PeerStreamTest extends EdgeFixture {
         assertThat(batcher.appendNext()).as("something for the log").isFalse();
         assertThat(errors()).singleElement().satisfies(error -> {
             assertThat(error.getCode()).isEqualTo(ErrorCode.RATE_LIMITED);
-            assertThat(error.getMessage()).contains("open sessions faster");
+            assertThat(error.getMessage()).contains("(limit 1; limits.sessions-per-second)");
             assertThat(error.getRetryable()).isTrue();
         });
         assertThat(client.ended).isDone();

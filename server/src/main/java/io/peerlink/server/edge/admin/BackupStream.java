@@ -1,15 +1,12 @@
-package io.peerlink.server.edge.grpc;
+package io.peerlink.server.edge.admin;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.peerlink.protocol.v1.BackupFile;
 import io.peerlink.protocol.v1.BackupHeader;
 import io.peerlink.protocol.v1.BackupPart;
-import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.backup.PinnedCheckpoint;
 import io.peerlink.server.config.ServerConfig;
-import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.io.IOException;
@@ -17,44 +14,43 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
- * One backup on its way to an operator: a checkpoint's files in bounded pieces, each sent only once the stream takes it. Runs
- * on a thread of its own, which it blocks while the operator's machine is slow.
+ * Sends one backup to an operator: a header, then the files of a checkpoint in bounded parts. It runs on its own
+ * thread, which blocks while the client is slow.
  */
-final class BackupStream {
+public final class BackupStream {
     private static final int PIECE_BYTES = 256 * 1024;
-    private static final long PATIENCE_SECONDS = 60;
 
     private final ServerConfig config;
-    private final ServerCallStreamObserver<BackupPart> response;
-    /** Released when the stream may take more, or is gone. */
-    private final Semaphore wakeUps = new Semaphore(0);
+    private final Sink sink;
 
-    /** To be made inside the call: gRPC takes handlers only there. */
-    BackupStream(ServerConfig config, ServerCallStreamObserver<BackupPart> response) {
-        this.config = config;
-        this.response = response;
-        response.setOnReadyHandler(wakeUps::release);
-        response.setOnCancelHandler(wakeUps::release);
+    /** The transport of a backup. */
+    public interface Sink {
+        /** Blocks until the client can take the part, then sends it. Returns false if the client has gone. */
+        boolean send(BackupPart part) throws InterruptedException;
     }
 
-    /** Sends it all; returns early if the operator went away. */
+    BackupStream(ServerConfig config, Sink sink) {
+        this.config = config;
+        this.sink = sink;
+    }
+
+    /** Sends the checkpoint. Returns early if the client has gone. */
     void send(Checkpoint newest) throws IOException, InterruptedException {
         try (PinnedCheckpoint pinned = PinnedCheckpoint.pin(config.dataDir(), newest)) {
             Checkpoint checkpoint = pinned.checkpoint();
             List<Checkpoint.Content> contents = checkpoint.contents();
-            response.onNext(BackupPart.newBuilder()
+            if (!sink.send(BackupPart.newBuilder()
                     .setHeader(header(checkpoint, contents, pinned.digest()))
-                    .build());
+                    .build())) {
+                return;
+            }
             for (Checkpoint.Content content : contents) {
                 if (!send(checkpoint.directory().resolve(content.name()))) {
                     return;
                 }
             }
-            response.onCompleted();
         }
     }
 
@@ -82,23 +78,12 @@ final class BackupStream {
                 if (piece.length == 0) {
                     return true;
                 }
-                if (!awaitReady()) {
+
+                ByteString bytes = UnsafeByteOperations.unsafeWrap(piece);
+                if (!sink.send(BackupPart.newBuilder().setContent(bytes).build())) {
                     return false;
                 }
-                ByteString bytes = UnsafeByteOperations.unsafeWrap(piece);
-                response.onNext(BackupPart.newBuilder().setContent(bytes).build());
             }
         }
-    }
-
-    /** False if the operator is gone. */
-    private boolean awaitReady() throws InterruptedException {
-        while (!response.isReady() && !response.isCancelled()) {
-            if (!wakeUps.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw ErrorMapper.exception(ErrorMapper.error(
-                        ErrorCode.OVERLOADED, "nothing was taken for " + PATIENCE_SECONDS + " s", "try again"));
-            }
-        }
-        return !response.isCancelled();
     }
 }

@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.session;
+package io.peerlink.server.edge.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,17 +6,14 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Whoever called a router in a test: takes everything at once and remembers it. Any thread. */
-public final class RecordedCall<T> extends ServerCallStreamObserver<T> {
-    public final List<T> sent = new CopyOnWriteArrayList<>();
-    /** How many messages the router asked for. */
-    final AtomicInteger requested = new AtomicInteger();
+final class RecordedCall<T> extends ServerCallStreamObserver<T> {
+    final List<T> sent = new CopyOnWriteArrayList<>();
 
-    public final CompletableFuture<Void> ended = new CompletableFuture<>();
+    final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    public Throwable failure() {
+    Throwable failure() {
         assertThat(ended).isCompletedExceptionally();
         return ended.handle((nothing, failure) -> failure).join();
     }
@@ -68,7 +65,5 @@ public final class RecordedCall<T> extends ServerCallStreamObserver<T> {
     public void disableAutoInboundFlowControl() {}
 
     @Override
-    public void request(int count) {
-        requested.addAndGet(count);
-    }
+    public void request(int count) {}
 }

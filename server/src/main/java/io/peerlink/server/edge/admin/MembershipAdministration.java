@@ -1,0 +1,139 @@
+package io.peerlink.server.edge.admin;
+
+import io.peerlink.protocol.v1.ChangeMembersRequest;
+import io.peerlink.protocol.v1.ChangeMembersResponse;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.IntroduceResponse;
+import io.peerlink.protocol.v1.RouterAddress;
+import io.peerlink.server.cluster.RouterIdentityVerifier;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.raft.MembershipChange;
+import io.peerlink.server.raft.MembershipOutcome;
+import io.peerlink.server.raft.RouterStatus.Member;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds, removes and replaces routers. Before a router joins, this class contacts it and verifies its identity,
+ * addresses and log format. Runs on the work threads of the leader.
+ */
+final class MembershipAdministration {
+    private static final Logger LOGGER = LoggerFactory.getLogger(MembershipAdministration.class);
+
+    private final EdgeContext context;
+    private final ClusterAccess cluster;
+
+    MembershipAdministration(EdgeContext context, ClusterAccess cluster) {
+        this.context = context;
+        this.cluster = cluster;
+    }
+
+    CompletableFuture<ChangeMembersResponse> change(ChangeMembersRequest request) {
+        LOGGER.info("membership change requested: {}", request.getChangeCase());
+        CompletableFuture<MembershipOutcome> change = switch (request.getChangeCase()) {
+            case ADD -> admit(request.getAdd(), MembershipChange.Add::new);
+            case REPLACE ->
+                admit(
+                        request.getReplace().getReplacement(),
+                        router -> new MembershipChange.Replace(
+                                request.getReplace().getOldRouterId(), router));
+            case REMOVE -> cluster.membership().change(new MembershipChange.Remove(request.getRemove()));
+            case CHANGE_NOT_SET ->
+                throw new RouterException(ErrorCode.BAD_REQUEST, "the request names no membership change", "");
+        };
+        return change.thenApply(outcome -> {
+            ErrorMapper.requireDone(outcome);
+            ChangeMembersResponse.Builder members = ChangeMembersResponse.newBuilder();
+            cluster.status().get().members().forEach(member -> members.addRouters(ClusterHandler.address(member)));
+            return members.build();
+        });
+    }
+
+    /** Verifies the new router, then makes the change. */
+    private CompletableFuture<MembershipOutcome> admit(
+            RouterAddress router, Function<Member, MembershipChange> change) {
+        checkForm(router);
+        return cluster.others()
+                .introduce(router.getClientAddress(), self())
+                .exceptionallyCompose(unreachable -> CompletableFuture.failedFuture(new RouterException(
+                        ErrorCode.ROUTER_UNREACHABLE,
+                        "no router answers at " + router.getClientAddress(),
+                        "start it first: peerlink-server -c FILE --join")))
+                .thenComposeAsync(
+                        answer -> {
+                            checkIdentity(router, answer);
+                            checkFormat(router, answer);
+                            return cluster.membership()
+                                    .change(change.apply(new Member(
+                                            router.getRouterId(), router.getClientAddress(), router.getRaftAddress())));
+                        },
+                        context.work());
+    }
+
+    private static void checkForm(RouterAddress router) {
+        if (!ServerConfig.isRouterId(router.getRouterId())) {
+            throw badRouter("\"" + ErrorMapper.printable(router.getRouterId()) + "\" is not a valid router id");
+        }
+        for (String address : new String[] {router.getClientAddress(), router.getRaftAddress()}) {
+            if (ServerConfig.HostPort.parse(address).isEmpty()) {
+                throw badRouter("\"" + ErrorMapper.printable(address) + "\" is not host:port");
+            }
+        }
+    }
+
+    private void checkIdentity(RouterAddress router, IntroduceResponse answer) {
+        var other = answer.getSelf();
+        if (!other.getClusterId().equals(context.config().clusterId())) {
+            throw badRouter("the router at " + router.getClientAddress() + " belongs to cluster " + other.getClusterId()
+                    + ", not to " + context.config().clusterId());
+        }
+        if (!other.getRouterId().equals(router.getRouterId())) {
+            throw badRouter("the router at " + router.getClientAddress() + " is " + other.getRouterId() + ", not "
+                    + router.getRouterId());
+        }
+        if (!other.getClientAddress().equals(router.getClientAddress())
+                || !other.getRaftAddress().equals(router.getRaftAddress())) {
+            throw badRouter(router.getRouterId() + " is configured as client = " + other.getClientAddress()
+                    + ", raft = " + other.getRaftAddress());
+        }
+        Optional<String> known = cluster.data().incarnationOf(other.getRouterId());
+        if (known.isPresent() && !known.get().equals(other.getIncarnation())) {
+            throw new RouterException(
+                    ErrorCode.ROUTER_EXISTS,
+                    "the id " + other.getRouterId() + " was used before with another data directory",
+                    "give the router an id that this cluster has never used");
+        }
+        boolean member = cluster.status().get().members().stream()
+                .anyMatch(now -> now.id().equals(other.getRouterId()));
+        if (!member && !other.getOrigin().equals("joined")) {
+            throw badRouter(router.getRouterId() + " was not started with --join and has its own data");
+        }
+    }
+
+    private void checkFormat(RouterAddress router, IntroduceResponse answer) {
+        int supported = RouterIdentityVerifier.supportedFormat(answer);
+        int required = context.format().requiredToJoin();
+        if (supported < required) {
+            throw new RouterException(
+                    ErrorCode.CHANGE_REFUSED,
+                    router.getRouterId() + " supports log format " + supported + ", but the cluster uses format "
+                            + required,
+                    "upgrade " + router.getRouterId() + " first");
+        }
+    }
+
+    private static RuntimeException badRouter(String message) {
+        return new RouterException(
+                ErrorCode.BAD_ROUTER, message, "pass the id and addresses from the new router's configuration file");
+    }
+
+    private io.peerlink.protocol.v1.RouterIdentity self() {
+        return RouterIdentityVerifier.self(context.config(), cluster.data().owner());
+    }
+}

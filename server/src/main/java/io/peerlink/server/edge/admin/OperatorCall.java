@@ -1,0 +1,21 @@
+package io.peerlink.server.edge.admin;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+
+/**
+ * An administrative request and the credentials that came with it.
+ *
+ * @param method the full method name, such as {@code peerlink.v1.Administration/LockPeer}; the proof signs it
+ * @param proof a serialized {@code OperatorProof}, not yet verified; empty if the client sent none
+ * @param channelBinding the SHA-256 hash of the router's certificate on this connection; empty without TLS
+ * @param from the client's address, for the audit log
+ */
+public record OperatorCall<Q extends Message>(
+        String method, Q request, ByteString proof, ByteString channelBinding, String from) {
+
+    /** The method name without its service. */
+    String name() {
+        return method.substring(method.lastIndexOf('/') + 1);
+    }
+}

@@ -1,0 +1,219 @@
+package io.peerlink.server.edge.query;
+
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.GetHistoryRequest;
+import io.peerlink.protocol.v1.GetHistoryResponse;
+import io.peerlink.protocol.v1.GetPeerKeysRequest;
+import io.peerlink.protocol.v1.GetPeerKeysResponse;
+import io.peerlink.protocol.v1.GetStatusRequest;
+import io.peerlink.protocol.v1.GetStatusResponse;
+import io.peerlink.protocol.v1.GroupRole;
+import io.peerlink.protocol.v1.Invitation;
+import io.peerlink.protocol.v1.ListBlockedRequest;
+import io.peerlink.protocol.v1.ListBlockedResponse;
+import io.peerlink.protocol.v1.ListGroupsRequest;
+import io.peerlink.protocol.v1.ListGroupsResponse;
+import io.peerlink.protocol.v1.ListInvitationsRequest;
+import io.peerlink.protocol.v1.ListInvitationsResponse;
+import io.peerlink.protocol.v1.ListMembersRequest;
+import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListPendingRequest;
+import io.peerlink.protocol.v1.ListPendingResponse;
+import io.peerlink.protocol.v1.Member;
+import io.peerlink.protocol.v1.PendingMessage;
+import io.peerlink.protocol.v1.RecipientState;
+import io.peerlink.protocol.v1.RecipientStatus;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.RequestMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.StateView.HistoryPage;
+import io.peerlink.statemachine.StateView.InvitationView;
+import io.peerlink.statemachine.StateView.MemberView;
+import io.peerlink.statemachine.StateView.MessageStatus;
+import io.peerlink.statemachine.StateView.PeerKeysView;
+import io.peerlink.statemachine.StateView.PendingPage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The queries that a peer can run, as functions of the applied state. Each checks that the caller may see the result
+ * and throws {@link RouterException} otherwise. {@link QueryHandler} runs them.
+ */
+public final class PeerQueries {
+    private static final int PAGE_MAX = 1_000;
+    private static final int PAGE_DEFAULT = 100;
+    private static final int PENDING_ENTRIES_MAX = 100_000;
+    private static final String SPELLING = "check the spelling; the name must be registered";
+
+    private PeerQueries() {}
+
+    public static GetStatusResponse getStatus(String caller, StateView view, GetStatusRequest request) {
+        String conversation = conversation(request.getConversation());
+        MessageStatus status = view.status(
+                        caller,
+                        conversation,
+                        request.getSequence(),
+                        request.getLackingOnly(),
+                        request.getAfterPeer(),
+                        pageSize(request.getPageSize()))
+                .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_MESSAGE, "you have no message with this id"));
+        GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
+                .setSender(status.sender())
+                .setSentAtMs(status.sentAtMs())
+                .setExpiresAtMs(status.expiresAtMs())
+                .setLogTerm(status.position().term())
+                .setLogIndex(Math.max(0, status.position().index()))
+                .setMore(status.more());
+        status.recipients()
+                .forEach(recipient -> answer.addRecipients(RecipientStatus.newBuilder()
+                        .setPeer(recipient.peer())
+                        .setState(state(recipient.state()))
+                        .setAtMs(recipient.atMs())
+                        .setDeliveredAtMs(recipient.deliveredAtMs())));
+        return answer.build();
+    }
+
+    private static RecipientState state(StateView.RecipientState state) {
+        return switch (state) {
+            case SENT -> RecipientState.STATE_SENT;
+            case DELIVERED -> RecipientState.STATE_DELIVERED;
+            case READ -> RecipientState.STATE_READ;
+            case LEFT -> RecipientState.STATE_LEFT;
+            case EXPIRED -> RecipientState.STATE_EXPIRED;
+        };
+    }
+
+    public static ListPendingResponse listPending(String caller, StateView view, ListPendingRequest request) {
+        String peer = request.getPeer().isEmpty() ? caller : name(request.getPeer());
+        if (view.inboxState(peer).isEmpty()) {
+            throw refusal(ErrorCode.UNKNOWN_NAME, "no peer has this name", SPELLING);
+        }
+        Optional<String> sender = peer.equals(caller) ? Optional.empty() : Optional.of(caller);
+        PendingPage page = view.pending(peer, sender, pageSize(request.getPageSize()), PENDING_ENTRIES_MAX);
+        ListPendingResponse.Builder answer =
+                ListPendingResponse.newBuilder().setCount(page.count()).setMore(page.more());
+        page.oldest()
+                .forEach(pending -> answer.addOldest(PendingMessage.newBuilder()
+                        .setConversation(pending.conversation())
+                        .setSequence(pending.sequence())
+                        .setSender(pending.sender())));
+        return answer.build();
+    }
+
+    public static GetHistoryResponse getHistory(String caller, StateView view, GetHistoryRequest request) {
+        HistoryPage page = view.history(
+                        caller,
+                        conversation(request.getConversation()),
+                        request.getBeforeSequence(),
+                        pageSize(request.getPageSize()))
+                .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_CONVERSATION, "you have no conversation with this id"));
+        GetHistoryResponse.Builder answer = GetHistoryResponse.newBuilder().setMore(page.more());
+        page.messages().forEach(messages -> answer.addMessages(FrameMapper.messages(messages)));
+        return answer.build();
+    }
+
+    public static ListGroupsResponse listGroups(String caller, StateView view, ListGroupsRequest request) {
+        int size = pageSize(request.getPageSize());
+        List<String> groups = view.groupsOf(caller, request.getAfterGroup(), size + 1);
+        return ListGroupsResponse.newBuilder()
+                .addAllGroups(groups.subList(0, Math.min(size, groups.size())))
+                .setMore(groups.size() > size)
+                .build();
+    }
+
+    public static ListMembersResponse listMembers(String caller, StateView view, ListMembersRequest request) {
+        String group = name(request.getGroup());
+        int size = pageSize(request.getPageSize());
+        List<MemberView> members = view.members(group, request.getAfterPeer(), size + 1)
+                .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_NAME, "no such group", SPELLING));
+        if (!view.isMember(group, caller)) {
+            throw refusal(ErrorCode.NOT_A_MEMBER, "only members can list the members of a group", "join it first");
+        }
+        ListMembersResponse.Builder answer = ListMembersResponse.newBuilder().setMore(members.size() > size);
+        members.stream()
+                .limit(size)
+                .forEach(member -> answer.addMembers(Member.newBuilder()
+                        .setPeer(member.peer())
+                        .setSinceMs(member.sinceMs())
+                        .setRole(role(member.role()))));
+        return answer.build();
+    }
+
+    public static GetPeerKeysResponse getPeerKeys(String caller, StateView view, GetPeerKeysRequest request) {
+        String peer = name(request.getPeer());
+        if (view.members(peer, "", 1).isPresent()) {
+            throw refusal(
+                    ErrorCode.NOT_A_PEER,
+                    peer + " is a group and has no encryption key",
+                    "send to it without encryption");
+        }
+        // As a send is answered: whom a peer blocks is not told that there is one.
+        PeerKeysView keys = view.peerKeys(peer)
+                .filter(known -> !view.isBlocked(peer, caller))
+                .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_NAME, "no peer has this name", SPELLING));
+        return GetPeerKeysResponse.newBuilder()
+                .setIdentityKey(keys.identityKey())
+                .setEncryptionKey(keys.encryptionKey())
+                .setSignature(keys.signature())
+                .build();
+    }
+
+    private static GroupRole role(StateView.GroupRole role) {
+        return switch (role) {
+            case READER -> GroupRole.READER;
+            case MEMBER -> GroupRole.MEMBER;
+            case ADMIN -> GroupRole.ADMIN;
+            case OWNER -> GroupRole.OWNER;
+        };
+    }
+
+    public static ListInvitationsResponse listInvitations(
+            String caller, StateView view, ListInvitationsRequest request) {
+        int size = pageSize(request.getPageSize());
+        List<InvitationView> invitations = view.invitationsOf(caller, request.getAfterGroup(), size + 1);
+        ListInvitationsResponse.Builder answer =
+                ListInvitationsResponse.newBuilder().setMore(invitations.size() > size);
+        invitations.stream()
+                .limit(size)
+                .forEach(invitation -> answer.addInvitations(Invitation.newBuilder()
+                        .setGroup(invitation.group())
+                        .setInvitedBy(invitation.by())
+                        .setAtMs(invitation.atMs())));
+        return answer.build();
+    }
+
+    public static ListBlockedResponse listBlocked(String caller, StateView view, ListBlockedRequest request) {
+        int size = pageSize(request.getPageSize());
+        List<String> blocked = view.blockedBy(caller, request.getAfterPeer(), size + 1);
+        return ListBlockedResponse.newBuilder()
+                .addAllPeers(blocked.subList(0, Math.min(size, blocked.size())))
+                .setMore(blocked.size() > size)
+                .build();
+    }
+
+    private static String conversation(String text) {
+        return RequestMapper.conversation(text)
+                .orElseThrow(() -> refusal(
+                        ErrorCode.BAD_ID, "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id"));
+    }
+
+    private static String name(String text) {
+        return Names.canonical(text).orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_NAME)));
+    }
+
+    private static RuntimeException refusal(ErrorCode code, String message) {
+        return refusal(code, message, "");
+    }
+
+    private static RuntimeException refusal(ErrorCode code, String message, String hint) {
+        return new RouterException(code, message, hint);
+    }
+
+    private static int pageSize(int asked) {
+        return asked == 0 ? PAGE_DEFAULT : (int) Math.min(Integer.toUnsignedLong(asked), PAGE_MAX);
+    }
+}

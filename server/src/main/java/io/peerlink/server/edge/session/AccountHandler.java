@@ -1,0 +1,67 @@
+package io.peerlink.server.edge.session;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.RotateKeyRequest;
+import io.peerlink.protocol.v1.RotateKeyResponse;
+import io.peerlink.server.edge.auth.Signatures;
+import io.peerlink.server.edge.protocol.AccessChanges;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
+import io.peerlink.statemachine.Rejection;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Changes that peers make to their own accounts. Any thread. */
+public final class AccountHandler {
+    private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-rotate-v1");
+
+    private final EdgeContext context;
+    private final AccessChanges changes;
+
+    public AccountHandler(EdgeContext context) {
+        this.context = context;
+        this.changes = new AccessChanges(context.batcher());
+    }
+
+    /** Replaces the identity key of the peer whose session has this token, and ends the peer's other sessions. */
+    public CompletableFuture<RotateKeyResponse> rotateKey(String token, RotateKeyRequest request) {
+        SessionKey session = context.requireSession(token);
+        String peer = session.peer();
+        try {
+            return CompletableFuture.runAsync(() -> check(peer, token, request), context.work())
+                    .thenCompose(good -> changes.rotate(peer, session.incarnation(), request))
+                    .thenApply(changed -> {
+                        context.sessions().end(peer, token, ErrorMapper.error(Rejection.WRONG_KEY));
+                        return RotateKeyResponse.getDefaultInstance();
+                    });
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void check(String peer, String token, RotateKeyRequest request) {
+        byte[] signed = Signatures.fields(
+                PURPOSE,
+                ByteString.copyFromUtf8(context.config().clusterId()),
+                ByteString.copyFromUtf8(peer),
+                ByteString.copyFromUtf8(token),
+                request.getOldPublicKey(),
+                request.getNewPublicKey());
+        requireGood(Signatures.fault(request.getOldPublicKey(), signed, request.getOldSignature()), "old");
+        requireGood(Signatures.fault(request.getNewPublicKey(), signed, request.getNewSignature()), "new");
+    }
+
+    private static void requireGood(Optional<ErrorCode> fault, String which) {
+        fault.ifPresent(code -> {
+            throw new RouterException(
+                    code,
+                    code == ErrorCode.BAD_KEY
+                            ? "the " + which + " key is not an Ed25519 public key"
+                            : "the " + which + " key's signature does not match",
+                    "see RotateKeyRequest in account.proto for what to sign");
+        });
+    }
+}

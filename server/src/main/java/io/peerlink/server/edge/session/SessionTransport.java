@@ -1,0 +1,36 @@
+package io.peerlink.server.edge.session;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.RouterFrame;
+import java.net.SocketAddress;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's frame stream, as a protocol adapter provides it to a {@link PeerStream}.
+ *
+ * <p>The core calls {@link #write}, {@link #close} and {@link #requestNext} from several threads, but never
+ * concurrently. No method may block.
+ */
+public interface SessionTransport {
+    /** Sends a frame. Does nothing if the client is gone. */
+    void write(RouterFrame frame);
+
+    /** Ends the stream after the frames already written. Called at most once. */
+    void close();
+
+    /** Whether a frame would be sent without buffering. Any thread. */
+    boolean isWritable();
+
+    /** Lets the adapter deliver one more frame to {@link PeerStream#onFrame}. This is the inbound back-pressure. */
+    void requestNext();
+
+    /** The serial executor on which the adapter delivers frames. The core handles outcomes on it too. */
+    Executor executor();
+
+    /** The client's address and port, which identify the connection; null if there is no socket. */
+    @Nullable SocketAddress remoteAddress();
+
+    /** The SHA-256 hash of the certificate that the router presented on this connection; empty without TLS. */
+    ByteString channelBinding();
+}
