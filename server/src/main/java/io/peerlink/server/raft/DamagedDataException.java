@@ -3,9 +3,8 @@ package io.peerlink.server.raft;
 /** What lies on the disk is damaged in a way that may have hit what was acknowledged; the message names the file. */
 public final class DamagedDataException extends RuntimeException {
     /** What is always the way back. */
-    public static final String WAY_BACK =
-            "move the data directory away, keep it, and let the router join again from the"
-                    + " others under a new id: bin/peerlink-server -c FILE --join, then bin/peerlink cluster replace";
+    public static final String WAY_BACK = "keep the data directory for analysis, and rejoin with an empty one"
+            + " and a new id: bin/peerlink-server -c FILE --join, then bin/peerlink cluster replace";
 
     public DamagedDataException(String message) {
         super(message);

@@ -8,7 +8,7 @@ public final class NotLeaderException extends RuntimeException {
 
     public NotLeaderException(Optional<String> leaderAddress) {
         super("not the leader"
-                + leaderAddress.map(address -> "; it is " + address).orElse(""));
+                + leaderAddress.map(address -> "; the leader is " + address).orElse(""));
         this.leaderAddress = leaderAddress;
     }
 

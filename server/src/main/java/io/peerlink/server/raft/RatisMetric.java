@@ -3,7 +3,7 @@ package io.peerlink.server.raft;
 import java.util.Optional;
 
 /**
- * One of Ratis' own figures, as of one moment.
+ * The value of one Ratis metric at one moment.
  *
  * @param component the part of Ratis that it is of, such as {@code log_worker}
  * @param name what it measures, in Ratis' words

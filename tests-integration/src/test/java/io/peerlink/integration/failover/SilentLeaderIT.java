@@ -27,7 +27,7 @@ final class SilentLeaderIT {
             LocalRouter silent = CLUSTER.leader();
             CLUSTER.pause(silent);
             LocalRouter successor = CLUSTER.leaderOtherThan(silent);
-            seen = Files.readString(successor.log()).contains("is silent for over");
+            seen = Files.readString(successor.log()).contains("has been silent for over");
             CLUSTER.resume(silent);
         }
         assertThat(seen).as("a follower looked before Ratis did").isTrue();

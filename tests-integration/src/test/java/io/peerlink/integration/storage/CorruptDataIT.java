@@ -157,7 +157,7 @@ final class CorruptDataIT {
         }
         CLUSTER.start(router);
         sendSome("after");
-        assertThat(Files.readString(router.log())).contains("was not finished when this router stopped");
+        assertThat(Files.readString(router.log())).contains("was incomplete and never acknowledged");
     }
 
     @Test
@@ -167,7 +167,7 @@ final class CorruptDataIT {
         assertThat(doctor()).doesNotContain("fail  ");
         CLUSTER.start(router);
         sendSome("after");
-        assertThat(Files.readString(router.log())).contains("its copy takes its place");
+        assertThat(Files.readString(router.log())).contains("restoring it from the backup copy");
     }
 
     private Path copyOfConfiguration() {
@@ -181,7 +181,7 @@ final class CorruptDataIT {
         assertThat(doctor()).doesNotContain("fail  ");
         CLUSTER.start(router);
         sendSome("after");
-        assertThat(Files.readString(router.log())).contains("and was to be purged: deleted");
+        assertThat(Files.readString(router.log())).contains(" covers and an interrupted purge left behind");
     }
 
     /** A kill between Ratis' setting its checkpoints aside and putting the received one in their place. */
@@ -193,11 +193,11 @@ final class CorruptDataIT {
         assertThat(doctor())
                 .doesNotContain("fail  ")
                 .contains("warn  checkpoints")
-                .contains(aside + " is put back")
+                .contains(aside + " is restored")
                 .contains("1, all whole");
         CLUSTER.start(router);
         sendSome("after");
-        assertThat(Files.readString(router.log())).contains(aside + " is put back");
+        assertThat(Files.readString(router.log())).contains(aside + " is restored");
         assertThat(aside).doesNotExist();
         assertStartsAgain();
     }

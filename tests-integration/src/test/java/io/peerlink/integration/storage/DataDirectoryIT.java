@@ -171,7 +171,7 @@ final class DataDirectoryIT {
             assertThat(late.exitStatus()).isEqualTo(FAILED);
             assertThat(Files.readString(late.log()))
                     .contains("error: the router cannot start")
-                    .contains("is in use: this router runs already")
+                    .contains("is in use: this router is already running")
                     .doesNotContain("\tat ");
             assertThat(first.info(first.routers().get(0), false)).isPresent();
         }

@@ -12,6 +12,7 @@ import org.apache.ratis.server.RaftServer;
  * Notices that Ratis closed the division, which it does on a bad log, a failed fsync or a long pause, leaving the process
  * alive. To be run from time to time, on one thread.
  */
+// Ratis workaround: closed-division
 public final class ClosedLogWatch implements Runnable {
     private final Supplier<RaftServer.Division> division;
     private final RaftPeerId self;
@@ -40,7 +41,7 @@ public final class ClosedLogWatch implements Runnable {
             halt.halt(FatalFault.LOG_CLOSED, "Ratis removed the group", e);
         } catch (Throwable t) {
             // A watch that throws is not run again: nobody would notice a closed log any more.
-            halt.halt(FatalFault.LOG_CLOSED, "whether the log is open cannot be told", t);
+            halt.halt(FatalFault.LOG_CLOSED, "cannot determine whether the log is open", t);
         }
     }
 

@@ -7,14 +7,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices a leader whose disk hangs, and has another router lead: Ratis commits nothing that the leader's own disk lacks, but its
- * heartbeats go on, so that nobody stands against it. A follower may wait for its disk, as the others are a majority.
+ * Transfers leadership when the leader's disk stalls.
  *
- * <p>To be run from time to time, on one thread, which must not wait for that disk.
+ * <p>Ratis commits nothing that is missing from the leader's own disk, but heartbeats continue, so no follower starts
+ * an election. A follower with a stalled disk may wait, because the others form a majority. Run it periodically on one
+ * thread that never waits for that disk.
  */
+// Ratis workaround: stalled-disk
 public final class DiskStallDetector implements Runnable {
     /** Much longer than a busy disk takes for a sync. */
-    static final Duration PATIENCE = Duration.ofSeconds(3);
+    static final Duration STALL_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskStallDetector.class);
 
@@ -48,12 +50,12 @@ public final class DiskStallDetector implements Runnable {
         if (!now.isLeader() || now.flushed() >= now.last() || now.flushed() != flushed) {
             flushed = now.flushed();
             sinceNanos = nanos;
-        } else if (nanos - sinceNanos >= PATIENCE.toNanos()) {
+        } else if (nanos - sinceNanos >= STALL_TIMEOUT.toNanos()) {
             sinceNanos = nanos;
             LOGGER.error(
-                    "the disk has taken no entry behind {} for {} s: another router is to lead",
+                    "log writes stalled after index {} for {} s; transferring leadership",
                     flushed,
-                    PATIENCE.toSeconds());
+                    STALL_TIMEOUT.toSeconds());
             handOver.run();
         }
     }

@@ -23,15 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices at once that the leader's process ended. A follower keeps an idle TCP connection to the leader's Raft port. When
- * that breaks and the port refuses a new one, nobody listens there: proof that the silence would only confirm later. The
- * follower then forgets the leader and the followers stand for election one after the other, in the order of their ids, so
- * that they do not split the vote. A leader that is cut off or stopped refuses nothing; it is noticed by silence as ever, but
- * not later than one election time-out: Ratis looks only at the end of a sleep of that length, so a silence that began in
- * the middle of one may last for almost two (measured: 1.9 s with 1 s).
+ * Detects the loss of the leader faster than Ratis does.
  *
- * <p>One thread of its own, which blocks on that connection. At most {@value #ROUNDS} elections are asked for per proof.
+ * <p>A follower keeps an idle TCP connection to the leader's Raft port. If it breaks and the port refuses a new one,
+ * the leader's process has ended. The followers then forget the leader and start elections in the order of their ids,
+ * so that they do not split the vote. Each detection triggers at most {@value #ROUNDS} elections.
+ *
+ * <p>A leader that is paused or partitioned refuses nothing. This class notices its silence after one election timeout;
+ * Ratis checks only after sleeping for a timeout, and so can take almost two. It runs on its own thread, which blocks
+ * on the connection.
  */
+// Ratis workaround: slow-detection
 public final class LeaderWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderWatch.class);
     private static final int LOOK_MS = 50;
@@ -49,8 +51,8 @@ public final class LeaderWatch implements AutoCloseable {
 
     private final Supplier<RaftServer.Division> division;
     private final RouterAddresses addresses;
-    private final VoterConnectionKeepalive fellows;
-    private final LeaderContactTracker voice;
+    private final VoterConnectionKeepalive keepalive;
+    private final LeaderContactTracker leaderContact;
     private final Duration silenceMax;
     private final Runnable gone;
     private final Thread thread;
@@ -65,13 +67,13 @@ public final class LeaderWatch implements AutoCloseable {
     public LeaderWatch(
             Supplier<RaftServer.Division> division,
             RouterAddresses addresses,
-            LeaderContactTracker voice,
+            LeaderContactTracker leaderContact,
             Duration silenceMax,
             Runnable gone) {
         this.division = division;
         this.addresses = addresses;
-        this.fellows = new VoterConnectionKeepalive(division.get().getRaftServer());
-        this.voice = voice;
+        this.keepalive = new VoterConnectionKeepalive(division.get().getRaftServer());
+        this.leaderContact = leaderContact;
         this.silenceMax = silenceMax;
         this.gone = gone;
         this.thread = new Thread(this::run, "leader-watch");
@@ -93,7 +95,7 @@ public final class LeaderWatch implements AutoCloseable {
                     replace(followed);
                 } else {
                     if (followed == null) {
-                        fellows.greet(division.get(), null);
+                        keepalive.probe(division.get(), null);
                     }
                     Thread.sleep(LOOK_MS);
                 }
@@ -102,7 +104,7 @@ public final class LeaderWatch implements AutoCloseable {
                 return;
             } catch (RuntimeException e) {
                 // Silence remains as the way to notice a dead leader; this one must not end for good.
-                LOGGER.warn("cannot watch the leader now", e);
+                LOGGER.warn("failed to check the leader", e);
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             }
         }
@@ -150,10 +152,10 @@ public final class LeaderWatch implements AutoCloseable {
         long followedNanos = System.nanoTime();
         long lookedNanos = followedNanos;
         while (!closed && isCurrent(followed)) {
-            fellows.greet(division.get(), followed.leader.getId());
+            keepalive.probe(division.get(), followed.leader.getId());
             long now = System.nanoTime();
             if (now - lookedNanos < OWN_PAUSE_NANOS) {
-                long heardNanos = voice.heardNanos();
+                long heardNanos = leaderContact.lastContactNanos();
                 standIfSilent(followed, now - (heardNanos - followedNanos > 0 ? heardNanos : followedNanos));
             }
             lookedNanos = now;
@@ -178,7 +180,7 @@ public final class LeaderWatch implements AutoCloseable {
         if (silentNanos > patience.toNanos() && EarlyElection.stand(division.get(), leader, followed.term)) {
             gone.run();
             LOGGER.warn(
-                    "leader {} of term {} is silent for over {} ms: stands for election",
+                    "leader {} of term {} has been silent for over {} ms; starting an election",
                     leader,
                     followed.term,
                     patience.toMillis());
@@ -212,7 +214,7 @@ public final class LeaderWatch implements AutoCloseable {
             // In a term that has just begun somebody was voted for, who is given a turn to say that it leads.
             // Votes that met halfway leave such a term without a leader.
             if (i % voters.size() == turn && term == lastTerm && EarlyElection.stand(division.get(), null, term)) {
-                LOGGER.info("stands for election at once");
+                LOGGER.info("starting an early election");
             }
             lastTerm = term;
             Thread.sleep(TURN_MS);

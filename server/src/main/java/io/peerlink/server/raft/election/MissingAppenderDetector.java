@@ -11,12 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices a leader that sends nothing to a member, and has it step down: whoever leads next sends to all. Ratis (3.3.0) gives up the appender of a
- * router that is being added if it fails once, and then takes that router for one that has caught up ({@code LeaderStateImpl.restart},
- * {@code checkStaging}).
+ * Makes the leader step down if a member has no log appender. The next leader creates one for every member.
  *
- * <p>To be run from time to time, on one thread.
+ * <p>Ratis discards the appender of a joining router after one failure, and then treats that router as caught up
+ * ({@code LeaderStateImpl.restart}, {@code checkStaging}). Run it periodically on one thread.
  */
+// Ratis workaround: missing-appender
 public final class MissingAppenderDetector implements Runnable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MissingAppenderDetector.class);
 
@@ -34,15 +34,15 @@ public final class MissingAppenderDetector implements Runnable {
     @Override
     public void run() {
         RaftServer.Division now = division.get();
-        Set<RaftPeerId> forgotten = now.getInfo().isLeader() ? forgotten(now) : Set.of();
+        Set<RaftPeerId> forgotten = now.getInfo().isLeader() ? withoutAppender(now) : Set.of();
         if (forgotten.stream().anyMatch(before::contains)) {
-            LOGGER.error("this leader sends nothing to {}: it steps down", forgotten);
+            LOGGER.error("no log appender for {}; stepping down", forgotten);
             stepDown.run();
         }
         before = forgotten;
     }
 
-    private static Set<RaftPeerId> forgotten(RaftServer.Division leader) {
+    private static Set<RaftPeerId> withoutAppender(RaftServer.Division leader) {
         Set<RaftPeerId> served = RaftMembers.heard(leader, Long.MAX_VALUE);
         served.add(leader.getId());
         return leader.getRaftConf().getCurrentPeers().stream()

@@ -22,12 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps routers able to reach each other. A connection that found nobody for long is not tried again for up to two minutes: a router that
- * had been alone for 70 s could not ask one that had been back for 6 s for its vote. And one that broke without a word, as when a machine loses
- * power, is mended by TCP alone, which may take as long again as it was broken. So those that are not heard otherwise are asked for the
- * read index, which costs nobody anything; who does not answer gets a new connection. Thread of the
- * caller, which may wait some seconds for an old connection to end.
+ * Keeps the connections between voters usable for the next election.
+ *
+ * <p>After a long outage, gRPC backs off for up to two minutes before it reconnects, and TCP may take as long to notice
+ * a connection that broke silently. This class sends a cheap read index request to each voter that is not otherwise in
+ * contact, and replaces the connection of one that does not reply. It runs on the caller's thread, which may block for
+ * some seconds while an old connection closes.
  */
+// Ratis workaround: idle-connections
 final class VoterConnectionKeepalive {
     private static final Logger LOGGER = LoggerFactory.getLogger(VoterConnectionKeepalive.class);
     private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -53,7 +55,7 @@ final class VoterConnectionKeepalive {
      *
      * @param leader whom this router follows, and hears; null: nobody, or it leads
      */
-    void greet(RaftServer.Division division, @Nullable RaftPeerId leader) {
+    void probe(RaftServer.Division division, @Nullable RaftPeerId leader) {
         long now = System.nanoTime();
         long pause = division.getInfo().isLeader() ? TimeUnit.MILLISECONDS.toNanos(SILENT_MS) : EVERY_NANOS;
         if (now - lastNanos < pause) {
@@ -64,19 +66,19 @@ final class VoterConnectionKeepalive {
         unreachable.removeAll(heard);
         for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
             if (!peer.getId().equals(leader) && !peer.getId().equals(server.getId()) && !heard.contains(peer.getId())) {
-                greet(division, peer);
+                probe(division, peer);
             }
         }
     }
 
-    private void greet(RaftServer.Division division, RaftPeer fellow) {
-        if (unreachable.remove(fellow.getId())) {
+    private void probe(RaftServer.Division division, RaftPeer voter) {
+        if (unreachable.remove(voter.getId())) {
             // A channel that found nobody waits longer and longer before it tries again; a new one tries at once.
-            server.getServerRpc().handleException(fellow.getId(), new IOException("not reached"), true);
+            server.getServerRpc().handleException(voter.getId(), new IOException("not reached"), true);
         }
         RaftRpcRequestProto envelope = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(server.getId().toByteString())
-                .setReplyId(fellow.getId().toByteString())
+                .setReplyId(voter.getId().toByteString())
                 .setRaftGroupId(
                         ProtoUtils.toRaftGroupIdProtoBuilder(division.getGroup().getGroupId()))
                 .build();
@@ -86,25 +88,25 @@ final class VoterConnectionKeepalive {
                     .readIndexAsync(ReadIndexRequestProto.newBuilder()
                             .setServerRequest(envelope)
                             .setClientRequest(
-                                    ClientProtoUtils.toRaftClientRequestProto(question(division, fellow), false))
+                                    ClientProtoUtils.toRaftClientRequestProto(probeRequest(division, voter), false))
                             .build())
                     .whenComplete((reply, failure) -> {
                         if (failure != null
                                 && SILENCE.contains(
                                         Status.fromThrowable(failure).getCode())) {
-                            unreachable.add(fellow.getId());
+                            unreachable.add(voter.getId());
                         }
                     });
         } catch (IOException e) {
-            LOGGER.debug("cannot greet {}", fellow.getId(), e);
+            LOGGER.debug("failed to probe {}", voter.getId(), e);
         }
     }
 
     /** Whoever leads looks into it. */
-    private RaftClientRequest question(RaftServer.Division division, RaftPeer fellow) {
+    private RaftClientRequest probeRequest(RaftServer.Division division, RaftPeer voter) {
         return RaftClientRequest.newBuilder()
                 .setClientId(clientId)
-                .setServerId(fellow.getId())
+                .setServerId(voter.getId())
                 .setGroupId(division.getGroup().getGroupId())
                 .setMessage(Message.EMPTY)
                 .setType(RaftClientRequest.readRequestType())

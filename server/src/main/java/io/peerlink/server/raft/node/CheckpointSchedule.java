@@ -22,7 +22,7 @@ final class CheckpointSchedule implements AutoCloseable {
     private final ReplicatedStateMachine stateMachine;
     private final Membership membership;
     private final ServerConfig.Raft limits;
-    private final CheckpointStagger turns;
+    private final CheckpointStagger stagger;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread created = new Thread(task, "checkpoint");
         created.setDaemon(true);
@@ -39,7 +39,7 @@ final class CheckpointSchedule implements AutoCloseable {
         this.membership = membership;
         this.limits = config.raft();
         this.cleanup = cleanup;
-        this.turns = CheckpointStagger.of(
+        this.stagger = CheckpointStagger.of(
                 config.routerId(),
                 config.routers().stream().map(ServerConfig.RouterAddress::id).toList(),
                 limits.checkpointEntries());
@@ -61,7 +61,7 @@ final class CheckpointSchedule implements AutoCloseable {
         } catch (RuntimeException e) {
             // The next turn tries again; if the disk is at fault, the next entry that is applied ends the process.
             if (!thread.isShutdown()) {
-                LOGGER.warn("no checkpoint now, or an old one stays until the next", e);
+                LOGGER.warn("failed to take a checkpoint or to remove an old one; will retry", e);
             }
         }
     }
@@ -80,12 +80,12 @@ final class CheckpointSchedule implements AutoCloseable {
 
     private static void tell(MembershipOutcome outcome) {
         if (!(outcome instanceof MembershipOutcome.Done)) {
-            LOGGER.warn("no checkpoint now: {}", outcome);
+            LOGGER.warn("checkpoint not taken: {}", outcome);
         }
     }
 
     private boolean isDue() {
-        return turns.isDue(stateMachine.newestIndex(), stateMachine.appliedIndex())
+        return stagger.isDue(stateMachine.newestIndex(), stateMachine.appliedIndex())
                 || stateMachine.bytesSinceCheckpoint() >= limits.checkpointBytes();
     }
 

@@ -3,11 +3,10 @@ package io.peerlink.server.raft.node;
 import java.util.List;
 
 /**
- * When a router's turn to make a checkpoint comes, by entries: each {@code every}, but not all routers at the same one, where each
- * would make the others wait for processor and disk.
+ * Offsets the log indexes at which routers take checkpoints, so that they do not all compete for CPU and disk at once.
  *
- * @param offset of this router's turns, in entries
- * @param every entries from one turn to the next, at least 1
+ * @param offset this router's offset, in entries
+ * @param every the entries between two checkpoints, at least 1
  */
 record CheckpointStagger(long offset, long every) {
     /**

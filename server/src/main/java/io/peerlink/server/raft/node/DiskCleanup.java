@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * Purges the Raft log, and reclaims disk space while the router is idle or short of space. Reclaiming compacts deleted rows out of the
  * tables, replaces the checkpoints that still link the old files, and purges the log that no member needs. Checkpoint thread only.
  */
+// Ratis workaround: blind-purge
 final class DiskCleanup {
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskCleanup.class);
     /** A router is idle when it has applied less than {@link #IDLE_BYTES} of commands in this time. */

@@ -7,12 +7,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a follower apply entries by the run. One by one they cost more: each time, code and rows have left the processor's caches.
- * Nobody waits for a follower; if its leader ends, it applies what is left
- * while the votes are counted.
+ * Makes a follower apply entries in batches, which keeps code and rows in the CPU caches.
  *
- * <p>A run begins with a wait and takes all that is committed by then. What waits must be applied by the next leader first: so a
- * router that is busy with applying, or young, whose code is slow yet, waits less. Apply thread only, but for {@link #hurry}.
+ * <p>A batch starts with a delay and then takes all committed entries. No client waits for a follower, but a new leader
+ * must first apply its backlog. The delay is therefore shorter on a router that is busy or has just started. Apply
+ * thread only, except for {@link #flush}.
  */
 final class FollowerApplyBatcher {
     /** Short beside an election. */
@@ -47,7 +46,7 @@ final class FollowerApplyBatcher {
     }
 
     /** Ends the wait: this router may soon lead. Any thread. */
-    void hurry() {
+    void flush() {
         LockSupport.unpark(waiting);
     }
 

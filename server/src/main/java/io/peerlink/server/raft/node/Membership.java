@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Changes who is in the cluster and who leads it, through this router's member of the Raft group. Refuses what Ratis would
  * accept and never finish. Any thread but an event loop; nothing here blocks for long.
  */
+// Ratis workaround: joint-consensus
 public final class Membership {
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
     private static final long CHECKPOINT_TIMEOUT_MS = 60_000;
@@ -56,7 +57,7 @@ public final class Membership {
     /** What Ratis says of a transfer that it gave up before it asked the successor. */
     static final List<String> FAILED_AT_ONCE = List.of("COMPLETED_EXCEPTIONALLY", "NULL_FOLLOWER", "NULL_LOG_APPENDER");
 
-    private static final MembershipOutcome TIMED_OUT = new MembershipOutcome.Unknown("it took too long");
+    private static final MembershipOutcome TIMED_OUT = new MembershipOutcome.Unknown("the operation timed out");
 
     private final RaftServer server;
     private final RaftGroupId groupId;
@@ -71,7 +72,7 @@ public final class Membership {
     private final AtomicLong callIds = new AtomicLong();
 
     private final AtomicReference<@Nullable RaftPeerId> successor = new AtomicReference<>();
-    private final TransferTargetSelector steadyFollowers = new TransferTargetSelector();
+    private final TransferTargetSelector transferTargets = new TransferTargetSelector();
 
     /**
      * Speaks for one member.
@@ -141,7 +142,7 @@ public final class Membership {
         return awaitMajority(staying, next.size(), System.nanoTime()).thenCompose(majority -> {
             if (!majority) {
                 return done(new MembershipOutcome.Refused(
-                        Reason.NO_MAJORITY, "no majority of " + RaftMembers.names(next) + " answers"));
+                        Reason.NO_MAJORITY, "no majority of " + RaftMembers.names(next) + " is reachable"));
             }
             if (leaving.equals(server.getId().toString())) {
                 // A leader that removes itself stops in the middle of its clients' sends: let another do it.
@@ -226,7 +227,7 @@ public final class Membership {
                 ? to.map(RaftPeerId::valueOf)
                 : followers().stream().filter(answering()::contains).findFirst();
         if (target.isEmpty()) {
-            return done(new MembershipOutcome.Refused(Reason.NO_PROGRESS, "no follower answers"));
+            return done(new MembershipOutcome.Refused(Reason.NO_PROGRESS, "no follower is reachable"));
         }
         RaftPeerId next = target.get();
         if (division().getRaftConf().getCurrentPeers().stream().noneMatch(RaftMembers.isCalled(next.toString()))) {
@@ -237,7 +238,7 @@ public final class Membership {
                                     .toList())));
         }
         if (!answering().contains(next)) {
-            return done(new MembershipOutcome.Refused(Reason.NO_PROGRESS, next + " does not answer"));
+            return done(new MembershipOutcome.Refused(Reason.NO_PROGRESS, next + " is not reachable"));
         }
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), next, limit.toMillis());
@@ -255,6 +256,7 @@ public final class Membership {
      * While it gives the lead away, Ratis refuses to write; in 3.3.0 for good if it failed before the successor was asked
      * ({@code TransferLeadership.start}). The next election ends that.
      */
+    // Ratis workaround: stuck-transfer
     private void leaveIfStuck(@Nullable RaftClientReply reply, @Nullable Throwable error) {
         String failure = String.valueOf(RaftSubmitter.failure(reply, error));
         if (FAILED_AT_ONCE.stream().anyMatch(failure::contains)) {
@@ -276,7 +278,7 @@ public final class Membership {
 
     /** Everybody else who votes; those in front that have been in step with this leader longest. */
     List<RaftPeerId> followers() {
-        return steadyFollowers.steadiestFirst(division().getRaftConf().getCurrentPeers().stream()
+        return transferTargets.ranked(division().getRaftConf().getCurrentPeers().stream()
                 .map(RaftPeer::getId)
                 .filter(id -> !id.equals(server.getId()))
                 .toList());
@@ -291,7 +293,7 @@ public final class Membership {
                 .filter(info -> commit - info.getCommitIndex() > IN_STEP_ENTRIES)
                 .forEach(info ->
                         inStep.remove(RaftPeerId.valueOf(info.getServer().getId())));
-        steadyFollowers.look(inStep);
+        transferTargets.sample(inStep);
     }
 
     /** Makes a checkpoint of all that this router has applied, whatever it leads or follows. */
@@ -313,6 +315,7 @@ public final class Membership {
     }
 
     /** Ratis (3.3.0) stops no clock of requests that are done: each ends the one that is under way a minute later. */
+    // Ratis workaround: checkpoint-timer
     private CompletableFuture<MembershipOutcome> takeCheckpoint(long sinceNanos) {
         SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), CHECKPOINT_TIMEOUT_MS, 1);
@@ -357,13 +360,14 @@ public final class Membership {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof ReconfigurationInProgressException) {
-            return new MembershipOutcome.Refused(Reason.BUSY, "another change of the members is under way");
+            return new MembershipOutcome.Refused(Reason.BUSY, "another membership change is in progress");
         }
         if (cause instanceof ReconfigurationTimeoutException) {
             return new MembershipOutcome.Refused(Reason.NO_PROGRESS, "the new router did not catch up");
         }
         if (cause instanceof SetConfigurationException) {
-            return new MembershipOutcome.Refused(Reason.BUSY, "the members changed meanwhile: " + cause.getMessage());
+            return new MembershipOutcome.Refused(
+                    Reason.BUSY, "the membership changed concurrently: " + cause.getMessage());
         }
         if (cause instanceof TimeoutIOException) {
             return TIMED_OUT;
@@ -372,7 +376,7 @@ public final class Membership {
             return new MembershipOutcome.Refused(Reason.NO_PROGRESS, about + " did not take over");
         }
         if (cause instanceof NotLeaderException || cause instanceof LeaderSteppingDownException) {
-            return new MembershipOutcome.Unknown("leadership changed in the middle");
+            return new MembershipOutcome.Unknown("leadership changed during the operation");
         }
         return new MembershipOutcome.Unknown(String.valueOf(cause.getMessage()));
     }

@@ -84,7 +84,7 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
     private final RaftServer server;
     private final Membership membership;
     private final Duration electionTimeoutMax;
-    private final LeaderContactTracker voice = new LeaderContactTracker();
+    private final LeaderContactTracker leaderContact = new LeaderContactTracker();
     private final LeadershipProof proof = new LeadershipProof(this::isMajority, System::nanoTime);
     private final OrderlyHalt halt = new OrderlyHalt(FatalFault::halt);
     private final ClosedLogWatch closedLogWatch;
@@ -133,7 +133,8 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
                 .setGroup(group)
                 .setStateMachine(stateMachine)
                 .setProperties(RaftSettings.properties(config, stored.log().corruptionPolicy()))
-                .setParameters(RaftSettings.parameters(config, this::confirmableIndex, voice, proof, positions, tls))
+                .setParameters(
+                        RaftSettings.parameters(config, this::confirmableIndex, leaderContact, proof, positions, tls))
                 .setOption(StartupOption.RECOVER)
                 .build();
         // Ratis keeps the first addresses that it hears of. One that joined would hear those of that time.
@@ -181,7 +182,8 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
                 () -> ApplyThread.wakeIfBehind(division), LOST_LOOK_MS, LOST_LOOK_MS, TimeUnit.MILLISECONDS);
         watch.execute(RaftNode::rehearse);
         checkpoints.start();
-        leaderWatch = new LeaderWatch(this::division, addresses, voice, electionTimeoutMax, stateMachine::hurry);
+        leaderWatch = new LeaderWatch(
+                this::division, addresses, leaderContact, electionTimeoutMax, stateMachine::flushApplyBatch);
     }
 
     private void eachSecond(Runnable look) {
@@ -190,7 +192,7 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
                 look.run();
             } catch (RuntimeException e) {
                 // Else it would not be run again.
-                LOGGER.warn("cannot look after this router now", e);
+                LOGGER.warn("periodic Raft check failed", e);
             }
         };
         watch.scheduleWithFixedDelay(again, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
@@ -199,10 +201,10 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
     private static void reviveElection(RaftServer.Division division) {
         try {
             if (EarlyElection.revive(division)) {
-                LOGGER.warn("the election of this router had died; it follows, and will stand again");
+                LOGGER.warn("reset a failed election; this router is a follower again");
             }
             if (EarlyElection.unblock(division, UNHEARD_MS)) {
-                LOGGER.warn("this follower took itself for busy, and would not have stood for election");
+                LOGGER.warn("cleared a stale busy flag that was blocking elections");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -376,7 +378,7 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
             MembershipOutcome outcome = membership
                     .transfer(Optional.of(next.toString()), HAND_OVER_LIMIT)
                     .join();
-            LOGGER.info("leadership is to go to {}: {}", next, outcome);
+            LOGGER.info("leadership transfer to {}: {}", next, outcome);
             if (outcome instanceof MembershipOutcome.Done) {
                 return true;
             }
@@ -391,7 +393,7 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
     }
 
     private void leaveLead() {
-        membership.transfer(Optional.empty()).thenAccept(outcome -> LOGGER.info("leadership is to go: {}", outcome));
+        membership.transfer(Optional.empty()).thenAccept(outcome -> LOGGER.info("leadership transfer: {}", outcome));
     }
 
     /** Of the last entry that this router's disk has. */

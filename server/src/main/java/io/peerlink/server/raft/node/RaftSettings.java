@@ -45,14 +45,14 @@ public final class RaftSettings {
      * Ratis registers its gRPC services for clients and administration on the same port; only routers may use it.
      *
      * @param syncedIndex of the last entry that this router's disk has; any thread
-     * @param voice is told of answers to the leader
+     * @param leaderContact is told of answers to the leader
      * @param proof asks the followers when this router leads
      * @param positions where the appenders report what their followers need
      */
     static Parameters parameters(
             ServerConfig config,
             LongSupplier syncedIndex,
-            LeaderContactTracker voice,
+            LeaderContactTracker leaderContact,
             LeadershipProof proof,
             FollowerPositions positions,
             Optional<RouterTls> tls) {
@@ -65,8 +65,8 @@ public final class RaftSettings {
         // The one named last is asked first.
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, types) -> builder.intercept(new ReplyInterceptor(voice::passing))
-                        .intercept(new ReplyInterceptor(syncedOnly::passing))
+                (builder, types) -> builder.intercept(new ReplyInterceptor(leaderContact::onReply))
+                        .intercept(new ReplyInterceptor(syncedOnly::onReply))
                         .intercept(new TargetIdInterceptor(config.routerId()))
                         .intercept(new ServerProtocolFilter()));
         return parameters;

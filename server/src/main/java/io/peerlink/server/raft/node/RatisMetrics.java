@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ratis' own figures, read when asked for: nothing is registered or kept, so what Ratis drops is gone here too. Ratis keeps
- * them for the whole process. Any thread.
+ * Reads Ratis' own metrics on demand. Nothing is cached, so a metric that Ratis drops disappears here too. Ratis keeps
+ * one registry for the whole process. Any thread.
  */
 public final class RatisMetrics {
     private static final Logger LOGGER = LoggerFactory.getLogger(RatisMetrics.class);
@@ -93,7 +93,7 @@ public final class RatisMetrics {
                     : Optional.empty();
         } catch (RuntimeException e) {
             // It looks at a part of Ratis that ends just now, and must not take all other figures with it.
-            LOGGER.debug("a gauge of Ratis fails", e);
+            LOGGER.debug("failed to read a Ratis gauge", e);
             return Optional.empty();
         }
     }

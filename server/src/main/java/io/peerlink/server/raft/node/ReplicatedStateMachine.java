@@ -61,7 +61,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
 
     private final Path liveDirectory;
     private final Path nextDirectory;
-    private final RaftConfigBackup kept;
+    private final RaftConfigBackup configBackup;
     private final InFlightBatches inFlight;
     private final RaftListener listener;
     private final Halt halt;
@@ -71,7 +71,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private @Nullable StateMachine state;
     private final RaftCounts counts = new RaftCounts();
     private final PreparedCheckpoint prepared = new PreparedCheckpoint();
-    private final FollowerApplyBatcher runs = new FollowerApplyBatcher();
+    private final FollowerApplyBatcher applyBatcher = new FollowerApplyBatcher();
     private final PendingTruncations truncations = new PendingTruncations();
 
     /**
@@ -80,7 +80,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     public ReplicatedStateMachine(Path dataDirectory, InFlightBatches inFlight, RaftListener listener, Halt halt) {
         this.liveDirectory = dataDirectory.resolve("live");
         this.nextDirectory = dataDirectory.resolve("next-checkpoint");
-        this.kept = RaftConfigBackup.in(dataDirectory);
+        this.configBackup = RaftConfigBackup.in(dataDirectory);
         this.inFlight = inFlight;
         this.listener = listener;
         this.halt = halt;
@@ -132,7 +132,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             inFlight.written(entry.getStateMachineLogEntry(), result.outcomes());
             prepared.applied(entry.getStateMachineLogEntry().getLogData().size());
             long nanos = System.nanoTime() - start;
-            runs.applied(nanos);
+            applyBatcher.applied(nanos);
             counts.applied(batch.getCommandsCount(), nanos);
         } catch (UnsupportedFormatException e) {
             FatalFault.CANNOT_APPLY.halt(String.valueOf(e.getMessage()), e);
@@ -145,16 +145,16 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private void awaitRun(long index) {
         try {
             RaftServer.Division division = getServer().join().getDivision(getGroupId());
-            runs.await(index, division.getInfo()::isFollower, division.getRaftLog()::getLastCommittedIndex);
+            applyBatcher.await(index, division.getInfo()::isFollower, division.getRaftLog()::getLastCommittedIndex);
         } catch (IOException e) {
             // The division is closing, and applies what it has.
-            LOGGER.debug("no waiting for others", e);
+            LOGGER.debug("applying without a batch delay", e);
         }
     }
 
     /** Has what waits for company applied now: this router may soon lead. Any thread. */
-    void hurry() {
-        runs.hurry();
+    void flushApplyBatch() {
+        applyBatcher.flush();
     }
 
     /**
@@ -177,10 +177,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             keepConfiguration(checkpoint.position().index());
             long nanos = System.nanoTime() - start;
             counts.checkpointed(nanos);
-            LOGGER.info(
-                    "checkpoint {}, for which applying stood still for {} ms",
-                    checkpoint.position(),
-                    nanos / 1_000_000);
+            LOGGER.info("checkpoint {} taken; apply paused for {} ms", checkpoint.position(), nanos / 1_000_000);
             return -1;
         } catch (RuntimeException e) {
             throw new IOException("no checkpoint at " + applied, e);
@@ -215,7 +212,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             getLifeCycle().startAndTransition(this::openNewest);
             truncations.checkpointInstalled(newestIndex());
         } catch (RuntimeException e) {
-            FatalFault.CANNOT_APPLY.halt("cannot use the snapshot that was installed", e);
+            FatalFault.CANNOT_APPLY.halt("cannot use the installed snapshot", e);
         }
     }
 
@@ -354,10 +351,10 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             return;
         }
         try {
-            kept.keep(written, checkpointIndex);
+            configBackup.save(written, checkpointIndex);
         } catch (ClosedByInterruptException e) {
             // By Ratis, of the call that it gave up; the disk is not at fault, and the copy before still stands.
-            LOGGER.info("no new copy of {}", written, e);
+            LOGGER.info("failed to back up {}", written, e);
         } catch (IOException e) {
             halt.halt(FatalFault.LOG_NOT_WRITTEN, written + " or its copy cannot be written: " + e, e);
         }
@@ -376,7 +373,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-        hurry();
+        flushApplyBatch();
         counts.leaderChanged();
         listener.onLeaderKnown();
     }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * timeout expires, even after the reply, and it also waits for the timeout after the connection has failed. This sender holds at most
  * {@value #CHUNKS_IN_FLIGHT} chunks and notices a failed connection at once.
  */
+// Ratis workaround: snapshot-sender
 public final class CheckpointSender {
     /** A transfer fails when the follower acknowledges no chunk for this long. */
     static final Duration STALL_MAX = Duration.ofSeconds(30);

@@ -3,9 +3,11 @@ package io.peerlink.server.raft.replication;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When a follower that the majority can do without ({@link ThriftyQuorum}) is sent what has gathered: what a request costs both ends
- * is mostly the same for one small entry and for fifty. The bounds keep short what it must write first if it is needed after all.
- * Appender thread; times are by {@link System#nanoTime}.
+ * Decides when to send pending entries to a follower outside the {@link ThriftyQuorum}.
+ *
+ * <p>A request costs about the same for one small entry as for fifty, so entries accumulate up to a time, byte or count
+ * limit. The limits bound what the follower must write first if the quorum needs it. Appender thread only; times come
+ * from {@link System#nanoTime}.
  */
 final class DeferredAppendPolicy {
     /** Short beside an election, long beside what it takes to commit an entry. */

@@ -4,10 +4,13 @@ import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 
 /**
- * A follower confirms no more than its disk has. Ratis 3.3.0 waits for the disk with entries that are new to it; those that
- * come again over a new stream while the first ones are still being written it confirms at once (unless requests are composed,
- * which {@code RaftSettings} has off). What is held back here is confirmed with the next entry.
+ * Caps a follower's acknowledgement at the index that it has flushed.
+ *
+ * <p>Ratis waits for the disk before it acknowledges new entries. It acknowledges at once, however, entries that arrive
+ * again on a new stream while the first copy is still being written (unless requests are composed, which {@code
+ * RaftSettings} disables). The reply to the next entry covers what this filter held back.
  */
+// Ratis workaround: early-ack
 public final class DurableAckFilter {
     private final LongSupplier syncedIndex;
 
@@ -19,7 +22,7 @@ public final class DurableAckFilter {
     }
 
     /** An answer to another router, with what it may confirm. */
-    public Object passing(Object message) {
+    public Object onReply(Object message) {
         return message instanceof AppendEntriesReplyProto reply ? synced(reply) : message;
     }
 

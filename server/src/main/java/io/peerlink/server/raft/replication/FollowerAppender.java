@@ -25,34 +25,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the log to one follower: Ratis' way over gRPC with a saving and four cures.
+ * Replicates the log to one follower. It extends Ratis' gRPC appender with one optimisation and several fixes.
  *
- * <p><b>Fewer calls.</b> A follower that the majority can do without ({@link ThriftyQuorum}) gets many entries at once ({@link DeferredAppendPolicy}).
- * Meanwhile its appender rests: new entries do not wake it, and every {@value #LOOK_MS} ms it looks whether it is needed.
+ * <p><b>Deferred appends.</b> A follower outside the {@link ThriftyQuorum} receives entries in batches ({@link
+ * DeferredAppendPolicy}). New entries do not wake its appender, which checks every {@value #POLL_MS} ms whether the
+ * quorum needs it.
  *
- * <p><b>No wake-up is lost</b> ({@link StickySignal}).
+ * <p><b>Checkpoints</b> go through {@link CheckpointSender}, and only to a follower that answers heartbeats. The leader
+ * retains the log after the checkpoint until the follower has caught up ({@link FollowerPositions}).
  *
- * <p><b>Checkpoints</b> go through {@link CheckpointSender}, and only to a follower that answers heartbeats. The leader retains the log after
- * the checkpoint until the follower has caught up ({@link FollowerPositions}).
+ * <p><b>An idle appender waits</b> on a {@link StickySignal} and does not spin when its follower is down.
  *
- * <p><b>No spinning</b> when a follower is gone.
+ * <p><b>A lost acknowledgement.</b> If a reply is lost with its connection, Ratis learns of it only from the reply to a
+ * later entry. A leader that is waiting for that acknowledgement may never append one. So the last entry is sent again
+ * when a heartbeat succeeds, and the follower acknowledges it once it is flushed ({@link DurableAckFilter}).
  *
- * <p><b>An entry whose confirmation got lost</b> with its connection is sent once more when a heartbeat is accepted: Ratis 3.3.0 goes on behind it,
- * and hears of it only in the answer to a further entry. A leader that waits for that very confirmation has none: for its first entry, before
- * which it may not lead, there would never be one. A follower confirms again what it has, once its disk does ({@link DurableAckFilter}).
- *
- * <p><b>A follower whose log is shorter than what it had confirmed</b> is sent what it lacks: Ratis 3.3.0 answers its refusal of a
- * heartbeat by offering the entry behind the confirmed ones again, without end (RATIS-2523). This lowers what is sent next and nothing
- * else: the follower's confirmed index stays as the leader remembers it, and what was committed with its help stays committed. That relies
- * on a majority still having those entries; if routers of a majority lost them together, they are gone, and this cure does not tell. It
- * works only in the leader that heard the confirmation (a new leader starts from nothing confirmed and finds the right place by itself),
- * only for the refusal of a heartbeat that was sent after the confirmation (refused entries take Ratis' own way), and not for entries that the leader has purged: Ratis then
- * sends a checkpoint.
+ * <p><b>A follower that lost acknowledged entries</b> rejects heartbeats, and Ratis keeps offering the entry after them
+ * (RATIS-2523). This class lowers the next index and nothing else: the match index stays, and committed entries stay
+ * committed. If a majority lost those entries, they are gone, and nothing reports it. The fix applies only on the
+ * leader that received the acknowledgement, and only to a heartbeat sent after it. Ratis itself handles a new leader,
+ * rejected entries and purged entries.
  */
+// Ratis workaround: idle-spin
+// Ratis workaround: lost-reply
+// Ratis workaround: short-follower-log
 public final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.Follower {
     private static final Logger LOGGER = LoggerFactory.getLogger(FollowerAppender.class);
     /** How much later than another one a resting appender notices that it is needed. */
-    private static final long LOOK_MS = 5;
+    private static final long POLL_MS = 5;
     /** Who has not answered for longer does not keep up, or there is so little to send that nothing is won. */
     private static final long ANSWER_MS = 10;
     /** An answer is neither awaited nor taken note of for some microseconds: other threads than the heartbeats' see to it. */
@@ -65,12 +65,12 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     private static final long NONE = -1;
 
-    private final ThriftyQuorum spares;
+    private final ThriftyQuorum quorum;
     private final LeadershipProof proof;
     private final FollowerPositions positions;
     private final Supplier<OptionalLong> position = this::position;
     private final CheckpointSender sender;
-    private final DeferredAppendPolicy pace = new DeferredAppendPolicy();
+    private final DeferredAppendPolicy deferral = new DeferredAppendPolicy();
     private final StickySignal signal = new StickySignal();
     /** Set by the appender thread before it looks at the log for the last time and waits. */
     private volatile boolean resting;
@@ -100,13 +100,13 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private record Confirmation(long index, long nextCallId) {}
 
     FollowerAppender(
-            RaftServer.Division server, LeaderState state, FollowerInfo follower, ThriftyQuorum spares, Shared shared) {
+            RaftServer.Division server, LeaderState state, FollowerInfo follower, ThriftyQuorum quorum, Shared shared) {
         super(server, state, follower);
-        this.spares = spares;
+        this.quorum = quorum;
         this.proof = shared.proof();
         this.positions = shared.positions();
         this.sender = shared.sender();
-        spares.add(follower.getId().toString(), this::keepsUp);
+        quorum.add(follower.getId().toString(), this::keepsUp);
         proof.add(follower.getId().toString(), this);
     }
 
@@ -236,7 +236,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         if (rejection.getNextIndex() <= confirmed.index()
                 && rejection.getServerReply().getCallId() >= confirmed.nextCallId()) {
             LOGGER.warn(
-                    "{} had confirmed entry {} and now needs entry {}: its disk lost some; they are sent again",
+                    "{} acknowledged entry {} but now needs entry {}: its disk lost entries; resending them",
                     getFollowerId(),
                     confirmed.index(),
                     rejection.getNextIndex());
@@ -298,7 +298,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         }
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request != null && request.getEntriesCount() > 0) {
-            pace.sent(System.nanoTime(), request.getEntriesCount(), request.getSerializedSize());
+            deferral.sent(System.nanoTime(), request.getEntriesCount(), request.getSerializedSize());
         }
         return request;
     }
@@ -320,7 +320,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     private boolean mayRest() {
         long unsent = getRaftLog().getNextIndex() - getFollower().getNextIndex();
-        if (getHeartbeatWaitTimeMs() <= 0 || !pace.mayWait(System.nanoTime(), unsent)) {
+        if (getHeartbeatWaitTimeMs() <= 0 || !deferral.mayWait(System.nanoTime(), unsent)) {
             return false;
         }
         RaftConfiguration routers = getServer().getRaftConf();
@@ -329,7 +329,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
                 .toList();
         // While routers are exchanged, two majorities count.
         return routers.getPreviousPeers().isEmpty()
-                && spares.isSpare(getFollowerId().toString(), voters);
+                && quorum.isSpare(getFollowerId().toString(), voters);
     }
 
     /**
@@ -340,7 +340,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     public long getWaitTimeMs() {
         resting = mayRest();
         if (resting) {
-            return LOOK_MS;
+            return POLL_MS;
         }
         long wait = super.getWaitTimeMs();
         if (!hasAppendEntries()) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. Whoever asks while others wait for answers shares the next round with all who do, so there are two at most.
  */
+// Ratis workaround: stale-read
 public final class LeadershipProof {
     /** Longer than an election: by then a leader without a majority has stepped down. */
     static final long LIMIT_MS = 5_000;
@@ -63,7 +64,7 @@ public final class LeadershipProof {
     /** Completes once this router is known to have led after the call; fails after {@value #LIMIT_MS} ms. */
     public CompletableFuture<Void> ask() {
         return round().proven.copy().orTimeout(LIMIT_MS, TimeUnit.MILLISECONDS).exceptionally(timeout -> {
-            throw new LogUnavailableException("no majority of routers answers");
+            throw new LogUnavailableException("a majority of routers is not reachable");
         });
     }
 

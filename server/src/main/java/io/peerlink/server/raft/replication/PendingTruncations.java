@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
  * Truncations of the Raft log that the log worker has not carried out yet. Ratis truncates its cache at once, but lowers its flush index
  * only when the worker has truncated the files. Until then the flush index counts entries that were overwritten. Thread-safe.
  */
+// Ratis workaround: stale-flush-index
 public final class PendingTruncations {
     private final Set<Truncation> pending = ConcurrentHashMap.newKeySet();
 

@@ -45,7 +45,7 @@ public final class RouterRpc implements RpcType {
         }
 
         /** One time of leading. */
-        private record Lead(LeaderState state, ThriftyQuorum spares) {}
+        private record Lead(LeaderState state, ThriftyQuorum quorum) {}
 
         @Override
         public synchronized LogAppender newLogAppender(
@@ -56,7 +56,7 @@ public final class RouterRpc implements RpcType {
                 current = new Lead(state, new ThriftyQuorum());
                 lead = current;
             }
-            return new FollowerAppender(server, new Heard(state), follower, current.spares(), shared);
+            return new FollowerAppender(server, new Heard(state), follower, current.quorum(), shared);
         }
     }
 

@@ -5,9 +5,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.AwaitForSignal;
 
 /**
- * Wakes an appender, also one that is only about to wait. Ratis 3.3.0 drops a signal that comes between the appender's look at the
- * log and its wait: that entry then lies there until the next one, or a heartbeat. One thread waits, any signals.
+ * A wake-up signal that is remembered if no thread is waiting yet.
+ *
+ * <p>Ratis drops a signal that arrives between an appender's check of the log and its wait, which delays the entry
+ * until the next one or a heartbeat. One thread waits; any thread may signal.
  */
+// Ratis workaround: lost-wake-up
 final class StickySignal extends AwaitForSignal {
     private final Semaphore signals = new Semaphore(0);
 

@@ -6,12 +6,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whom a leader's majority can do without. Besides the leader it takes half of the others: those that come first by their ids among
- * all that keep up. The rest is spare until one of those falls behind. In that order they also stand for election
- * ({@code LeaderWatch}), so as a rule the first to stand has every entry that was acknowledged. As in "thrifty" Paxos (Moraru et
- * al., There Is More Consensus in Egalitarian Parliaments, SOSP 2013), but the spare ones get everything, a little later.
+ * Chooses the followers that the commit quorum needs. The others are spare and receive the same entries a little later.
  *
- * <p>Thread-safe. One for each time of leading. Bound: the followers that it had.
+ * <p>The quorum is the leader plus the first half of the followers, by id, that keep up. Followers start elections in
+ * the same order ({@code LeaderWatch}), so the first candidate usually has every acknowledged entry. The idea comes
+ * from thrifty Paxos (Moraru et al., There Is More Consensus in Egalitarian Parliaments, SOSP 2013). Thread-safe; one
+ * instance per term as leader.
  */
 final class ThriftyQuorum {
     private final Map<String, BooleanSupplier> keepUp = new ConcurrentHashMap<>();

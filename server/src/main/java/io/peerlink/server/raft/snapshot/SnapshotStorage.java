@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Our checkpoints as Ratis' snapshots. Names only finished checkpoints, one stable object each; Ratis may ask from any
  * thread. Written by the apply thread; old ones are set aside by another one.
  */
+// Ratis workaround: unsynced-snapshot
 public final class SnapshotStorage implements StateMachineStorage {
     /**
      * Ratis takes no lease on a checkpoint that it is sending, but asks for its files before each piece. {@code CheckpointSender}

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>To be run from time to time, on a thread of its own: a sick disk can hold a sync for minutes.
  */
+// Ratis workaround: unnoticed-disk-fault
 public final class DiskProbe implements Runnable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskProbe.class);
     private static final int BLOCK_BYTES = 4096;
@@ -47,7 +48,7 @@ public final class DiskProbe implements Runnable {
                 sync();
             }
         } catch (IOException e) {
-            halt.halt(FatalFault.LOG_NOT_WRITTEN, "the disk does not sync " + file + ": " + e, e);
+            halt.halt(FatalFault.LOG_NOT_WRITTEN, "failed to sync " + file + ": " + e, e);
         }
     }
 

@@ -60,9 +60,9 @@ public final class GradualDeletion implements AutoCloseable {
             }
             CheckpointFiles.delete(directory);
         } catch (InterruptedException | ClosedByInterruptException e) {
-            LOGGER.debug("{} is deleted at the next start", directory);
+            LOGGER.debug("{} will be deleted at the next start", directory);
         } catch (IOException | RuntimeException e) {
-            LOGGER.warn("{} is not deleted before the next start", directory, e);
+            LOGGER.warn("failed to delete {}; it will be deleted at the next start", directory, e);
         }
     }
 
@@ -80,7 +80,7 @@ public final class GradualDeletion implements AutoCloseable {
             Path file = Files.createFile(directory.resolve("one-name"));
             return links(Files.createLink(directory.resolve("another-name"), file)) == 2;
         } catch (IOException | UnsupportedOperationException e) {
-            LOGGER.debug("files in {} go as a whole", directory, e);
+            LOGGER.debug("cannot count hard links in {}; deleting files in one step", directory, e);
             return false;
         }
     }

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
  * writes the log. After full load these are several hundred, and everybody waited for them for 100 ms and more. So they get a second
  * name first: Ratis then only takes names away, and the files go on another thread. One thread at a time.
  */
+// Ratis workaround: blocking-purge
 public final class PurgedSegments {
     private static final Logger LOGGER = LoggerFactory.getLogger(PurgedSegments.class);
 
@@ -45,7 +46,7 @@ public final class PurgedSegments {
             }
         } catch (IOException | RuntimeException e) {
             // No reason to skip the purge.
-            LOGGER.debug("files of the log go with their purge", e);
+            LOGGER.debug("cannot link log segments; Ratis will delete them during the purge", e);
         }
     }
 

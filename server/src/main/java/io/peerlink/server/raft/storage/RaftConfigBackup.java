@@ -14,13 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A copy of the cluster's configuration. Ratis replaces its own file whether or not the new one could be written whole, so on
- * a full disk it is lost, and nothing else holds who the members are once the log before is purged. The copy names the newest
- * checkpoint of its time: what was decided after that still stands in the log. With a newer checkpoint than that, it could be
- * out of date and is not used.
+ * A backup copy of {@code raft-meta.conf}, the Raft configuration.
+ *
+ * <p>Ratis replaces that file even if it could not write the new one completely. A full disk would lose the member list
+ * once the log is purged. The copy records the newest checkpoint at the time, because later changes are still in the
+ * log. It is not used with a newer checkpoint, since it could be stale.
  *
  * @param file the copy; may be missing
  */
+// Ratis workaround: lost-configuration
 public record RaftConfigBackup(Path file) {
     private static final Logger LOGGER = LoggerFactory.getLogger(RaftConfigBackup.class);
     private static final String NAME = "configuration.kept";
@@ -31,7 +33,7 @@ public record RaftConfigBackup(Path file) {
     }
 
     /** Whether a file holds a configuration as Ratis writes it. */
-    static boolean isWhole(Path configuration) {
+    static boolean isIntact(Path configuration) {
         try {
             return isConfiguration(Files.readAllBytes(configuration));
         } catch (IOException e) {
@@ -53,10 +55,10 @@ public record RaftConfigBackup(Path file) {
      * @param checkpointIndex of the newest checkpoint, or less than 0
      * @throws IOException also if the configuration is not whole
      */
-    public void keep(Path configuration, long checkpointIndex) throws IOException {
+    public void save(Path configuration, long checkpointIndex) throws IOException {
         byte[] bytes = Files.readAllBytes(configuration);
         if (!isConfiguration(bytes)) {
-            throw new IOException(configuration + " is not whole");
+            throw new IOException(configuration + " is incomplete");
         }
         replace(
                 file,
@@ -67,7 +69,7 @@ public record RaftConfigBackup(Path file) {
     }
 
     /** The copy, if it is good beside a newest checkpoint of this index. */
-    Optional<ByteBuffer> goodWith(long checkpointIndex) {
+    Optional<ByteBuffer> validFor(long checkpointIndex) {
         try {
             ByteBuffer copy = ByteBuffer.wrap(Files.readAllBytes(file));
             boolean upToDate = copy.remaining() > Long.BYTES && copy.getLong() >= checkpointIndex;
@@ -81,8 +83,8 @@ public record RaftConfigBackup(Path file) {
 
     /** Puts the copy in the place of a configuration that is not whole, if it is good. */
     void restore(Path configuration, long checkpointIndex) {
-        goodWith(checkpointIndex).ifPresent(bytes -> {
-            LOGGER.warn("{} was not written whole; its copy takes its place", configuration);
+        validFor(checkpointIndex).ifPresent(bytes -> {
+            LOGGER.warn("{} is incomplete; restoring it from the backup copy", configuration);
             try {
                 replace(configuration, bytes);
             } catch (IOException e) {

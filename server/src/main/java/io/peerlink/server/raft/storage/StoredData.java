@@ -33,12 +33,12 @@ public final class StoredData {
     private static final String ASIDE = "sm.tmp";
 
     private final Path group;
-    private final RaftConfigBackup kept;
+    private final RaftConfigBackup configBackup;
 
     /** For the directory of one Raft group. */
-    public StoredData(Path group, RaftConfigBackup kept) {
+    public StoredData(Path group, RaftConfigBackup configBackup) {
         this.group = group;
-        this.kept = kept;
+        this.configBackup = configBackup;
     }
 
     /** Where this configuration keeps them; there may be nothing yet. */
@@ -95,13 +95,11 @@ public final class StoredData {
                 return true;
             });
             if (last[0].index() < 0) {
-                throw new DamagedDataException(group + " holds no entries that can be read");
+                throw new DamagedDataException(group + " holds no readable entries");
             }
             if (left > 0) {
                 LOGGER.warn(
-                        "what lies behind {} is left out, at least {} entries: they do not follow, or are damaged",
-                        last[0],
-                        left);
+                        "skipping the log after {}: at least {} entries are out of sequence or damaged", last[0], left);
             }
             return machine.checkpoint(Files.createDirectory(scratch.resolve("checkpoints")), last[0]);
         }
@@ -112,7 +110,7 @@ public final class StoredData {
             checkpoint.verify();
             return true;
         } catch (CheckpointException e) {
-            LOGGER.warn("{}: an older one is taken, if there is any", e.getMessage());
+            LOGGER.warn("{}; trying an older checkpoint", e.getMessage());
             return false;
         }
     }
@@ -145,14 +143,14 @@ public final class StoredData {
     /** Ratis refuses, too, but begins after what a start puts right here, which would be half of what the other router is at. */
     public void refuseInUse() throws IOException {
         if (isInUse()) {
-            throw new IOException(group + " is in use: this router runs already");
+            throw new IOException(group + " is in use: this router is already running");
         }
     }
 
     /** What is wrong with the log, by file, the newest checkpoint and its connection to the log included. */
     public List<String> logDamage() {
         List<String> damage = new ArrayList<>(log().damage(checkpointIndex()));
-        if (kept.goodWith(checkpointIndex()).isEmpty()) {
+        if (configBackup.validFor(checkpointIndex()).isEmpty()) {
             damage.addAll(log().configurationDamage());
         }
         hole().ifPresent(damage::add);
@@ -199,7 +197,7 @@ public final class StoredData {
                         throw new StartRefusedException(
                                 checkpoint.directory() + " is of format " + checkpoint.format()
                                         + ", this version reads " + Formats.readableTables(),
-                                "start the version that wrote it: nothing converts it");
+                                "start the version that wrote it; there is no conversion");
                     });
         } catch (CheckpointException e) {
             throw new DamagedDataException(String.valueOf(e.getMessage()), e);
@@ -240,7 +238,7 @@ public final class StoredData {
             Files.move(source, checkpoints(), StandardCopyOption.ATOMIC_MOVE);
             CheckpointFiles.sync(group);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot put back " + source, e);
+            throw new UncheckedIOException("cannot restore " + source, e);
         }
         refuseDamagedCheckpoint();
     }
@@ -256,7 +254,7 @@ public final class StoredData {
         }
         Path source = startsFrom();
         return Optional.of(checkpoints() + " was being replaced when this router stopped: "
-                + (source.equals(checkpoints()) ? setAside() + " is deleted" : source + " is put back"));
+                + (source.equals(checkpoints()) ? setAside() + " is deleted" : source + " is restored"));
     }
 
     /** The directory of the checkpoints from which the next start goes on: what was set aside, if nothing took its place. */
@@ -270,7 +268,7 @@ public final class StoredData {
                 : aside.stream().filter(StoredData::startsWhole).toList();
         if (whole.size() != 1) {
             throw new DamagedDataException("there is no " + checkpoints() + ", and " + whole.size() + " of " + aside
-                    + " hold a checkpoint that is whole");
+                    + " hold an intact checkpoint");
         }
         return whole.get(0);
     }
@@ -301,7 +299,7 @@ public final class StoredData {
     /** Repairs a configuration that a full disk kept Ratis from writing, if that is safe. */
     public void restoreConfiguration() {
         if (!log().configurationDamage().isEmpty()) {
-            kept.restore(log().configuration(), checkpointIndex());
+            configBackup.restore(log().configuration(), checkpointIndex());
         }
     }
 

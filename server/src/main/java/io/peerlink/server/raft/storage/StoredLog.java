@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param directory Ratis' {@code current} directory; may be missing
  */
+// Ratis workaround: torn-entry
 public record StoredLog(Path directory) {
     private static final Logger LOGGER = LoggerFactory.getLogger(StoredLog.class);
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_([0-9]+)|([0-9]+)-([0-9]+))");
@@ -58,7 +59,7 @@ public record StoredLog(Path directory) {
             if (isGap(segments, i) && segments.get(i).first <= checkpointIndex + 1) {
                 for (Segment purged : segments.subList(0, i)) {
                     LOGGER.warn(
-                            "{} lies under the checkpoint {} and was to be purged: deleted",
+                            "deleted {}, which checkpoint {} covers and an interrupted purge left behind",
                             purged.file,
                             checkpointIndex);
                     delete(purged.file);
@@ -95,7 +96,7 @@ public record StoredLog(Path directory) {
         refuseFirst(voteDamage());
         // Oldest first: what a kill leaves has no gap, and the next start goes on.
         for (Segment covered : segments()) {
-            LOGGER.warn("{} ends below the checkpoint {}: deleted", covered.file, checkpointIndex);
+            LOGGER.warn("deleted {}, which ends before checkpoint {}", covered.file, checkpointIndex);
             delete(covered.file);
         }
     }
@@ -131,8 +132,7 @@ public record StoredLog(Path directory) {
                 refuse(finding, true);
                 if (finding.tail() == Tail.UNFINISHED) {
                     LOGGER.warn(
-                            "what came last into {} was not finished when this router stopped; it was never acknowledged"
-                                    + " and is cut off at byte {}",
+                            "the last write to {} was incomplete and never acknowledged; truncating it at byte {}",
                             finding.file(),
                             finding.offset());
                     policy = CorruptionPolicy.WARN_AND_RETURN;
@@ -189,7 +189,7 @@ public record StoredLog(Path directory) {
 
     private static String describe(Finding finding) {
         return "the Raft log is damaged: " + finding.file() + " at byte " + finding.offset()
-                + "; acknowledged entries may be lost in it";
+                + "; acknowledged entries may be lost";
     }
 
     /** Whether entries are missing between two segments. */
@@ -216,14 +216,14 @@ public record StoredLog(Path directory) {
             return List.of(vote + " is missing, but there is a log");
         }
         return Files.isRegularFile(vote) && !isVote(vote)
-                ? List.of(vote + " is damaged: no term or vote in it")
+                ? List.of(vote + " is damaged: it has no term or vote")
                 : List.of();
     }
 
     /** Without its configuration a router could count a wrong majority. */
     List<String> configurationDamage() {
         Path configuration = configuration();
-        return Files.isRegularFile(configuration) && !RaftConfigBackup.isWhole(configuration)
+        return Files.isRegularFile(configuration) && !RaftConfigBackup.isIntact(configuration)
                 ? List.of(configuration + " is damaged: not a configuration")
                 : List.of();
     }

@@ -7,7 +7,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
-/** Passes each answer of this router to another one through a function, on the thread that answers. */
+/** Applies a function to each Raft reply that this router sends, on the replying thread. */
 public final class ReplyInterceptor implements ServerInterceptor {
     private final UnaryOperator<Object> passing;
 

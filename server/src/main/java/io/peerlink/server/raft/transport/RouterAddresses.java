@@ -7,9 +7,10 @@ import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
 
 /**
- * Where routers listen: as this router's file says, if it names them. Ratis remembers the addresses with which each was added, and they may
- * have been given others since.
+ * Resolves a router's addresses, preferring this router's configuration file. Ratis remembers the addresses with which
+ * a router was added, and they may have changed since.
  */
+// Ratis workaround: changed-address
 public record RouterAddresses(List<RouterAddress> routers) {
     private Optional<RouterAddress> inFile(RaftPeer peer) {
         return routers.stream()

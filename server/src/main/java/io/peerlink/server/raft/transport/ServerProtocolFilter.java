@@ -8,9 +8,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Lets only router-to-router calls through on the Raft port. Ratis also serves its client and administration protocols
- * there, which would let anybody who reaches the port write raw commands past our edge.
+ * Admits only router-to-router calls on the Raft port. Ratis also serves its client and admin protocols there, which
+ * would let anyone who reaches the port write raw commands to the log.
  */
+// Ratis workaround: open-services
 public final class ServerProtocolFilter implements ServerInterceptor {
     private static final String ROUTER_SERVICE = RaftServerProtocolServiceGrpc.SERVICE_NAME;
 
@@ -20,7 +21,7 @@ public final class ServerProtocolFilter implements ServerInterceptor {
         if (ROUTER_SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);
         }
-        call.close(Status.PERMISSION_DENIED.withDescription("only routers may call here"), new Metadata());
+        call.close(Status.PERMISSION_DENIED.withDescription("this port serves only other routers"), new Metadata());
         return new ServerCall.Listener<>() {};
     }
 }

@@ -17,9 +17,10 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses what is addressed to another router. Ratis does not look: a router that came to the address of one that lost its
- * disk would answer for it, vote and confirm in its name, before anybody replaced it.
+ * Rejects Raft calls that are addressed to another router id. Ratis does not check this, so a new router at the address
+ * of one that lost its disk would vote and acknowledge in its name.
  */
+// Ratis workaround: wrong-target
 public final class TargetIdInterceptor implements ServerInterceptor {
     private final ByteString ownId;
 
@@ -64,7 +65,7 @@ public final class TargetIdInterceptor implements ServerInterceptor {
         }
         return header.getReplyId().equals(ownId)
                 ? Status.OK
-                : Status.FAILED_PRECONDITION.withDescription("another router listens here now");
+                : Status.FAILED_PRECONDITION.withDescription("another router now listens at this address");
     }
 
     /** Null for an unknown type of request, whose addressee cannot be checked. */

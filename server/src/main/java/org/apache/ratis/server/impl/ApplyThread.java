@@ -6,6 +6,7 @@ import org.apache.ratis.server.RaftServer;
  * Repeats the signal to Ratis' apply thread. That thread misses a commit that falls between its check and its wait, and then sleeps for
  * 100 ms ({@code StateMachineUpdater.waitForCommit}).
  */
+// Ratis workaround: apply-wake-up
 public final class ApplyThread {
     private ApplyThread() {}
 

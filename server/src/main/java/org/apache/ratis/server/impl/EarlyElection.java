@@ -70,6 +70,7 @@ public final class EarlyElection {
      * was written ({@code RaftServerImpl.requestVote} joins the loser's thread). To be called often; any thread; takes the
      * division's lock.
      */
+    // Ratis workaround: withheld-vote
     public static void endLost(RaftServer.Division division) {
         RaftServerImpl server = (RaftServerImpl) division;
         synchronized (server) {
@@ -86,6 +87,7 @@ public final class EarlyElection {
      *
      * @return whether there was such a one
      */
+    // Ratis workaround: dead-election
     public static boolean revive(RaftServer.Division division) throws IOException {
         RaftServerImpl server = (RaftServerImpl) division;
         synchronized (server) {
@@ -109,6 +111,7 @@ public final class EarlyElection {
      * @param unheardMs for how long no leader has said anything: longer than one takes for the next piece of a checkpoint
      * @return whether there was such a one
      */
+    // Ratis workaround: busy-follower
     public static boolean unblock(RaftServer.Division division, long unheardMs) {
         RaftServerImpl server = (RaftServerImpl) division;
         synchronized (server) {

@@ -8,6 +8,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
  * this leader leads: it sends a whole checkpoint first, and gives the follower up if a change of the members fails meanwhile
  * ({@code LeaderStateImpl.restart}, {@code StagingState.fail}).
  */
+// Ratis workaround: restarted-appender
 public final class RestartedAppender {
     private RestartedAppender() {}
 

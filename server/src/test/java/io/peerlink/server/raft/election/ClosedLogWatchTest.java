@@ -86,7 +86,7 @@ final class ClosedLogWatchTest {
                 .run();
         assertThat(halts)
                 .containsExactly(
-                        "LOG_CLOSED: whether the log is open cannot be told",
-                        "LOG_CLOSED: whether the log is open cannot be told");
+                        "LOG_CLOSED: cannot determine whether the log is open",
+                        "LOG_CLOSED: cannot determine whether the log is open");
     }
 }

@@ -12,10 +12,10 @@ final class LeaderContactTrackerTest {
     private final LeaderContactTracker voice = new LeaderContactTracker();
 
     private boolean counts(Object answer) {
-        long before = voice.heardNanos();
+        long before = voice.lastContactNanos();
         long begun = System.nanoTime();
-        assertThat(voice.passing(answer)).isSameAs(answer);
-        return voice.heardNanos() != before && voice.heardNanos() - begun >= 0;
+        assertThat(voice.onReply(answer)).isSameAs(answer);
+        return voice.lastContactNanos() != before && voice.lastContactNanos() - begun >= 0;
     }
 
     private static AppendEntriesReplyProto append(AppendResult result) {

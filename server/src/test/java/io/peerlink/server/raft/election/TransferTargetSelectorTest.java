@@ -16,24 +16,24 @@ final class TransferTargetSelectorTest {
 
     @Test
     void whoWasAwayStandsBehindWhoWasNot() {
-        followers.look(Set.of(N1, N2, N3));
-        followers.look(Set.of(N1, N3));
-        followers.look(Set.of(N1, N2, N3));
+        followers.sample(Set.of(N1, N2, N3));
+        followers.sample(Set.of(N1, N3));
+        followers.sample(Set.of(N1, N2, N3));
 
-        assertThat(followers.steadiestFirst(List.of(N2, N3))).containsExactly(N3, N2);
+        assertThat(followers.ranked(List.of(N2, N3))).containsExactly(N3, N2);
     }
 
     @Test
     void nothingIsRememberedOfAnEarlierTimeAsLeader() {
-        followers.look(Set.of(N1, N3));
-        followers.look(Set.of(N1));
-        followers.look(Set.of(N1, N2));
+        followers.sample(Set.of(N1, N3));
+        followers.sample(Set.of(N1));
+        followers.sample(Set.of(N1, N2));
 
-        assertThat(followers.steadiestFirst(List.of(N3, N2))).containsExactly(N2, N3);
+        assertThat(followers.ranked(List.of(N3, N2))).containsExactly(N2, N3);
     }
 
     @Test
     void amongEqualsTheOrderStays() {
-        assertThat(followers.steadiestFirst(List.of(N2, N1, N3))).containsExactly(N2, N1, N3);
+        assertThat(followers.ranked(List.of(N2, N1, N3))).containsExactly(N2, N1, N3);
     }
 }

@@ -70,7 +70,7 @@ final class VoterConnectionKeepaliveTest {
         RaftConfiguration configuration = Stubs.of(RaftConfiguration.class, Map.of("getCurrentPeers", none -> PEERS));
         RaftGroup group = RaftGroup.valueOf(RaftGroupId.randomId(), PEERS);
         new VoterConnectionKeepalive(server)
-                .greet(
+                .probe(
                         Stubs.of(
                                 RaftServer.Division.class,
                                 Map.of(

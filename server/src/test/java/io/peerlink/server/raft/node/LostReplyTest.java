@@ -89,7 +89,7 @@ final class LostReplyTest {
 
             assertThat(reply.isSuccess()).isTrue();
             assertThat(lost).isTrue();
-            assertThat(warnings.list).noneMatch(event -> event.getMessage().contains("its disk lost some"));
+            assertThat(warnings.list).noneMatch(event -> event.getMessage().contains("its disk lost entries"));
         } finally {
             logger.detachAppender(warnings);
         }

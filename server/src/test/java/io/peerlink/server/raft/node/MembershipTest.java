@@ -120,9 +120,10 @@ final class MembershipTest {
         long silence = 3 * electionTimeoutMaxMs;
         assertThat(transfer(longest, silence - 1, Optional.of("n2"))).isEqualTo(new MembershipOutcome.Done("n2"));
         assertThat(transfer(longest, silence, Optional.of("n2")))
-                .isEqualTo(new MembershipOutcome.Refused(MembershipOutcome.Reason.NO_PROGRESS, "n2 does not answer"));
+                .isEqualTo(new MembershipOutcome.Refused(MembershipOutcome.Reason.NO_PROGRESS, "n2 is not reachable"));
         assertThat(transfer(longest, silence, Optional.empty()))
-                .isEqualTo(new MembershipOutcome.Refused(MembershipOutcome.Reason.NO_PROGRESS, "no follower answers"));
+                .isEqualTo(new MembershipOutcome.Refused(
+                        MembershipOutcome.Reason.NO_PROGRESS, "no follower is reachable"));
     }
 
     /** Ratis answers whoever asks while one is being made with that one. */

@@ -131,6 +131,6 @@ final class RecoveryTest {
     void nothingIsMadeOfNothing() {
         assertThatThrownBy(this::recover)
                 .isInstanceOf(DamagedDataException.class)
-                .hasMessageContaining("holds no entries");
+                .hasMessageContaining("holds no readable entries");
     }
 }

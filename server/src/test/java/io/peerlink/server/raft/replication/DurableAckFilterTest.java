@@ -20,12 +20,12 @@ final class DurableAckFilterTest {
 
     @Test
     void confirmsWhatTheDiskHas() {
-        assertThat(syncedOnly.passing(confirming(SYNCED))).isEqualTo(confirming(SYNCED));
+        assertThat(syncedOnly.onReply(confirming(SYNCED))).isEqualTo(confirming(SYNCED));
     }
 
     @Test
     void confirmsNoMore() {
-        assertThat(syncedOnly.passing(confirming(SYNCED + 2))).isEqualTo(confirming(SYNCED));
+        assertThat(syncedOnly.onReply(confirming(SYNCED + 2))).isEqualTo(confirming(SYNCED));
     }
 
     @Test
@@ -33,7 +33,7 @@ final class DurableAckFilterTest {
         AppendEntriesReplyProto heartbeat = confirming(-1);
         RequestVoteReplyProto vote =
                 RequestVoteReplyProto.newBuilder().setTerm(4).build();
-        assertThat(syncedOnly.passing(heartbeat)).isSameAs(heartbeat);
-        assertThat(syncedOnly.passing(vote)).isSameAs(vote);
+        assertThat(syncedOnly.onReply(heartbeat)).isSameAs(heartbeat);
+        assertThat(syncedOnly.onReply(vote)).isSameAs(vote);
     }
 }

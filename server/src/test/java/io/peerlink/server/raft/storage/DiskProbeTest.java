@@ -30,7 +30,7 @@ final class DiskProbeTest {
         probe.run();
         assertThat(halts).isEmpty();
         probe.run();
-        assertThat(halts).singleElement().asString().startsWith("LOG_NOT_WRITTEN: the disk does not sync /dev/full");
+        assertThat(halts).singleElement().asString().startsWith("LOG_NOT_WRITTEN: failed to sync /dev/full");
     }
 
     @Test

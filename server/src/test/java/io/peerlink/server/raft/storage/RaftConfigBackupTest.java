@@ -33,34 +33,34 @@ final class RaftConfigBackupTest {
     @Test
     void whatWasCutOffIsRestored() throws IOException {
         byte[] whole = Files.readAllBytes(original);
-        kept.keep(original, 40);
+        kept.save(original, 40);
         Files.write(original, new byte[0]);
-        assertThat(RaftConfigBackup.isWhole(original)).isFalse();
+        assertThat(RaftConfigBackup.isIntact(original)).isFalse();
         kept.restore(original, 40);
         assertThat(original).hasBinaryContent(whole);
     }
 
     @Test
     void whatIsNotWholeIsToldAndNotKept() throws IOException {
-        kept.keep(original, 40);
+        kept.save(original, 40);
         byte[] copy = Files.readAllBytes(kept.file());
         Files.write(original, new byte[0]);
-        assertThatExceptionOfType(IOException.class).isThrownBy(() -> kept.keep(original, 41));
+        assertThatExceptionOfType(IOException.class).isThrownBy(() -> kept.save(original, 41));
         assertThat(kept.file()).hasBinaryContent(copy);
     }
 
     @Test
     void aCopyThatCannotBeWrittenIsToldAndTheOldOneStays() throws IOException {
-        kept.keep(original, 40);
+        kept.save(original, 40);
         byte[] copy = Files.readAllBytes(kept.file());
         Files.createDirectory(directory.resolve("configuration.kept.new"));
-        assertThatExceptionOfType(IOException.class).isThrownBy(() -> kept.keep(original, 41));
+        assertThatExceptionOfType(IOException.class).isThrownBy(() -> kept.save(original, 41));
         assertThat(kept.file()).hasBinaryContent(copy);
     }
 
     @Test
     void aCopyFromBeforeTheNewestCheckpointIsNotUsed() throws IOException {
-        kept.keep(original, 40);
+        kept.save(original, 40);
         Files.write(original, new byte[0]);
         kept.restore(original, 41);
         assertThat(original).isEmptyFile();
@@ -68,8 +68,8 @@ final class RaftConfigBackupTest {
 
     @Test
     void aDamagedOrMissingCopyIsNotUsed() throws IOException {
-        assertThat(kept.goodWith(-1)).isEmpty();
+        assertThat(kept.validFor(-1)).isEmpty();
         Files.write(kept.file(), new byte[20]);
-        assertThat(kept.goodWith(-1)).isEmpty();
+        assertThat(kept.validFor(-1)).isEmpty();
     }
 }

@@ -104,7 +104,7 @@ final class DamagedTail implements Fault {
 
     @Override
     public boolean verify(Stage stage) {
-        return before != null && before.isFollowedBy("it was never acknowledged and is cut off");
+        return before != null && before.isFollowedBy("never acknowledged; truncating it");
     }
 
     @Override
