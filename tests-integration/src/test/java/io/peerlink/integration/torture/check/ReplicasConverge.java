@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * that it does not.
  */
 final class ReplicasConverge extends Invariant {
-    /** The status with which a router halts that has noticed it, as server/DESIGN.md lists them. */
+    /** The status with which a router halts that has noticed it, as docs/operating.md lists them. */
     private static final int EXIT_DIVERGED = 73;
 
     private @Nullable Event first;
