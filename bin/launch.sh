@@ -34,7 +34,7 @@ lock_directory() {
     sleep 1
   done
   echo "error: another build has held $1 for ten minutes" >&2
-  echo "hint: if none is running, a build was killed: remove that directory" >&2
+  echo "hint: if no build is running, the lock is stale; remove that directory" >&2
   exit 1
 }
 
@@ -54,7 +54,7 @@ build() {
   fi
   echo "Building PeerLink (first use or changed sources; the very first time takes a few minutes) ..." >&2
   if ! mvn -q -B -f "$CHECKOUT/pom.xml" -Dquick -pl bin -am package > "$log" 2>&1 < /dev/null; then
-    echo "error: the build failed; the end of $log:" >&2
+    echo "error: the build failed; last lines of $log:" >&2
     tail -n 20 "$log" >&2
     return 1
   fi
@@ -97,7 +97,7 @@ find_java() {
   major=$(printf '%s\n' "$version" | sed -n 's/.*version "\([0-9]*\).*/\1/p' | head -n 1)
   if [ -z "$major" ] || [ "$major" -lt 17 ]; then
     echo "error: $JAVA is too old: $(printf '%s\n' "$version" | sed '/^by /d' | head -n 1)" >&2
-    echo "hint: PeerLink needs Java 17 or newer; set JAVA_HOME to one" >&2
+    echo "hint: PeerLink needs Java 17 or newer; set JAVA_HOME to such a JDK" >&2
     exit 1
   fi
 }

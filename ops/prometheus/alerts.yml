@@ -121,7 +121,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: the certificate of the {{ $labels.port }} port ends in {{ $value | humanizeDuration }}"
-          description: Renew it (peerlink tls issue --replace); it is taken without a restart. After its end nobody new gets in, and no router starts.
+          description: Renew it (peerlink tls issue --replace); the router reloads it without a restart. After it expires, new connections fail and the router cannot start.
 
       - alert: PeerLinkCertificateEndsNow
         expr: peerlink_certificate_expiry_seconds < 2 * 86400
@@ -135,13 +135,13 @@ groups:
         expr: increase(peerlink_operators_file_refused_total[5m]) > 30
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not take its file of operators"
-          description: Those from before stay, also whoever was taken off it; a router that starts now has none of it. Its log tells why.
+          summary: "{{ $labels.instance }} rejects its operators file"
+          description: The previous operators stay in effect, including any removed from the file. A router started now would load no operators from it. See the log for the reason.
 
       - alert: PeerLinkSessionsStalled
         expr: peerlink_stalled_sessions > 50
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: many sessions do not take what is pushed to them"
+          summary: "{{ $labels.instance }}: many sessions are not reading pushed messages"
           description: Their messages wait in their inboxes; the router keeps a page of memory for each.

@@ -8,28 +8,30 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Collects the whole heap in a pause of the load, if much has come to it since the last time: else that is done while messages
- * wait, and stops the router for a tenth of a second. (JEP 346 has the idea for G1.)
+ * Runs a full garbage collection while the router is idle, if the heap has grown enough since the last one.
  *
- * <p>A pause is when nothing is applied but the leader's tick. That one must have come just now: then there is a leader, a majority
- * answers it, and nobody waits for a disk or for an election. Who only asks (history, states) is not looked at.
+ * <p>Otherwise the collection would happen under load and pause the router for about 100 ms. JEP 346 applies the same
+ * idea to G1.
  *
- * <p>{@link #run} is to be called each {@value #PERIOD_MS} ms, by one thread at a time.
+ * <p>The router is idle when it applies nothing but the leader's tick. The tick must have just arrived, which shows
+ * that a leader has a majority and that nothing waits for a disk or an election. Queries do not count as load.
+ *
+ * <p>Call {@link #run} every {@value #PERIOD_MS} ms, from one thread at a time.
  */
 final class IdleGcTrigger implements Runnable {
     static final long PERIOD_MS = 100;
     /** After a takeover most clients are back before. */
-    private static final int QUIET_PERIODS = 5;
+    private static final int IDLE_PERIODS = 5;
 
     private static final long GROWTH_MIN = 8L << 20;
     /** With more alive a collection might take so long that the others elect a leader. */
-    private static final long ALIVE_MAX = 128L << 20;
+    private static final long LIVE_BYTES_MAX = 128L << 20;
 
     private final LongSupplier commands;
     private final BooleanSupplier worthwhile;
     private final Runnable collection;
     private long seen;
-    private int quiet;
+    private int idlePeriods;
 
     /** Of this process. */
     static IdleGcTrigger of(LongSupplier commands) {
@@ -51,8 +53,8 @@ final class IdleGcTrigger implements Runnable {
         long now = commands.getAsLong();
         long applied = now - seen;
         seen = now;
-        quiet = applied <= 1 ? quiet + 1 : 0;
-        if (quiet > QUIET_PERIODS && applied == 1 && worthwhile.getAsBoolean()) {
+        idlePeriods = applied <= 1 ? idlePeriods + 1 : 0;
+        if (idlePeriods > IDLE_PERIODS && applied == 1 && worthwhile.getAsBoolean()) {
             collection.run();
         }
     }
@@ -63,10 +65,10 @@ final class IdleGcTrigger implements Runnable {
             MemoryUsage collected = pool.getCollectionUsage();
             // Of the heap's pools only that of the old can have a threshold.
             if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported() && collected != null) {
-                long alive = collected.getUsed();
-                return alive > 0
-                        && alive <= ALIVE_MAX
-                        && pool.getUsage().getUsed() - alive > Math.max(GROWTH_MIN, alive / 2);
+                long liveBytes = collected.getUsed();
+                return liveBytes > 0
+                        && liveBytes <= LIVE_BYTES_MAX
+                        && pool.getUsage().getUsed() - liveBytes > Math.max(GROWTH_MIN, liveBytes / 2);
             }
         }
         return false;

@@ -104,7 +104,7 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
     private void reconcile(Duties current) {
         OptionalLong term = current.servingTerm().get();
         if (term.isPresent() && term.getAsLong() != current.leadership().term()) {
-            LOGGER.info("leads in term {}", term.getAsLong());
+            LOGGER.info("became leader in term {}", term.getAsLong());
             current.leadership().gained(term.getAsLong());
             current.whileLeading().forEach(duty -> duty.accept(true));
         } else if (term.isEmpty() && current.leadership().isServing()) {
@@ -113,10 +113,10 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
     }
 
     private void stop(Duties current) {
-        LOGGER.info("leads no longer");
+        LOGGER.info("no longer the leader");
         current.leadership().lost();
         current.whileLeading().forEach(duty -> duty.accept(false));
-        current.sessions().goAway("leads no longer", current.leadership().otherLeaderAddress());
+        current.sessions().goAway("no longer the leader", current.leadership().otherLeaderAddress());
     }
 
     private void signal(Consumer<Duties> change) {

@@ -77,7 +77,7 @@ public final class PeerLinkServer implements AutoCloseable {
     private final RouterClient others;
     private final RaftNode raft;
     private final DataDirectory data;
-    private final RouterIdentityVerifier introductions;
+    private final RouterIdentityVerifier identityVerifier;
 
     private record Part(String name, AutoCloseable closeable) {}
 
@@ -86,14 +86,14 @@ public final class PeerLinkServer implements AutoCloseable {
         this.tls = RouterTls.of(config);
         this.others = new RouterClient(tls);
         this.data = DataDirectory.open(config.dataDir(), config.clusterId(), config.routerId(), join);
-        this.introductions = new RouterIdentityVerifier(config, data, others);
+        this.identityVerifier = new RouterIdentityVerifier(config, data, others);
         if (data.isFresh()) {
-            introductions.requireWelcome();
+            identityVerifier.verifyBeforeFirstStart();
         }
         data.claim();
         LeaderDuties duties = part("leader duties", new LeaderDuties());
         this.raft = part(
-                "raft", new RaftNode(config, data.owner().joined(), duties, introductions::isUnknownToOthers, tls));
+                "raft", new RaftNode(config, data.owner().joined(), duties, identityVerifier::isUnknownToOthers, tls));
         try {
             // Not before it is known that no other process runs on these data, and perhaps sends a backup.
             PinnedCheckpoint.removeLeftovers(config.dataDir());
@@ -129,11 +129,11 @@ public final class PeerLinkServer implements AutoCloseable {
         AgreedClock clock = new AgreedClock(
                 InstantSource.system(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                () -> introductions.clocks(raft.status()));
+                () -> identityVerifier.clocks(raft.status()));
         ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
         CommandBatcher batcher = part(
                 "submit", new CommandBatcher(new ClusterFormatLog(epochLog(meters), format), config.raft(), clock));
-        FormatRaiser raiser = new FormatRaiser(format, batcher, () -> introductions.supportedFormats(raft.status()));
+        FormatRaiser raiser = new FormatRaiser(format, batcher, () -> identityVerifier.supportedFormats(raft.status()));
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
         Ticker ticker = part("tick", new Ticker(batcher, config));
         ReplicaAgreement agreement = part("agreement", agreement(config, batcher));
@@ -178,7 +178,7 @@ public final class PeerLinkServer implements AutoCloseable {
         each(timer, CHECK_MS, duties::check);
         each(timer, MEET_MS, raiser::poll);
         each(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
-        each(timer, MEET_MS, () -> meetOthers(work));
+        each(timer, MEET_MS, () -> verifyWithOthers(work));
         followFiles(timer, operators);
     }
 
@@ -234,7 +234,7 @@ public final class PeerLinkServer implements AutoCloseable {
         try {
             data.noteDiverged(why);
         } catch (UncheckedIOException e) {
-            LOGGER.error("the next start will not know this", e);
+            LOGGER.error("failed to record the state divergence for the next start", e);
         }
         FatalFault.DIVERGED.halt(why + "; " + DataDirectory.REPLACE, cause);
     }
@@ -246,7 +246,7 @@ public final class PeerLinkServer implements AutoCloseable {
                     try {
                         task.run();
                     } catch (RuntimeException | StackOverflowError e) {
-                        LOGGER.error("a periodic task failed; it is tried again", e);
+                        LOGGER.error("a periodic task failed and will be retried", e);
                     }
                 },
                 0,
@@ -264,16 +264,15 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private static void tellWhereItListens(ServerConfig config) {
         LOGGER.info(
-                "router {} of cluster {} listens for clients on {}, for routers on {}, {}",
+                "router {} of cluster {} is listening for clients on {} and for routers on {}, {}",
                 config.routerId(),
                 config.clusterId(),
                 config.self().client(),
                 config.self().raft(),
-                config.tls().isPresent() ? "by TLS" : "in plain text");
+                config.tls().isPresent() ? "with TLS" : "in plain text");
         if (config.tls().isEmpty() && config.listensBeyondLoopback()) {
-            LOGGER.warn(
-                    "INSECURE: other machines reach these ports, and there is no TLS (insecure = true): whoever is on"
-                            + " the network can read and forge messages, and write the log");
+            LOGGER.warn("INSECURE: other machines can reach these ports without TLS (insecure = true): anyone on the"
+                    + " network can read and forge messages and write to the Raft log");
         }
     }
 
@@ -287,12 +286,12 @@ public final class PeerLinkServer implements AutoCloseable {
                 task -> new Thread(task, name));
     }
 
-    private void meetOthers(Executor work) {
+    private void verifyWithOthers(Executor work) {
         try {
-            work.execute(() -> introductions.meetOthers(raft::status, PeerLinkServer::halt));
+            work.execute(() -> identityVerifier.verifyWithOthers(raft::status, PeerLinkServer::halt));
         } catch (RejectedExecutionException e) {
             // Much to do now; the timer comes again.
-            LOGGER.debug("introductions wait");
+            LOGGER.debug("postponing the router identity check");
         }
     }
 
@@ -309,7 +308,7 @@ public final class PeerLinkServer implements AutoCloseable {
     @Override
     public void close() {
         boolean handedOver = raft.handOver();
-        sessions.goAway("the router stops", raft.otherLeaderAddress());
+        sessions.goAway("the router is shutting down", raft.otherLeaderAddress());
         if (handedOver) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TAKE_OVER_MS));
         }

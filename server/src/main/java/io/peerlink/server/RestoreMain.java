@@ -49,9 +49,10 @@ final class RestoreMain {
                 case UNREADABLE, DAMAGED -> EXIT_FAILED;
             };
         } catch (AccessDeniedException e) {
-            System.err.println("error: FAILED this user may not write " + e.getFile());
+            System.err.println("error: FAILED permission denied: cannot write " + e.getFile());
             System.err.println(
-                    "hint: run it as the router's user, who must own the directory above data-dir (install -d -o)");
+                    "hint: run the restore as the router's user, who must own the parent directory of data-dir"
+                            + " (install -d -o)");
             return EXIT_FAILED;
         } catch (IOException | RuntimeException e) {
             System.err.println("error: FAILED " + e);

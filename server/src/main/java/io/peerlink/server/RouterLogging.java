@@ -70,13 +70,13 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
             levels.load(
                     new StringReader(UserText.decode(Files.readAllBytes(file)).content()));
         } catch (IOException | IllegalArgumentException e) {
-            own.warn("cannot read the levels of this log: {}", e.toString());
+            own.warn("cannot read the log levels: {}", e.toString());
         }
         Map<String, Level> wanted = new TreeMap<>();
         for (String name : levels.stringPropertyNames()) {
             Level level = Level.toLevel(levels.getProperty(name).trim(), null);
             if (level == null) {
-                own.warn("{}: {} has no level {}", file, name, levels.getProperty(name));
+                own.warn("{}: invalid level for logger {}: {}", file, name, levels.getProperty(name));
             } else {
                 wanted.put(name, level);
             }

@@ -82,7 +82,7 @@ public final class RouterMain {
     /** A disk that hangs would keep the router for as long. What was acknowledged does not depend on an orderly end. */
     private static void cutOffIfStuck() {
         CompletableFuture.delayedExecutor(STOP_SECONDS_MAX, TimeUnit.SECONDS).execute(() -> {
-            LOGGER.warn("not stopped after {} s: ending as if killed", STOP_SECONDS_MAX);
+            LOGGER.warn("shutdown did not finish within {} s; halting", STOP_SECONDS_MAX);
             Runtime.getRuntime().halt(EXIT_TERMINATED);
         });
     }
@@ -120,8 +120,8 @@ public final class RouterMain {
         } catch (IOException | RuntimeException e) {
             tell("error: the router cannot start: " + e.getMessage());
             if (e instanceof AccessDeniedException || e.getCause() instanceof AccessDeniedException) {
-                tell("hint: the user who starts it may not do that; was it started as another one before, such as root?"
-                        + " chown -R gives the data back");
+                tell("hint: permission denied; if the router previously ran as another user, such as root, restore"
+                        + " the ownership of its data with chown -R");
             }
             // Ratis leaves threads behind when its start fails.
             Runtime.getRuntime().halt(EXIT_FAILED);

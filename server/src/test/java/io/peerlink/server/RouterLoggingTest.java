@@ -48,7 +48,7 @@ final class RouterLoggingTest {
 
         assertThat(told.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .containsExactly(file + ": io.grpc has no level WARM");
+                .containsExactly(file + ": invalid level for logger io.grpc: WARM");
         assertThat(levelOf("io.grpc")).isEqualTo(Level.ERROR);
     }
 

@@ -96,11 +96,13 @@ final class ConfigMainTest {
         assertThat(problems()).hasSize(5);
         assertThat(problems())
                 .anyMatch(line -> line.contains("node.conf: 2: peerlink.tick 1h is out of range"))
-                .anyMatch(line -> line.contains("node.conf: 4: peerlink.tls.certificate") && line.contains("ended at"))
+                .anyMatch(
+                        line -> line.contains("node.conf: 4: peerlink.tls.certificate") && line.contains("expired at"))
                 .anyMatch(line -> line.contains("peerlink.tls.ca") && line.contains("cannot be read"))
                 .anyMatch(line -> line.contains("node.conf: 9: peerlink.tls.raft.key")
-                        && line.contains("is not the key of the certificate in " + host.resolve("raft.pem")))
-                .anyMatch(line -> line.contains("peerlink.tls.raft.ca") && line.contains("holds no certificate"));
+                        && line.contains("does not match the certificate in " + host.resolve("raft.pem")))
+                .anyMatch(line ->
+                        line.contains("peerlink.tls.raft.ca") && line.contains("contains no readable certificate"));
     }
 
     @Test
@@ -111,8 +113,9 @@ final class ConfigMainTest {
 
         assertThat(problems())
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("peerlink.tls.certificate", "does not name 127.0.0.1"),
-                        line -> assertThat(line).contains("peerlink.tls.raft.certificate", "does not name 127.0.0.1"));
+                        line -> assertThat(line).contains("peerlink.tls.certificate", "is not valid for 127.0.0.1"),
+                        line -> assertThat(line)
+                                .contains("peerlink.tls.raft.certificate", "is not valid for 127.0.0.1"));
     }
 
     @Test
@@ -121,7 +124,10 @@ final class ConfigMainTest {
 
         assertThat(check(ClusterCertificates.configuration(host))).isEqualTo(USAGE);
 
-        assertThat(problems()).singleElement().asString().contains("peerlink.tls.key", "holds no PKCS#8 key");
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .contains("peerlink.tls.key", "contains no PKCS#8 RSA or EC key");
     }
 
     @Test
@@ -133,7 +139,7 @@ final class ConfigMainTest {
         assertThat(problems())
                 .singleElement()
                 .asString()
-                .contains("peerlink.tls.raft.key", "can be read or written by everybody (rw-r--r--): chmod o-rw");
+                .contains("peerlink.tls.raft.key", "is world-readable or world-writable (rw-r--r--); run chmod o-rw");
     }
 
     @Test

@@ -168,11 +168,11 @@ public final class AgreedClock implements InstantSource {
         boolean agrees = Math.abs(aheadMs) <= TOLERANCE_MS;
         if (!agrees && !warned) {
             LOGGER.warn(
-                    "this router's clock is {} s ahead of most others' (negative: behind); entries are dated by theirs."
-                            + " Synchronise the clocks",
+                    "this router's clock is {} s ahead of the majority (negative: behind); entries use the majority's"
+                            + " time. Synchronize the clocks",
                     aheadMs / 1_000);
         } else if (agrees && warned) {
-            LOGGER.info("this router's clock agrees with most others'");
+            LOGGER.info("this router's clock agrees with the majority");
         }
         warned = !agrees;
         offsetMs = agrees ? ownMs : median;

@@ -90,7 +90,7 @@ public final class ReplicaAgreement implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             underWay.set(false);
-            LOGGER.debug("no comparison now", e);
+            LOGGER.debug("skipping the state comparison", e);
         }
     }
 
@@ -152,12 +152,13 @@ public final class ReplicaAgreement implements AutoCloseable {
     /** Once may be a change of members in between; a state that differs goes on differing. */
     private void suspect(StateCompared compared, List<ByteString> answers) {
         if (!suspected) {
-            LOGGER.error("entry {}: the state here is not that of any majority; compared once more", compared.index());
+            LOGGER.error(
+                    "entry {}: this router's state does not match any majority; comparing again", compared.index());
             return;
         }
         onDiverged.accept(
-                "after entry " + compared.index() + " the state here is not that of any majority",
-                new IllegalStateException("own hash " + compared.own() + ", others " + answers));
+                "after entry " + compared.index() + " this router's state does not match any majority",
+                new IllegalStateException("local hash " + compared.own() + ", others " + answers));
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class AuditCheck {
             }
             Optional<String> fault = follow(older.getValue());
             if (fault.isEmpty() && !FileEnd.of(older.getValue()).cutOff().isEmpty()) {
-                fault = Optional.of("ends in a line that is cut off, although it was set aside");
+                fault = Optional.of("is a rotated file but ends in a truncated line");
             }
             if (fault.isPresent()) {
                 return new Verdict.Broken(older.getValue(), fault.get());
@@ -66,7 +66,7 @@ public final class AuditCheck {
             return number == 0
                     ? new Verdict.Empty()
                     : new Verdict.Broken(
-                            current, "is missing (or the router died while it set the one before it aside)");
+                            current, "is missing (or the router crashed while rotating the previous file)");
         }
         Optional<String> fault = follow(current);
         if (fault.isPresent()) {
@@ -96,7 +96,7 @@ public final class AuditCheck {
                 number++;
                 Optional<AuditLine> line = AuditLine.parse(text);
                 if (line.isEmpty()) {
-                    return Optional.of("line " + number + " is not an entry");
+                    return Optional.of("line " + number + " is not a valid entry");
                 }
                 boolean followsDeletedFile = lines == 0 && unexplained != null;
                 if (!followsDeletedFile && !line.get().previous().equals(AuditLine.previousOf(before))) {
@@ -118,10 +118,10 @@ public final class AuditCheck {
 
     private String predecessor(int number) {
         if (number > 1) {
-            return " does not follow the one before it";
+            return " does not follow the previous line";
         }
         return before.isEmpty()
-                ? " is not the first: what was before it is missing"
+                ? " is not the first entry: earlier entries are missing"
                 : " does not follow the end of " + fileBefore;
     }
 }

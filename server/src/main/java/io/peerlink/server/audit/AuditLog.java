@@ -82,7 +82,7 @@ public final class AuditLog implements AutoCloseable {
         this.last = files.lastLine();
         this.channel = opener.open(files.current());
         if (!cutOff.isEmpty()) {
-            LOGGER.warn("{} ends in a line that was cut off: {}", files.current(), cutOff);
+            LOGGER.warn("{} ends in a truncated line: {}", files.current(), cutOff);
         }
     }
 
@@ -128,7 +128,7 @@ public final class AuditLog implements AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException e) {
-            written.completeExceptionally(new IOException("the router stops", e));
+            written.completeExceptionally(new IOException("the router is shutting down", e));
         }
         return written;
     }

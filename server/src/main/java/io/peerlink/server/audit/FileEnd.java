@@ -53,7 +53,7 @@ record FileEnd(long whole, String lastLine, String cutOff) {
         ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(end - begin));
         while (bytes.hasRemaining()) {
             if (channel.read(bytes, begin + bytes.position()) < 0) {
-                throw new EOFException("the file became shorter while it was read");
+                throw new EOFException("the file was truncated while being read");
             }
         }
         return bytes.array();

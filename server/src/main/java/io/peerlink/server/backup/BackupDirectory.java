@@ -42,12 +42,13 @@ record BackupDirectory(
             throw new RestoreException(
                     Kind.UNREADABLE,
                     manifest
-                            + " cannot be read: restore as the router's user, and give that one the backup (chown -R)");
+                            + " cannot be read: run the restore as the router's user, and make that user the owner of"
+                            + " the backup (chown -R)");
         }
         try {
             Config config = ConfigFactory.parseFile(manifest.toFile());
             if (config.getInt("backup_format") != FORMAT) {
-                throw new RestoreException(Kind.DAMAGED, manifest + " is of a newer format");
+                throw new RestoreException(Kind.DAMAGED, manifest + " uses a newer backup format");
             }
             List<Checkpoint.Content> files = config.getConfigList("files").stream()
                     .map(file -> new Checkpoint.Content(
@@ -91,7 +92,7 @@ record BackupDirectory(
             String name = file.name();
             // It may come from anywhere: a name must not lead out of the directory.
             if (name.indexOf('/') >= 0 || name.indexOf(0) >= 0 || !Files.isRegularFile(path.resolve(name))) {
-                throw new RestoreException(Kind.DAMAGED, name + " is missing in " + path);
+                throw new RestoreException(Kind.DAMAGED, name + " is missing from " + path);
             }
             Path copy = target.resolve(name);
             Files.copy(path.resolve(name), copy);

@@ -85,8 +85,8 @@ public final class Restore {
         if (!otherCluster && !clusterId.equals(config.clusterId())) {
             throw new RestoreException(
                     Kind.CONFLICT,
-                    "the backup is of cluster " + clusterId + ", the configuration says " + config.clusterId()
-                            + "; --other-cluster allows that");
+                    "the backup belongs to cluster " + clusterId + ", but the configuration says " + config.clusterId()
+                            + "; use --other-cluster to restore it anyway");
         }
         Path data = config.dataDir();
         if (DataDirectory.contents(data).isEmpty() || DataDirectory.isHalfRestored(data)) {
@@ -96,9 +96,8 @@ public final class Restore {
                 .map(owner -> owner.clusterId().equals(clusterId)
                         ? "data of router " + owner.routerId()
                         : "data of another cluster, " + owner.clusterId())
-                .orElse("something");
-        throw new RestoreException(
-                Kind.CONFLICT, data + " holds " + whose + "; a backup is restored into an empty directory only");
+                .orElse("other files");
+        throw new RestoreException(Kind.CONFLICT, data + " holds " + whose + "; a restore requires an empty directory");
     }
 
     /** All that a stopped router has, made into a backup where this restore works. */
@@ -114,7 +113,7 @@ public final class Restore {
             StoredData stored = StoredData.in(directory);
             if (stored.isInUse()) {
                 throw new RestoreException(
-                        Kind.CONFLICT, "router " + router.routerId() + " still runs on " + directory);
+                        Kind.CONFLICT, "router " + router.routerId() + " is still running on " + directory);
             }
             return BackupDirectory.of(router.clusterId(), stored.recover(scratch), scratch.resolve("digest"));
         } catch (StartRefusedException | DamagedDataException | UnsupportedFormatException e) {
@@ -181,7 +180,7 @@ public final class Restore {
         String found = HexFormat.of().formatHex(digest.all().toByteArray());
         if (!found.equals(backup.digest())) {
             throw new RestoreException(
-                    Kind.DAMAGED, "the restored state has digest " + found + ", the backup says " + backup.digest());
+                    Kind.DAMAGED, "the restored state has digest " + found + ", but the backup has " + backup.digest());
         }
     }
 

@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which other routers say that this one must not go on. One voice may be a stale or foreign router at a member's address,
- * and must not stop a healthy router. Thread-safe.
+ * Counts the routers that reject this router's identity.
+ *
+ * <p>A single rejection may come from a stale or foreign router at a member's address, and must not stop a healthy
+ * router. Thread-safe.
  */
 final class IdentityRejectionQuorum {
     private final Map<String, StartRefusedException> votes = new HashMap<>();
@@ -31,7 +33,7 @@ final class IdentityRejectionQuorum {
     }
 
     /** Whether so many are more than half of all. */
-    static boolean isMajority(long voices, int all) {
-        return 2 * voices > all;
+    static boolean isMajority(long count, int all) {
+        return 2 * count > all;
     }
 }

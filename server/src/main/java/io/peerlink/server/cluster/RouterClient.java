@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** Calls from router to router on the port for clients. Rare: each opens a connection of its own. */
+/** A client for calls to another router's client port. Calls are rare, so each opens its own connection. */
 public final class RouterClient {
     private static final long TIMEOUT_MS = 2_000;
 
@@ -53,14 +53,14 @@ public final class RouterClient {
         return this.<GetStateHashResponse>call(
                         router.clientAddress(), (stub, answer) -> stub.getStateHash(request, answer))
                 .thenApply(response -> Optional.of(response)
-                        .filter(told -> told.getRouterId().equals(router.id())
-                                && told.getClusterId().equals(clusterId)
-                                && !told.getHash().isEmpty())
+                        .filter(reply -> reply.getRouterId().equals(router.id())
+                                && reply.getClusterId().equals(clusterId)
+                                && !reply.getHash().isEmpty())
                         .map(GetStateHashResponse::getHash));
     }
 
     private <T> CompletableFuture<T> call(
-            String address, BiConsumer<ClusterGrpc.ClusterStub, StreamObserver<T>> question) {
+            String address, BiConsumer<ClusterGrpc.ClusterStub, StreamObserver<T>> invocation) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         HostPort router = HostPort.of(address);
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(router.host(), router.port())
@@ -68,7 +68,7 @@ public final class RouterClient {
                 .disableRetry();
         ssl.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
         ManagedChannel channel = builder.build();
-        question.accept(
+        invocation.accept(
                 ClusterGrpc.newStub(channel).withDeadlineAfter(TIMEOUT_MS, TimeUnit.MILLISECONDS),
                 new StreamObserver<T>() {
                     @Override
@@ -85,7 +85,7 @@ public final class RouterClient {
                     @Override
                     public void onCompleted() {
                         // Without effect if there was an answer.
-                        answer.completeExceptionally(new IllegalStateException(address + " gave no answer"));
+                        answer.completeExceptionally(new IllegalStateException(address + " sent no response"));
                         channel.shutdownNow();
                     }
                 });

@@ -27,37 +27,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out routers that are not who their id says: each router remembers the incarnations of the others, so one that comes
- * back with an empty disk is told that it was somebody before. It forgot its votes and what it acknowledged, so it must not
- * count for a majority again. Asked before the start if the disk is empty, and afterwards until every other one was met, as
- * all may be starting at the same time.
+ * Detects a router that has lost its data but kept its id.
  *
- * <p>An empty disk has nothing to lose, so before the start one voice of the cluster is enough, and so it is until this
- * router and those that it has met are a majority, which may have acknowledged something. After that it takes a majority of the others,
- * or the leader that it follows. A router of another cluster is never believed.
+ * <p>Each router remembers the incarnations of the others and rejects one that returns with an empty disk. Such a
+ * router has forgotten its votes and acknowledgements, so it must not count towards a majority again. The check runs
+ * before startup if the disk is empty. It repeats afterwards until every other router has been verified, because all
+ * routers may start at the same time.
+ *
+ * <p>An empty disk has nothing to lose, so one rejection stops the router at first. Once this router and those it knows
+ * form a majority, they may have acknowledged entries. From then on, only a majority of the others or the current
+ * leader can stop it. Routers of another cluster are ignored.
  */
 public final class RouterIdentityVerifier {
     private static final Logger LOGGER = LoggerFactory.getLogger(RouterIdentityVerifier.class);
 
     /** A second each. */
-    private static final int FORGOTTEN_LOOKS = 10;
+    private static final int REMOVED_POLLS = 10;
 
     private final ServerConfig config;
     private final DataDirectory data;
-    private final RouterClient calls;
-    private final Set<String> met = ConcurrentHashMap.newKeySet();
+    private final RouterClient client;
+    private final Set<String> verified = ConcurrentHashMap.newKeySet();
     private final IdentityRejectionQuorum votes = new IdentityRejectionQuorum();
     /** Where others listen that have a cluster without this router. */
-    private final Set<String> strangeTo = ConcurrentHashMap.newKeySet();
+    private final Set<String> notMemberAt = ConcurrentHashMap.newKeySet();
     /** How many looks in a row found this router forgotten. */
-    private final AtomicInteger forgotten = new AtomicInteger();
+    private final AtomicInteger removedPolls = new AtomicInteger();
     /** What was logged about an address last: said once, not each second. */
-    private final Map<String, String> told = new ConcurrentHashMap<>();
+    private final Map<String, String> lastLogged = new ConcurrentHashMap<>();
 
-    public RouterIdentityVerifier(ServerConfig config, DataDirectory data, RouterClient calls) {
+    public RouterIdentityVerifier(ServerConfig config, DataDirectory data, RouterClient client) {
         this.config = config;
         this.data = data;
-        this.calls = calls;
+        this.client = client;
     }
 
     /**
@@ -65,10 +67,10 @@ public final class RouterIdentityVerifier {
      *
      * @throws StartRefusedException if one of them knows better
      */
-    public void requireWelcome() {
+    public void verifyBeforeFirstStart() {
         List<CompletableFuture<IntroduceResponse>> answers = config.routers().stream()
                 .filter(router -> !router.id().equals(config.routerId()))
-                .map(router -> calls.introduce(router.client().toString(), self(config, data.owner())))
+                .map(router -> client.introduce(router.client().toString(), self(config, data.owner())))
                 .toList();
         for (CompletableFuture<IntroduceResponse> answer : answers) {
             IntroduceResponse response =
@@ -93,25 +95,25 @@ public final class RouterIdentityVerifier {
      * @param status knows the members of today
      * @param refused told if this router must not go on
      */
-    public void meetOthers(Supplier<RouterStatus> status, Consumer<StartRefusedException> refused) {
+    public void verifyWithOthers(Supplier<RouterStatus> status, Consumer<StartRefusedException> refused) {
         RouterStatus now = status.get();
-        if (!isForgotten(now)) {
-            forgotten.set(0);
-        } else if (forgotten.incrementAndGet() >= FORGOTTEN_LOOKS) {
-            refused.accept(
-                    new StartRefusedException(
-                            "the cluster has no router " + config.routerId() + " any more",
-                            "to use its machine again: a new id and an empty data directory, --join, then: peerlink cluster add"));
+        if (!isRemoved(now)) {
+            removedPolls.set(0);
+        } else if (removedPolls.incrementAndGet() >= REMOVED_POLLS) {
+            refused.accept(new StartRefusedException(
+                    "router " + config.routerId() + " is no longer a member of the cluster",
+                    "to reuse this machine, start it with a new id, an empty data directory and --join, then:"
+                            + " peerlink cluster add"));
             return;
         }
         Set<String> others = others(now);
         for (String address : others) {
-            if (!hasMet(address, now)) {
-                calls.introduce(address, self(config, data.owner())).whenComplete((response, unreachable) -> {
+            if (!isVerified(address, now)) {
+                client.introduce(address, self(config, data.owner())).whenComplete((response, unreachable) -> {
                     if (response != null) {
-                        hear(address, response, now, others.size()).ifPresent(refused);
+                        onResponse(address, response, now, others.size()).ifPresent(refused);
                     } else if (isNameUnknown(unreachable)) {
-                        tellOnce(address, "this machine does not know that name");
+                        logOnce(address, "cannot resolve the host name");
                     }
                 });
             }
@@ -144,7 +146,7 @@ public final class RouterIdentityVerifier {
 
     /** Fails if another router than this member answers at its address. */
     private CompletableFuture<IntroduceResponse> ask(Member member) {
-        return calls.introduce(member.clientAddress(), self(config, data.owner()))
+        return client.introduce(member.clientAddress(), self(config, data.owner()))
                 .thenApply(response -> {
                     RouterIdentity other = response.getSelf();
                     if (!other.getClusterId().equals(config.clusterId())
@@ -157,7 +159,7 @@ public final class RouterIdentityVerifier {
 
     private static long clock(Member member, IntroduceResponse response) {
         if (response.getClockMs() == 0) {
-            throw new IllegalStateException(member.id() + " is of a version that does not tell the time");
+            throw new IllegalStateException(member.id() + " runs a version that does not report its clock");
         }
         return response.getClockMs();
     }
@@ -166,7 +168,7 @@ public final class RouterIdentityVerifier {
      * Whether this router was removed: by its own log it is or was a member, which one that waits to be added is not, even if it
      * has a part of the log.
      */
-    private boolean isForgotten(RouterStatus now) {
+    private boolean isRemoved(RouterStatus now) {
         return now.members().stream().anyMatch(member -> member.id().equals(config.routerId()))
                 && now.leaderId().isEmpty()
                 && isUnknownToOthers();
@@ -183,9 +185,9 @@ public final class RouterIdentityVerifier {
     }
 
     /** An address may have passed on to a successor: unless that one is known, nobody would notice when it loses its disk, too. */
-    boolean hasMet(String address, RouterStatus now) {
-        return met.contains(address)
-                && !strangeTo.contains(address)
+    boolean isVerified(String address, RouterStatus now) {
+        return verified.contains(address)
+                && !notMemberAt.contains(address)
                 && now.members().stream()
                         .filter(member -> member.clientAddress().equals(address))
                         .allMatch(member -> data.incarnationOf(member.id()).isPresent());
@@ -198,48 +200,49 @@ public final class RouterIdentityVerifier {
      * @param others how many other routers there are
      * @return why this router must not go on, if enough others say so
      */
-    Optional<StartRefusedException> hear(String address, IntroduceResponse response, RouterStatus now, int others) {
+    Optional<StartRefusedException> onResponse(
+            String address, IntroduceResponse response, RouterStatus now, int others) {
         if (!isOfThisCluster(response)) {
             votes.withdraw(address);
             return Optional.empty();
         }
         if (response.getHasEntries() && !response.getMember()) {
-            strangeTo.add(address);
+            notMemberAt.add(address);
         } else {
-            strangeTo.remove(address);
+            notMemberAt.remove(address);
         }
         RouterIdentity other = response.getSelf();
-        tellIfElsewhere(other);
+        logRaftPortMismatch(other);
         Optional<StartRefusedException> refusal = refusal(data.owner(), response);
         if (refusal.isPresent()) {
             boolean leader = now.leaderId().filter(other.getRouterId()::equals).isPresent()
                     && now.leaderAddress().filter(address::equals).isPresent();
-            tellOnce(
+            logOnce(
                     address,
-                    other.getRouterId() + " refuses this router: "
+                    other.getRouterId() + " rejects this router: "
                             + refusal.get().getMessage());
-            return votes.refused(address, refusal.get(), others, leader || !isAcquainted());
+            return votes.refused(address, refusal.get(), others, leader || !knowsMajority());
         }
         votes.withdraw(address);
         if (!data.meet(other.getRouterId(), other.getIncarnation())) {
-            tellOnce(address, other.getRouterId() + " came back without its data and must not take part");
+            logOnce(address, other.getRouterId() + " restarted without its data and must not participate");
         } else if (response.getKnownIncarnation().equals(data.owner().incarnation())) {
-            met.add(address);
+            verified.add(address);
         }
         return Optional.empty();
     }
 
     /** Where routers listen for each other, the file says: with a wrong port there, one of the two would lead in vain. */
-    private void tellIfElsewhere(RouterIdentity other) {
+    private void logRaftPortMismatch(RouterIdentity other) {
         config.routers().stream()
                 .filter(router -> router.id().equals(other.getRouterId())
                         && !other.getRaftAddress().isEmpty())
                 .filter(router -> router.raft().port()
                         != HostPort.of(other.getRaftAddress()).port())
-                .forEach(router -> tellOnce(
+                .forEach(router -> logOnce(
                         other.getRaftAddress(),
-                        "here " + other.getRouterId() + " listens for routers, not at " + router.raft()
-                                + " as this router's file says"));
+                        other.getRouterId() + " listens for routers at this address, not at " + router.raft()
+                                + " as configured on this router"));
     }
 
     /**
@@ -248,11 +251,11 @@ public final class RouterIdentityVerifier {
      */
     public boolean isUnknownToOthers() {
         return IdentityRejectionQuorum.isMajority(
-                strangeTo.size(), config.routers().size() - 1);
+                notMemberAt.size(), config.routers().size() - 1);
     }
 
     /** Whether this router and those that it met, now or in an earlier run, are a majority. */
-    private boolean isAcquainted() {
+    private boolean knowsMajority() {
         List<RouterAddress> others = config.routers().stream()
                 .filter(router -> !router.id().equals(config.routerId()))
                 .toList();
@@ -266,11 +269,12 @@ public final class RouterIdentityVerifier {
         RouterIdentity other = response.getSelf();
         boolean ours = other.getClusterId().equals(config.clusterId());
         if (!ours) {
-            tellOnce(
+            logOnce(
                     other.getClientAddress(),
-                    other.getRouterId() + " belongs to cluster " + other.getClusterId() + ", this router to "
+                    other.getRouterId() + " belongs to cluster " + other.getClusterId()
+                            + ", but this router belongs to "
                             + config.clusterId()
-                            + "; it is not listened to: correct cluster-id or the list of routers");
+                            + "; ignoring it: correct cluster-id or the list of routers");
         }
         return ours;
     }
@@ -284,8 +288,8 @@ public final class RouterIdentityVerifier {
         return cause != null;
     }
 
-    private void tellOnce(String address, String what) {
-        if (!what.equals(told.put(address, what))) {
+    private void logOnce(String address, String what) {
+        if (!what.equals(lastLogged.put(address, what))) {
             LOGGER.error("at {}: {}", address, what);
         }
     }
@@ -297,15 +301,16 @@ public final class RouterIdentityVerifier {
         if (!known.isEmpty() && !known.equals(owner.incarnation())) {
             return Optional.of(new StartRefusedException(
                     "the cluster knows router " + owner.routerId()
-                            + " with other data than lies here; without them it must not vote",
-                    "give it a new id in its file, start it with --join, then: peerlink cluster replace "
+                            + " with a different data directory; without its original data it must not vote",
+                    "set a new router-id in its configuration, start it with --join, then: peerlink cluster replace "
                             + owner.routerId() + " NEW_ID --client HOST:PORT --raft HOST:PORT"));
         }
         boolean otherJoined = new Owner("", "", "", other.getOrigin()).joined();
         if (!owner.joined() && !otherJoined && !other.getOrigin().equals(owner.origin())) {
             return Optional.of(new StartRefusedException(
-                    other.getRouterId() + " began with " + other.getOrigin() + ", this router with " + owner.origin(),
-                    "restore all from the same backup, or one and let the others join it"));
+                    other.getRouterId() + " was initialized with " + other.getOrigin() + ", this router with "
+                            + owner.origin(),
+                    "restore all routers from the same backup, or restore one and let the others join it"));
         }
         return Optional.empty();
     }

@@ -41,7 +41,7 @@ public final class ConfigLoader {
     private static final String BUILT_IN = "built-in defaults";
     private static final String PREFIX = "PEERLINK_";
     /** Said where the library, which goes down by recursion and has no limit of its own, came to the end of the stack. */
-    static final String TOO_DEEP = ": has too many objects or lists in one another";
+    static final String TOO_DEEP = ": objects or lists are nested too deeply";
 
     /** Variables of the start scripts, the log and the command line, which a router may have in its environment. */
     private static final Set<String> OTHERS = Set.of(
@@ -209,7 +209,7 @@ public final class ConfigLoader {
         }
         // The library takes a directory, or a device without content, for a file that sets nothing.
         if (!Files.isRegularFile(file)) {
-            throw new com.typesafe.config.ConfigException.Generic(file + ": is no file");
+            throw new com.typesafe.config.ConfigException.Generic(file + ": is not a file");
         }
         return ConfigFile.parse(file);
     }
@@ -247,7 +247,7 @@ public final class ConfigLoader {
             String text = environment.get(known.getKey());
             if (text != null && isService(known.getKey(), text)) {
                 LOGGER.warn(
-                        "environment variable {} is of a Kubernetes service with that name, and says nothing here",
+                        "ignoring environment variable {}: Kubernetes sets it for a service of that name",
                         known.getKey());
             } else if (text != null) {
                 String key = known.getValue();
@@ -291,7 +291,7 @@ public final class ConfigLoader {
                     || isService(name, String.valueOf(environment.get(name)))) {
                 continue;
             }
-            String fault = "environment variable " + name + ": no key is named so"
+            String fault = "environment variable " + name + ": no such configuration key"
                     + nearest(name, variables.keySet())
                             .map(known -> "; did you mean " + known + "?")
                             .orElse("");

@@ -67,7 +67,7 @@ final class ConfigReader {
         List<RouterAddress> routers = routers();
         if (!routers.isEmpty()
                 && routers.stream().noneMatch(router -> router.id().equals(routerId))) {
-            problem("router-id", "\"" + routerId + "\" is not among routers");
+            problem("router-id", "\"" + routerId + "\" is not listed in routers");
         }
         ServerConfig read = new ServerConfig(
                 routerId,
@@ -91,13 +91,13 @@ final class ConfigReader {
         if (problems.isEmpty() && read.tls().isEmpty() && !read.insecure() && read.listensBeyondLoopback()) {
             problem(
                     "insecure",
-                    "is false, there is no TLS, and this router would listen beyond loopback, on "
+                    "is false and TLS is not configured, but this router would listen beyond loopback, on "
                             + Stream.of(read.self().client(), read.self().raft())
                                     .map(read::bindHost)
                                     .distinct()
                                     .collect(Collectors.joining(" and "))
-                            + ": set peerlink.tls (\"peerlink tls init\" makes certificates), or"
-                            + " insecure = true on a network that you trust");
+                            + ": set peerlink.tls (\"peerlink tls init\" creates certificates), or set insecure ="
+                            + " true on a trusted network");
         }
         return read;
     }
@@ -220,7 +220,7 @@ final class ConfigReader {
                         id, hostPort(where, router.getString("client")), hostPort(where, router.getString("raft")));
                 for (String key : router.root().keySet()) {
                     if (!ROUTER_KEYS.contains(key)) {
-                        problems.add(where + "unknown key " + key + "; a router has " + ROUTER_KEYS);
+                        problems.add(where + "unknown key " + key + "; the valid keys of a router are " + ROUTER_KEYS);
                     }
                 }
                 for (String unique :
@@ -257,7 +257,7 @@ final class ConfigReader {
         for (Path part = directory.toAbsolutePath(); part != null; part = part.getParent()) {
             if (Files.exists(part)) {
                 if (!Files.isDirectory(part)) {
-                    problem(key, "\"" + directory + "\" can be no directory: " + part + " is a file");
+                    problem(key, "\"" + directory + "\" cannot be a directory: " + part + " is a file");
                 }
                 break;
             }
@@ -276,7 +276,7 @@ final class ConfigReader {
     private HostPort hostPort(String where, String text) {
         return HostPort.parse(text).orElseGet(() -> {
             problems.add(where + "\"" + text + "\" is not host:port with a port from 1 to 65535"
-                    + (text.indexOf('_') < 0 ? "" : "; a host name has no underscore"));
+                    + (text.indexOf('_') < 0 ? "" : "; a host name cannot contain an underscore"));
             return new HostPort("", 1);
         });
     }
@@ -298,7 +298,7 @@ final class ConfigReader {
     }
 
     private Duration duration(String key, Duration min, Duration max) {
-        return within(Range.ofTimes(min, max), key, this::time, "a time (10s)");
+        return within(Range.ofTimes(min, max), key, this::time, "a duration (10s)");
     }
 
     /** HOCON takes a number alone for milliseconds; who writes one mostly means seconds. */
@@ -319,7 +319,7 @@ final class ConfigReader {
     }
 
     private String text(String key, String otherwise) {
-        return value(key, config::getString, otherwise, "a text");
+        return value(key, config::getString, otherwise, "a string");
     }
 
     private List<? extends Config> entries(String key) {
@@ -341,7 +341,7 @@ final class ConfigReader {
             // It knows the key without its first part, as the tree under peerlink has it.
             String fault =
                     String.valueOf(e.getMessage()).replaceFirst("(?<!\\.)\\b" + Pattern.quote(key), "peerlink." + key);
-            problems.add(fault + "; needed is " + form + defaultOf(key));
+            problems.add(fault + "; expected " + form + defaultOf(key));
             // Later checks would see the substitute, and the key may have no value at all.
             lost.add("peerlink." + key);
             return otherwise;

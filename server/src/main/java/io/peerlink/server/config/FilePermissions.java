@@ -11,7 +11,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Who could have written a file that says who has power here, or read a secret. Stateless. */
+/** Checks the owner and permissions of files that grant access or contain secrets. Stateless. */
 public final class FilePermissions {
     private static final long ROOT = 0;
     /** This process, where the kernel shows it (Linux). */
@@ -37,11 +37,11 @@ public final class FilePermissions {
         if (!key.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return Optional.empty();
         }
-        Set<PosixFilePermission> rights = Files.getPosixFilePermissions(key);
-        return Collections.disjoint(rights, EVERYBODY)
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(key);
+        return Collections.disjoint(permissions, EVERYBODY)
                 ? Optional.empty()
-                : Optional.of("can be read or written by everybody (" + PosixFilePermissions.toString(rights)
-                        + "): chmod o-rw");
+                : Optional.of("is world-readable or world-writable (" + PosixFilePermissions.toString(permissions)
+                        + "); run chmod o-rw");
     }
 
     /** Number of this process's user. JDK 17's {@link UnixSystem} takes one without an entry in passwd, as containers have, for 0. */
@@ -59,13 +59,14 @@ public final class FilePermissions {
      * @param owner number of the file's owner
      * @param self number of this process's user
      */
-    static Optional<String> fault(Set<PosixFilePermission> rights, long owner, long self) {
-        if (!Collections.disjoint(rights, WRITING)) {
-            return Optional.of("others may write it (" + PosixFilePermissions.toString(rights) + "): chmod go-w");
+    static Optional<String> fault(Set<PosixFilePermission> permissions, long owner, long self) {
+        if (!Collections.disjoint(permissions, WRITING)) {
+            return Optional.of("the file is writable by group or others (" + PosixFilePermissions.toString(permissions)
+                    + "); run chmod go-w");
         }
         return owner == ROOT || owner == self
                 ? Optional.empty()
-                : Optional.of("it belongs to user " + owner + "; only root and the router's own user (" + self
-                        + ") may own it: chown");
+                : Optional.of("the file is owned by user " + owner + "; only root and the router's own user (" + self
+                        + ") may own it; run chown");
     }
 }

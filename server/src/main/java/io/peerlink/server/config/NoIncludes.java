@@ -13,7 +13,7 @@ import java.net.URL;
 /** For a file that is read again when it changes: what it would include may change without it. */
 final class NoIncludes implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     private static ConfigException refusal(Object what) {
-        return new ConfigException.Generic("this file may not include others: " + what);
+        return new ConfigException.Generic("includes are not allowed in this file: " + what);
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class OperatorList {
                 String why = String.valueOf(e.getMessage());
                 if (!why.equals(complaint)) {
                     complaint = why;
-                    LOGGER.error("{}; operators stay as they were: {}", why, names());
+                    LOGGER.error("{}; keeping the previous operators: {}", why, names());
                 }
             }
         });
@@ -88,7 +88,7 @@ public final class OperatorList {
         }
         operators = reader.operators();
         taken = text.content();
-        LOGGER.info("operators, with those in {}: {}", file, names());
+        LOGGER.info("loaded {}; the operators are now {}", file, names());
     }
 
     private List<String> names() {

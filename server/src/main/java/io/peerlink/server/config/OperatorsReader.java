@@ -41,7 +41,7 @@ final class OperatorsReader {
      */
     static UserText text(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > FILE_BYTES_MAX) {
-            throw new IOException(file + ": is no file of at most 1 MiB that can be read");
+            throw new IOException(file + ": must be a readable file of at most 1 MiB");
         }
         Optional<String> fault = FilePermissions.fault(file);
         if (fault.isPresent()) {
@@ -58,7 +58,7 @@ final class OperatorsReader {
                     .resolve();
             for (String key : content.root().keySet()) {
                 if (!key.equals(LIST)) {
-                    problems.add(file + ": unknown key " + key + "; this file has operators and nothing else");
+                    problems.add(file + ": unknown key " + key + "; the only valid key in this file is operators");
                 }
             }
             if (content.hasPath(LIST)) {
@@ -93,7 +93,7 @@ final class OperatorsReader {
             problems.add(place + "name \"" + read.name() + "\" is given twice");
         }
         if (operators.stream().anyMatch(known -> known.publicKey().equals(read.publicKey()))) {
-            problems.add(place + "\"" + read.name() + "\" has the key of another operator");
+            problems.add(place + "\"" + read.name() + "\" has the same key as another operator");
         }
         operators.add(read);
     }
@@ -102,19 +102,19 @@ final class OperatorsReader {
         String name = entry.getString("name");
         if (!ServerConfig.ID.matcher(name).matches() || ServerConfig.NOT_OPERATORS.contains(name)) {
             problems.add(place + "name \"" + name + "\" must match " + ServerConfig.ID.pattern()
-                    + ", and not be one of " + ServerConfig.NOT_OPERATORS);
+                    + " and must not be one of " + ServerConfig.NOT_OPERATORS);
         }
         ByteString key = ByteString.EMPTY;
         try {
             key = ByteString.copyFrom(Base64.getDecoder().decode(entry.getString("key")));
             KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(key.toByteArray()));
         } catch (IllegalArgumentException | GeneralSecurityException e) {
-            problems.add(place + "the key of \"" + name + "\" is no Ed25519 public key in Base64; \"peerlink operator"
-                    + " init\" makes one and prints what to put here");
+            problems.add(place + "the key of \"" + name + "\" is not a Base64 Ed25519 public key; \"peerlink operator"
+                    + " init\" generates a key and prints the entry to add");
         }
         for (String unknown : entry.root().keySet()) {
             if (!KEYS.contains(unknown)) {
-                problems.add(place + "unknown key " + unknown + "; an operator has " + KEYS);
+                problems.add(place + "unknown key " + unknown + "; the valid keys of an operator are " + KEYS);
             }
         }
         return new Operator(name, key);

@@ -166,7 +166,7 @@ public final class InboxPump {
             more = pump();
         } catch (RuntimeException e) {
             close();
-            LOGGER.warn("inbox of {} cannot be pumped: {}", subscription.peer(), e.toString());
+            LOGGER.warn("failed to push the inbox of {}: {}", subscription.peer(), e.toString());
             sink.fail(e);
             return;
         }

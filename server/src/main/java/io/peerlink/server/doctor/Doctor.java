@@ -74,8 +74,9 @@ public final class Doctor {
             add(
                     Level.WARN,
                     "memory",
-                    "raft.waiting-bytes lets " + waiting / 1_000_000 + " MB and more wait in that heap",
-                    "at most a quarter of it: configure less, or a larger heap (PEERLINK_JAVA_OPTS=-Xmx...)");
+                    "raft.waiting-bytes allows " + waiting / 1_000_000
+                            + " MB of queued commands, over a quarter of the heap",
+                    "lower raft.waiting-bytes, or increase the heap (PEERLINK_JAVA_OPTS=-Xmx...)");
         }
     }
 
@@ -83,9 +84,13 @@ public final class Doctor {
         int routers = config.routers().size();
         String detail = routers + " routers, this one is " + config.routerId();
         if (routers % 2 == 0) {
-            add(Level.WARN, "cluster", detail, "an even number survives no more failures than one router less");
+            add(
+                    Level.WARN,
+                    "cluster",
+                    detail,
+                    "use an odd number of routers; one fewer tolerates the same number of failures");
         } else if (routers == 1) {
-            add(Level.WARN, "cluster", detail, "a single router survives no failure; three survive one");
+            add(Level.WARN, "cluster", detail, "a single router tolerates no failures; three routers tolerate one");
         } else {
             findings.add(Finding.ok("cluster", detail));
         }
@@ -99,7 +104,7 @@ public final class Doctor {
                     Level.FAIL,
                     "data",
                     "cannot read " + config.dataDir() + ": " + e.getMessage(),
-                    "check its owner and mode");
+                    "check its owner and permissions");
             return false;
         }
     }
@@ -128,7 +133,7 @@ public final class Doctor {
                         Level.FAIL,
                         what,
                         address + ": " + e.getMessage(),
-                        "stop what listens there, or configure another port");
+                        "stop the process that uses the port, or configure another port");
             }
         }
     }
@@ -138,23 +143,27 @@ public final class Doctor {
             findings.add(Finding.ok(
                     "tls",
                     RouterTls.of(config)
-                            .map(tls -> "certificates and keys fit; the first ends on " + tls.validUntil())
+                            .map(tls -> "certificates and keys match; the earliest expiry is " + tls.validUntil())
                             .orElse(config.listensBeyondLoopback() ? "none: insecure = true" : "none: loopback only")));
         } catch (IOException e) {
-            add(Level.FAIL, "tls", String.valueOf(e.getMessage()), "peerlink tls issue makes new ones");
+            add(Level.FAIL, "tls", String.valueOf(e.getMessage()), "create new certificates with peerlink tls issue");
         }
     }
 
     private void operators() {
         OperatorList.fault(config)
                 .ifPresentOrElse(
-                        fault -> add(Level.WARN, "operators", fault, "a router that starts now has none of that file"),
+                        fault -> add(
+                                Level.WARN,
+                                "operators",
+                                fault,
+                                "fix the file; a router started now would load no operators from it"),
                         () -> findings.add(Finding.ok(
                                 "operators",
                                 config.access()
                                         .operatorsFile()
-                                        .map(file -> file + " can be taken")
-                                        .orElse("no file of them"))));
+                                        .map(file -> file + " is valid")
+                                        .orElse("access.operators-file is not set"))));
     }
 
     private void disk() {
@@ -165,17 +174,25 @@ public final class Doctor {
                 return;
             }
             long free = Files.getFileStore(directory).getUsableSpace();
-            String detail = free / 1_000_000 + " MB free, the floor is " + config.diskFreeMin() / 1_000_000 + " MB";
+            String detail = free / 1_000_000 + " MB free, disk-free-min is " + config.diskFreeMin() / 1_000_000 + " MB";
             if (free < config.diskFreeMin()) {
-                add(Level.FAIL, "disk space", detail, "make room: new messages are refused below the floor");
+                add(
+                        Level.FAIL,
+                        "disk space",
+                        detail,
+                        "free up disk space: the router rejects new messages below disk-free-min");
             } else if (free < 4 * config.diskFreeMin()) {
-                add(Level.WARN, "disk space", detail, "make room soon");
+                add(Level.WARN, "disk space", detail, "free up disk space soon");
             } else {
                 findings.add(Finding.ok("disk space", detail));
             }
             sync(directory);
         } catch (IOException e) {
-            add(Level.FAIL, "disk", "cannot write in " + directory + ": " + e.getMessage(), "check its owner and mode");
+            add(
+                    Level.FAIL,
+                    "disk",
+                    "cannot write to " + directory + ": " + e.getMessage(),
+                    "check its owner and permissions");
         }
     }
 
@@ -196,14 +213,14 @@ public final class Doctor {
         double median = millis[SYNC_PROBES / 2];
         String detail = String.format(
                 Locale.ROOT,
-                "4 KiB to disk in %.2f ms (median), %.2f ms (worst of %d)",
+                "4 KiB fsync takes %.2f ms (median), %.2f ms (worst of %d)",
                 median,
                 millis[SYNC_PROBES - 1],
                 SYNC_PROBES);
         if (median > SYNC_TOO_SLOW_MS) {
-            add(Level.FAIL, "disk sync", detail, "every message waits for this; use a local SSD");
+            add(Level.FAIL, "disk sync", detail, "every message waits for an fsync; use a local SSD");
         } else if (median > SYNC_SLOW_MS) {
-            add(Level.WARN, "disk sync", detail, "every message waits for this; use a local SSD");
+            add(Level.WARN, "disk sync", detail, "every message waits for an fsync; use a local SSD");
         } else {
             findings.add(Finding.ok("disk sync", detail));
         }
@@ -218,29 +235,27 @@ public final class Doctor {
             } else if (verdict instanceof AuditCheck.Verdict.Whole whole) {
                 findings.add(Finding.ok(
                         "audit log",
-                        "each of " + whole.lines() + " lines in " + whole.files()
-                                + " files follows the one before it"));
+                        "hash chain is intact: " + whole.lines() + " lines in " + whole.files() + " files"));
             } else if (verdict instanceof AuditCheck.Verdict.CutOff cutOff) {
                 add(
                         Level.WARN,
                         "audit log",
-                        "behind " + cutOff.lines() + " lines that follow each other, " + cutOff.file()
-                                + " ends in one that is cut off",
-                        "a crash or a full disk does that; the router notes it in front of its next line");
+                        cutOff.file() + " ends in a truncated line after " + cutOff.lines() + " intact lines",
+                        "a crash or a full disk causes this; the router records the truncation before its next entry");
             } else {
                 AuditCheck.Verdict.Broken broken = (AuditCheck.Verdict.Broken) verdict;
                 add(
                         Level.FAIL,
                         "audit log",
                         broken.file() + ": " + broken.why(),
-                        "somebody changed it: compare all of its files with a copy");
+                        "the audit log was modified; compare all of its files with a copy");
             }
         } catch (IOException e) {
             add(
                     Level.FAIL,
                     "audit log",
                     "cannot be read in " + directory + ": " + e.getMessage(),
-                    "check its owner and mode");
+                    "check its owner and permissions");
         }
     }
 
@@ -251,18 +266,18 @@ public final class Doctor {
                     "identity",
                     data.isFresh()
                             ? "no data yet"
-                            : "the data is " + config.routerId() + "'s of " + config.clusterId()));
+                            : "the data belongs to router " + config.routerId() + " of cluster " + config.clusterId()));
         } catch (StartRefusedException e) {
             add(Level.FAIL, "identity", String.valueOf(e.getMessage()), e.hint());
         } catch (UncheckedIOException e) {
-            add(Level.FAIL, "identity", String.valueOf(e.getMessage()), "check its owner and mode");
+            add(Level.FAIL, "identity", String.valueOf(e.getMessage()), "check its owner and permissions");
             return;
         }
         StoredData stored = StoredData.of(config);
         if (!stored.exists()) {
             findings.add(Finding.ok("log", "no data yet"));
         } else if (running) {
-            add(Level.WARN, "log", "not looked at: the router is running", "stop it first");
+            add(Level.WARN, "log", "not checked: the router is running", "stop the router first");
         } else {
             stored(stored);
         }
@@ -271,9 +286,10 @@ public final class Doctor {
     private void stored(StoredData stored) {
         try {
             stored.interruptedInstall()
-                    .ifPresent(found -> add(Level.WARN, "checkpoints", found, "the next start does it by itself"));
-            report("log", "every entry is whole", stored.logDamage());
-            report("checkpoints", stored.checkpointCount() + ", all whole", stored.checkpointDamage());
+                    .ifPresent(found -> add(
+                            Level.WARN, "checkpoints", found, "the router recovers automatically at the next start"));
+            report("log", "all entries are intact", stored.logDamage());
+            report("checkpoints", stored.checkpointCount() + ", all intact", stored.checkpointDamage());
         } catch (DamagedDataException e) {
             report("checkpoints", "", List.of(String.valueOf(e.getMessage())));
         }

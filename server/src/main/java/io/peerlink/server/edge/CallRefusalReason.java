@@ -1,6 +1,6 @@
 package io.peerlink.server.edge;
 
-/** Which limit of HTTP/2 refused a call; its connection stays. */
+/** The HTTP/2 limit that rejected a call. The connection stays open. */
 public enum CallRefusalReason {
     /** Its connection had as many calls as it may. */
     TOO_MANY,

@@ -1,6 +1,6 @@
 package io.peerlink.server.edge;
 
-/** Which limit closed a connection. */
+/** The limit that closed a connection. The names are metric label values. */
 public enum ConnectionCloseReason {
     /** Its address has as many connections as it may. */
     TOO_MANY,

@@ -79,7 +79,10 @@ public final class FormatRaiser {
                 .sorted()
                 .toList();
         if (!pending.isEmpty() && !pending.equals(format.pendingRouters())) {
-            LOGGER.info("log format {} waits for routers that are old or unreachable: {}", Formats.NEWEST, pending);
+            LOGGER.info(
+                    "cannot enable log format {} yet; these routers are outdated or unreachable: {}",
+                    Formats.NEWEST,
+                    pending);
         }
         if (leading && format.polled(membership, pending)) {
             batcher.submit(CommandBatcher.ROUTER, RAISE, new RaiseOutcome());

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class DataDirectory {
     /** What to do with data whose state is not the others'. */
     public static final String REPLACE =
-            "move the data directory away, keep it for the bug report, and replace this router:"
+            "move the data directory aside, keep it for the bug report, and replace this router:"
                     + " peerlink cluster help replace";
 
     private static final String ORIGIN_NEW = "new";
@@ -91,7 +91,7 @@ public final class DataDirectory {
         if (Files.exists(restoring(directory))) {
             throw new StartRefusedException(
                     "the restore into " + directory + " did not finish",
-                    "run it again, or delete the directory: peerlink cluster help restore");
+                    "run the restore again, or delete the directory: peerlink cluster help restore");
         }
         PropertiesFile own = new PropertiesFile(directory.resolve(OWN_FILE));
         PropertiesFile others = new PropertiesFile(directory.resolve(OTHERS_FILE));
@@ -112,8 +112,8 @@ public final class DataDirectory {
         }
         if (join && !owner.joined()) {
             throw new StartRefusedException(
-                    directory + " was not begun with --join",
-                    "a member starts without it; one that never was a member needs an empty directory");
+                    directory + " was not initialized with --join",
+                    "start an existing member without --join; a new member needs an empty data directory");
         }
         String diverged = values.get(DIVERGED);
         if (diverged != null) {
@@ -121,8 +121,9 @@ public final class DataDirectory {
         }
         if (!log && values.containsKey(USED)) {
             throw new StartRefusedException(
-                    "the log of " + routerId + " is gone from " + directory,
-                    "if its disk is not merely unmounted, let it rejoin under a new id: peerlink cluster help replace");
+                    "the log of " + routerId + " is missing from " + directory,
+                    "check that the disk is mounted; if the data is lost, rejoin under a new id: peerlink cluster"
+                            + " help replace");
         }
         // Until there is a log, a second attempt must ask the others like the first.
         return new DataDirectory(own, others, owner, !log);

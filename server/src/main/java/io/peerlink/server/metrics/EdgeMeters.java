@@ -45,23 +45,27 @@ public final class EdgeMeters implements EdgeObserver {
         this.turnedAway = byReason(
                 ConnectionCloseReason.class,
                 "peerlink.connections.refused",
-                "Connections closed: their address had too_many, or too_many_unattached, or made them too_fast; unattached for longest; unattached_too_fast; control_frames;"
-                        + " half_requests; handshake_timeout; idle or of age; by gRPC, for resets, pings, header_pieces, or with the HTTP/2 errors enhance_your_calm and protocol_error");
+                "Connections closed by a limit. Per-address limits: too_many, too_many_unattached, too_fast. Router"
+                        + " limits: unattached, unattached_too_fast, control_frames, half_requests,"
+                        + " handshake_timeout, idle, age. gRPC limits: resets, pings, header_pieces. HTTP/2 errors:"
+                        + " enhance_your_calm, protocol_error");
         this.callsRefused = byReason(
                 CallRefusalReason.class,
                 "peerlink.calls.refused",
-                "Calls refused by HTTP/2: their connection had too_many; headers_too_large");
+                "Calls rejected by an HTTP/2 limit: too_many (concurrent calls on one connection) or"
+                        + " headers_too_large");
         this.attachesLimited = byReason(
                 AttachLimit.class,
                 "peerlink.attaches.limited",
-                "Attaches refused (RATE_LIMITED): their address brought too many new names or wrong keys (registrations), or the"
-                        + " peer opened too many sessions");
+                "Attaches rejected with RATE_LIMITED: registrations (too many new names or wrong keys from one"
+                        + " address) or sessions (one peer opened too many)");
         this.deliveries = Counter.builder("peerlink.deliveries")
                 .description("Messages and receipts pushed to sessions")
                 .register(registry);
         this.delivery = Timer.builder("peerlink.delivery")
                 .description(
-                        "From a message's time stamp to its push, to sessions that had subscribed before it was sent")
+                        "Time from a message's timestamp until its push, for sessions that subscribed before it was"
+                                + " sent")
                 .serviceLevelObjectives(LatencyBuckets.ALL)
                 .register(registry);
     }
@@ -81,7 +85,7 @@ public final class EdgeMeters implements EdgeObserver {
 
     private Counter outcomes(String code) {
         return Counter.builder(OUTCOMES)
-                .description("Requests by what became of them: SENT, DONE, UNKNOWN, or the code of the refusal")
+                .description("Requests by outcome: SENT, DONE, UNKNOWN or the error code")
                 .tag(CODE, code)
                 .register(registry);
     }
@@ -123,7 +127,7 @@ public final class EdgeMeters implements EdgeObserver {
 
     private void ended(String code) {
         Counter.builder("peerlink.streams.ended")
-                .description("Clients' streams ended by this router: the code of the refusal, or ATTACH_TIMEOUT")
+                .description("Client streams closed by this router, by error code or ATTACH_TIMEOUT")
                 .tag(CODE, code)
                 .register(registry)
                 .increment();
@@ -147,7 +151,7 @@ public final class EdgeMeters implements EdgeObserver {
     @Override
     public void operatorCalled(boolean admitted) {
         Counter.builder("peerlink.operator.calls")
-                .description("Calls that only operators may make: admitted, or refused (OPERATOR_NEEDED)")
+                .description("Operator-only calls by result: admitted, or refused (OPERATOR_NEEDED)")
                 .tag("result", admitted ? "admitted" : "refused")
                 .register(registry)
                 .increment();

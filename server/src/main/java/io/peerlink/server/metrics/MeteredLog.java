@@ -24,21 +24,22 @@ final class MeteredLog implements CommandLog {
     MeteredLog(MeterRegistry registry, CommandLog log) {
         this.log = log;
         this.commit = Timer.builder("peerlink.commit")
-                .description("From the append of an entry to its being on a majority of disks and applied here")
+                .description(
+                        "Time from appending an entry until a majority has stored it and this router has applied it")
                 .serviceLevelObjectives(LatencyBuckets.ALL)
                 .publishPercentiles(P99)
                 .register(registry);
         this.commands = DistributionSummary.builder("peerlink.batch.commands")
-                .description("Commands in an entry")
+                .description("Commands per log entry")
                 .serviceLevelObjectives(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000)
                 .register(registry);
         this.bytes = DistributionSummary.builder("peerlink.batch")
-                .description("Size of an entry")
+                .description("Size of a log entry")
                 .baseUnit("bytes")
                 .serviceLevelObjectives(256, 1_024, 4_096, 16_384, 65_536, 262_144, 1_048_576)
                 .register(registry);
         this.lost = Counter.builder("peerlink.entries.unknown")
-                .description("Entries of which this router cannot tell what becomes of them")
+                .description("Appended entries whose outcome is unknown to this router")
                 .register(registry);
     }
 

@@ -28,14 +28,14 @@ final class ProcessMeters implements AutoCloseable {
         new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         Gauge.builder("peerlink.resident.bytes", ProcessMeters::residentBytes)
-                .description("Memory of the process; 0 where /proc is missing")
+                .description("Resident memory of the process; 0 if /proc is not available")
                 .register(registry);
         File disk = dataDirectory.toFile();
         Gauge.builder("peerlink.disk.free.bytes", disk::getUsableSpace)
-                .description("Room on the disk of data-dir")
+                .description("Free space on the file system of data-dir")
                 .register(registry);
         Gauge.builder("peerlink.disk.total.bytes", disk::getTotalSpace)
-                .description("Size of the disk of data-dir")
+                .description("Total size of the file system of data-dir")
                 .register(registry);
     }
 

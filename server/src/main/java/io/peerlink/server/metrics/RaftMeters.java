@@ -31,23 +31,32 @@ final class RaftMeters {
     private void registerStatus() {
         for (Role role : Role.values()) {
             Gauge.builder("peerlink.raft.role", raft, node -> node.status().role() == role ? 1 : 0)
-                    .description("1 for the role that this router has")
+                    .description("1 for this router's current Raft role, otherwise 0")
                     .tag("role", role.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
         gauge("peerlink.raft.term", "Raft term", RouterStatus::term);
-        gauge("peerlink.raft.commit.index", "Last entry known to be committed, here", RouterStatus::commitIndex);
-        gauge("peerlink.raft.applied.index", "Last entry that is in the tables", RouterStatus::appliedIndex);
-        gauge("peerlink.raft.lag.entries", "Committed entries that are not applied here", RouterStatus::lag);
+        gauge(
+                "peerlink.raft.commit.index",
+                "Index of the last entry that this router knows to be committed",
+                RouterStatus::commitIndex);
+        gauge(
+                "peerlink.raft.applied.index",
+                "Index of the last entry applied to the state machine",
+                RouterStatus::appliedIndex);
+        gauge("peerlink.raft.lag.entries", "Committed entries that this router has not applied yet", RouterStatus::lag);
         gauge(
                 "peerlink.raft.members",
-                "Routers of the cluster",
+                "Number of routers in the cluster",
                 now -> now.members().size());
         gauge(
                 "peerlink.raft.led",
-                "1 while a leader is known that, as far as this router can tell, has a majority",
+                "1 if this router knows a leader that appears to have a majority",
                 now -> now.isLed() ? 1 : 0);
-        gauge("peerlink.checkpoint.index", "Last entry in the newest checkpoint", RouterStatus::checkpointIndex);
+        gauge(
+                "peerlink.checkpoint.index",
+                "Index of the last entry in the latest checkpoint",
+                RouterStatus::checkpointIndex);
     }
 
     private void gauge(String name, String description, ToDoubleFunction<RouterStatus> value) {
@@ -57,14 +66,11 @@ final class RaftMeters {
     }
 
     private void registerWork(RaftCounts counts) {
-        counter(
-                "peerlink.leader.changes",
-                "Changes of the leader that this router heard of",
-                RaftCounts::leaderChanges);
+        counter("peerlink.leader.changes", "Leader changes seen by this router", RaftCounts::leaderChanges);
         counter("peerlink.applied.commands", "Commands applied", RaftCounts::commands);
         FunctionTimer.builder(
                         "peerlink.apply", counts, RaftCounts::entries, RaftCounts::applyNanos, TimeUnit.NANOSECONDS)
-                .description("What applying entries takes")
+                .description("Time spent applying entries")
                 .register(registry);
         FunctionTimer.builder(
                         "peerlink.checkpoint",
@@ -72,7 +78,7 @@ final class RaftMeters {
                         RaftCounts::checkpoints,
                         RaftCounts::checkpointNanos,
                         TimeUnit.NANOSECONDS)
-                .description("For how long applying stands still for checkpoints")
+                .description("Time for which checkpoints pause the apply thread")
                 .register(registry);
     }
 

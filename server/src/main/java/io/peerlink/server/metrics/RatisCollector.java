@@ -45,12 +45,14 @@ final class RatisCollector implements MultiCollector {
             byName.computeIfAbsent(name(measure), name -> new TreeMap<>()).put(labels, measure.reading());
         }
         List<MetricSnapshot> snapshots = new ArrayList<>();
-        byName.forEach((name, readings) -> snapshots.add(snapshot(name, "Ratis' own", readings)));
+        byName.forEach((name, readings) -> snapshots.add(snapshot(name, "Metric reported by Apache Ratis", readings)));
         Map<Labels, RatisMetric.Reading> none = Map.of(Labels.EMPTY, new RatisMetric.Count(0));
         snapshots.add(snapshot(
-                "peerlink_elections", "Elections that this router stood in", byName.getOrDefault(ELECTIONS, none)));
+                "peerlink_elections",
+                "Elections in which this router was a candidate",
+                byName.getOrDefault(ELECTIONS, none)));
         if (byName.containsKey(SYNC)) {
-            snapshots.add(snapshot("peerlink_fsync_seconds", "What syncs of the log take", byName.get(SYNC)));
+            snapshots.add(snapshot("peerlink_fsync_seconds", "Duration of Raft log fsync calls", byName.get(SYNC)));
         }
         return new MetricSnapshots(snapshots);
     }

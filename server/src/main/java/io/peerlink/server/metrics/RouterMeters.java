@@ -62,35 +62,35 @@ public final class RouterMeters implements AutoCloseable {
         CommandBatcher batcher = sources.batcher();
         gauge(
                 "peerlink.sessions",
-                "Sessions attached here",
+                "Sessions attached to this router",
                 () -> sources.sessions().size());
         gauge(
                 "peerlink.stalled.sessions",
-                "Sessions that do not take what is pushed",
+                "Sessions whose client is not reading pushed messages",
                 () -> sources.dispatcher().stalledPumps());
         gauge(
                 "peerlink.waiting.commands",
-                "Commands that wait for an entry",
+                "Commands queued for a log entry",
                 () -> batcher.load().commands());
         gauge(
                 "peerlink.unsettled.bytes",
-                "Of commands without an outcome",
+                "Size of the commands that have no outcome yet",
                 () -> batcher.load().unsettledBytes());
         gauge(
                 "peerlink.entries.in.flight",
-                "Entries of this leader that are not applied yet",
-                () -> batcher.load().entriesUnderWay());
+                "Entries that this leader has appended but not yet applied",
+                () -> batcher.load().entriesInFlight());
         gauge(
                 "peerlink.ready",
-                "1 while the router is fit to play its part",
+                "1 if the router passes all readiness checks",
                 () -> sources.readiness().look().ready() ? 1 : 0);
         Gauge.builder("peerlink.clock.ahead", sources.clock(), clock -> clock.aheadMs() / 1_000.0)
-                .description("Of this router's clock to what most routers have; negative if it is behind")
+                .description("Offset of this router's clock from the majority's; negative if it is behind")
                 .baseUnit("seconds")
                 .strongReference(true)
                 .register(registry);
         FunctionCounter.builder("peerlink.operators.file.refused", sources.operators(), OperatorList::refused)
-                .description("Looks, one each second, at an access.operators-file that could not be taken")
+                .description("Polls of access.operators-file (one per second) that rejected the file")
                 .register(registry);
         sources.tls().ifPresent(tls -> {
             certificate("client", tls.clients());
@@ -104,7 +104,7 @@ public final class RouterMeters implements AutoCloseable {
                         credentials,
                         shown -> Duration.between(Instant.now(), shown.validUntil())
                                 .toSeconds())
-                .description("Until the certificate in use on this port ends; negative once it has")
+                .description("Time until the certificate on this port expires; negative after expiry")
                 .baseUnit("seconds")
                 .tag("port", port)
                 .strongReference(true)

@@ -19,21 +19,23 @@ final class StoreMeters {
 
     static void register(MeterRegistry registry, RaftNode raft, BacklogWatch backlog) {
         StoreMeters meters = new StoreMeters(registry, raft);
-        meters.gauge("peerlink.rocksdb.table.bytes", "In table files", StoreUsage::tableBytes);
-        meters.gauge("peerlink.rocksdb.memtable.bytes", "In memory, not in table files yet", StoreUsage::memtableBytes);
-        meters.gauge("peerlink.rocksdb.reader.bytes", "Indexes and filters in memory", StoreUsage::readerBytes);
-        meters.gauge("peerlink.rocksdb.rows", "Rows, an estimate", StoreUsage::rows);
+        meters.gauge("peerlink.rocksdb.table.bytes", "Size of the live RocksDB table files", StoreUsage::tableBytes);
+        meters.gauge("peerlink.rocksdb.memtable.bytes", "Size of the RocksDB memtables", StoreUsage::memtableBytes);
+        meters.gauge(
+                "peerlink.rocksdb.reader.bytes", "Memory used by RocksDB indexes and filters", StoreUsage::readerBytes);
+        meters.gauge("peerlink.rocksdb.rows", "Estimated number of rows", StoreUsage::rows);
         meters.gauge(
                 "peerlink.rocksdb.pending.compaction.bytes",
-                "What compaction has to rewrite, an estimate",
+                "Estimated bytes that compaction has to rewrite",
                 StoreUsage::pendingCompactionBytes);
-        meters.gauge("peerlink.rocksdb.running.compactions", "Going on now", StoreUsage::runningCompactions);
+        meters.gauge("peerlink.rocksdb.running.compactions", "Compactions in progress", StoreUsage::runningCompactions);
         meters.backlog(
                 backlog,
                 "peerlink.backlog.entries",
-                "Messages and receipts in all inboxes that are not confirmed",
+                "Unconfirmed messages and receipts in all inboxes",
                 Backlog::entries);
-        meters.backlog(backlog, "peerlink.backlog.peers", "Peers for whom these wait", Backlog::peers);
+        meters.backlog(
+                backlog, "peerlink.backlog.peers", "Peers with unconfirmed messages or receipts", Backlog::peers);
     }
 
     private void gauge(String name, String description, ToDoubleFunction<StoreUsage> value) {

@@ -18,12 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /metrics}, {@code /healthz} and {@code /readyz} over plain HTTP, for whoever can reach the port: nothing here changes
- * anything or tells names of peers. It is the JDK's own server, which costs no memory to speak of.
+ * Serves {@code /metrics}, {@code /healthz} and {@code /readyz} over plain HTTP.
  *
- * <p>Bounds: {@value #CONNECTIONS_MAX} connections, as many daemon threads (there are none while nobody asks), {@value
- * #WAITING_MAX} waiting calls (more are cut off), {@value #REQUEST_SECONDS_MAX} s for a request to arrive and {@value
- * #ANSWER_SECONDS_MAX} s for its answer to be read.
+ * <p>There is no authentication: the endpoints are read-only and reveal no peer names. It uses the JDK's HTTP server,
+ * which needs very little memory.
+ *
+ * <p>Limits: {@value #CONNECTIONS_MAX} connections and as many daemon threads (none while idle), {@value #WAITING_MAX}
+ * queued requests (further ones are dropped), {@value #REQUEST_SECONDS_MAX} s to receive a request, and {@value
+ * #ANSWER_SECONDS_MAX} s for the client to read the response.
  */
 public final class MonitoringServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MonitoringServer.class);
@@ -67,7 +69,8 @@ public final class MonitoringServer implements AutoCloseable {
     public MonitoringServer(String routerId, InetSocketAddress address) throws IOException {
         Page later = () -> refusal(
                 HttpURLConnection.HTTP_UNAVAILABLE,
-                new Refusal("STARTING", "the router starts, and reads its log, or it ends", "ask again later"));
+                new Refusal(
+                        "STARTING", "the router is starting (replaying its log) or shutting down", "try again later"));
         this.starting = Map.of(
                 "/healthz",
                 () -> Content.json(HttpURLConnection.HTTP_OK, GSON.toJson(new Alive(routerId, true))),
@@ -92,7 +95,7 @@ public final class MonitoringServer implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext("/", this::answer);
         server.start();
-        LOGGER.info("serves /metrics, /healthz and /readyz on {}", server.getAddress());
+        LOGGER.info("serving /metrics, /healthz and /readyz on {}", server.getAddress());
     }
 
     /**
@@ -126,10 +129,10 @@ public final class MonitoringServer implements AutoCloseable {
             try {
                 content = content(exchange);
             } catch (RuntimeException e) {
-                LOGGER.warn("{} cannot be served", exchange.getRequestURI().getPath(), e);
+                LOGGER.warn("failed to serve {}", exchange.getRequestURI().getPath(), e);
                 content = refusal(
                         HttpURLConnection.HTTP_INTERNAL_ERROR,
-                        new Refusal("INTERNAL", "the router failed", "its log tells more"));
+                        new Refusal("INTERNAL", "internal error in the router", "see the router's log"));
             }
             send(exchange, content);
         }
@@ -140,14 +143,14 @@ public final class MonitoringServer implements AutoCloseable {
         if (page == null) {
             return refusal(
                     HttpURLConnection.HTTP_NOT_FOUND,
-                    new Refusal("NOT_FOUND", "nothing is served there", "try /metrics, /healthz or /readyz"));
+                    new Refusal("NOT_FOUND", "no such path", "try /metrics, /healthz or /readyz"));
         }
         String method = exchange.getRequestMethod();
         if (!method.equals("GET") && !method.equals("HEAD")) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
             return refusal(
                     HttpURLConnection.HTTP_BAD_METHOD,
-                    new Refusal("BAD_METHOD", "this is for reading only", "use GET"));
+                    new Refusal("BAD_METHOD", "this endpoint is read-only", "use GET"));
         }
         return page.show();
     }

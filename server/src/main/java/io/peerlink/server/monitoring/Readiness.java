@@ -70,7 +70,7 @@ public final class Readiness {
     }
 
     private static Check leader(RouterStatus now) {
-        String known = now.leaderId().map(leader -> leader + " leads").orElse("no leader is known");
+        String known = now.leaderId().map(leader -> leader + " is the leader").orElse("no leader is known");
         return new Check("leader", now.isLed(), known + " in term " + now.term());
     }
 
@@ -80,16 +80,19 @@ public final class Readiness {
         }
         if (now.appliedIndex() < 0) {
             // Ratis: a candidate with commits does not count the vote of an empty log, which may be a wiped one.
-            return new Check(CAUGHT_UP, false, "nothing of the log is here yet; without it the vote does not count");
+            return new Check(
+                    CAUGHT_UP,
+                    false,
+                    "no log entries received yet; this router's vote does not count until it has some");
         }
         return new Check(
                 CAUGHT_UP,
                 now.lag() <= LAG_MAX,
-                now.lag() + " committed entries are not applied here; at most " + LAG_MAX + " may be");
+                now.lag() + " committed entries are not applied yet (limit " + LAG_MAX + ")");
     }
 
     private Check disk() {
         boolean low = freeSpace.isLow();
-        return new Check("disk", !low, low ? "less than disk-free-min is free" : "there is room");
+        return new Check("disk", !low, low ? "free space is below disk-free-min" : "enough free space");
     }
 }

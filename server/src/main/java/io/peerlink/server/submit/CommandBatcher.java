@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * Gathers the commands of all sessions into log entries.
  *
  * <p>How it works: one thread appends entries. An entry leaves at once if none is on its way to a majority. While some are,
- * commands pile up until they fill {@value #COMPANY_BYTES} bytes or all that was on its way has arrived; only so many
+ * commands pile up until they fill {@value #PIPELINE_BYTES_MIN} bytes or all entries in flight are applied; only
+ * so many
  * entries may be under way at once (the window). So an idle router sends a batch of one without waiting for company, a busy
  * one sends large batches side by side: Nagle's rule (RFC 896), over the dispatch window of Oxia's Batcher. Small entries side by
  * side would be no faster, as what an entry costs is the processor, not the way. Where many sources bring a request each, an entry
@@ -49,7 +50,7 @@ public final class CommandBatcher implements AutoCloseable {
     /** What a waiting command costs beside its bytes. */
     private static final int COMMAND_OVERHEAD_BYTES = 200;
     /** So many waiting bytes are worth an entry of their own beside others that are under way. */
-    static final int COMPANY_BYTES = 64 * 1024;
+    static final int PIPELINE_BYTES_MIN = 64 * 1024;
     /** How many readers are looked at when an entry has its outcome; the next ones at the next. */
     private static final int READERS_PER_ENTRY = 64;
 
@@ -65,12 +66,12 @@ public final class CommandBatcher implements AutoCloseable {
 
     private final FairQueue queue;
     private final ArrayDeque<Reader> readers = new ArrayDeque<>();
-    private final GroupCommitPolicy company = new GroupCommitPolicy();
-    private final AdaptiveLinger pace = new AdaptiveLinger();
+    private final GroupCommitPolicy groupCommit = new GroupCommitPolicy();
+    private final AdaptiveLinger linger = new AdaptiveLinger();
     /** How many sources must have requests before the submit thread goes on; 0: it does not wait for that. */
     private int awaited;
 
-    private int underWay;
+    private int inFlight;
     private boolean closed;
 
     /** A command with its listener. */
@@ -81,10 +82,10 @@ public final class CommandBatcher implements AutoCloseable {
      *
      * @param commands that wait for an entry and may be taken
      * @param unsettledBytes of all commands without an outcome, waiting or under way
-     * @param entriesUnderWay in the log, not applied yet
+     * @param entriesInFlight in the log, not applied yet
      * @param readers sources that are not read from because they have no room
      */
-    public record Load(int commands, long unsettledBytes, int entriesUnderWay, int readers) {}
+    public record Load(int commands, long unsettledBytes, int entriesInFlight, int readers) {}
 
     /** Reads on when its source has room. */
     private record Reader(String source, Runnable task) {}
@@ -127,7 +128,7 @@ public final class CommandBatcher implements AutoCloseable {
                     int bytes = submission.command().getSerializedSize() + COMMAND_OVERHEAD_BYTES;
                     queue.add(new Pending(source, submission, bytes, i < together.size() - 1));
                 }
-                if (isDue() && isCompany()) {
+                if (isDue() && hasEnoughSenders()) {
                     changed.signal();
                 }
                 return;
@@ -135,7 +136,7 @@ public final class CommandBatcher implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        together.forEach(each -> each.listener().onUnknown("the router is going down", Optional.empty()));
+        together.forEach(each -> each.listener().onUnknown("the router is shutting down", Optional.empty()));
     }
 
     /**
@@ -177,7 +178,7 @@ public final class CommandBatcher implements AutoCloseable {
     public Load load() {
         lock.lock();
         try {
-            return new Load(queue.waiting(), queue.unsettledBytes(), underWay, readers.size());
+            return new Load(queue.waiting(), queue.unsettledBytes(), inFlight, readers.size());
         } finally {
             lock.unlock();
         }
@@ -189,10 +190,10 @@ public final class CommandBatcher implements AutoCloseable {
                 append(nextBatch());
             }
         } catch (InterruptedException e) {
-            LOGGER.debug("submit thread ends");
+            LOGGER.debug("submit thread is exiting");
         } catch (RuntimeException | Error e) {
             // Without this thread commands would pile up and nobody would be told.
-            FatalFault.LOG_CLOSED.halt("the log takes no entries", e);
+            FatalFault.LOG_CLOSED.halt("the Raft log no longer accepts entries", e);
         }
     }
 
@@ -222,7 +223,7 @@ public final class CommandBatcher implements AutoCloseable {
             while (!isDue()) {
                 changed.await();
             }
-            if (underWay == 0) {
+            if (inFlight == 0) {
                 awaitMore();
             }
             return takeBatch();
@@ -233,56 +234,56 @@ public final class CommandBatcher implements AutoCloseable {
 
     /** Many who ask one thing at a time wait for each other, others for the pace. */
     private void awaitMore() throws InterruptedException {
-        if (company.wanted() > 0) {
-            await(company.wanted(), company.waitNanos());
+        if (groupCommit.targetSenders() > 0) {
+            await(groupCommit.targetSenders(), groupCommit.waitNanos());
             return;
         }
-        long wait = pace.waitNanos(System.nanoTime());
+        long wait = linger.waitNanos(System.nanoTime());
         if (wait > 0) {
             int before = queue.waiting();
             await(Integer.MAX_VALUE, wait);
-            pace.waited(queue.waiting() - before);
+            linger.onWaited(queue.waiting() - before);
         }
     }
 
     private void await(int sources, long nanos) throws InterruptedException {
         awaited = sources;
         long left = nanos;
-        while (!isCompany() && left > 0) {
+        while (!hasEnoughSenders() && left > 0) {
             left = changed.awaitNanos(left);
         }
         awaited = 0;
     }
 
-    private boolean isCompany() {
+    private boolean hasEnoughSenders() {
         return queue.askers() >= awaited || isWorthAnEntry();
     }
 
     private boolean isDue() {
-        return queue.waiting() > 0 && (underWay == 0 || (underWay < settings.batchesInFlight() && isWorthAnEntry()));
+        return queue.waiting() > 0 && (inFlight == 0 || (inFlight < settings.batchesInFlight() && isWorthAnEntry()));
     }
 
     private boolean isWorthAnEntry() {
-        return queue.waitingBytes() >= Math.min(COMPANY_BYTES, settings.batchBytes())
+        return queue.waitingBytes() >= Math.min(PIPELINE_BYTES_MIN, settings.batchBytes())
                 || queue.waiting() >= settings.batchCommands();
     }
 
     private List<Pending> takeBatch() {
-        underWay++;
-        pace.left(System.nanoTime());
+        inFlight++;
+        linger.onSubmitted(System.nanoTime());
         int askers = queue.askers();
         List<Pending> batch = queue.take(settings.batchBytes(), settings.batchCommands());
-        company.left(askers - queue.askers());
+        groupCommit.onSubmitted(askers - queue.askers());
         return batch;
     }
 
     private void arrived(List<Pending> entry, long nanos) {
         lock.lock();
         try {
-            underWay--;
+            inFlight--;
             queue.arrived(entry);
-            company.arrived(nanos);
-            pace.arrived(nanos);
+            groupCommit.onApplied(nanos);
+            linger.onApplied(nanos);
             if (isDue()) {
                 changed.signal();
             }
@@ -300,7 +301,7 @@ public final class CommandBatcher implements AutoCloseable {
             try {
                 replies.execute(() -> settle(told, result));
             } catch (RejectedExecutionException e) {
-                LOGGER.debug("closed before the outcomes of {} commands came", pending.size());
+                LOGGER.debug("closed with {} commands still awaiting an outcome", pending.size());
             }
             result.done().thenRun(() -> arrived(pending, System.nanoTime() - left));
         });
@@ -331,7 +332,7 @@ public final class CommandBatcher implements AutoCloseable {
             try {
                 executor.execute(() -> tell(pending, result, those));
             } catch (RejectedExecutionException e) {
-                LOGGER.debug("a connection ended before {} outcomes came", those.size());
+                LOGGER.debug("a connection closed with {} outcomes pending", those.size());
             }
         });
         free(pending);
@@ -342,7 +343,7 @@ public final class CommandBatcher implements AutoCloseable {
             try {
                 tell(pending.get(place).submission().listener(), result, place);
             } catch (RuntimeException e) {
-                LOGGER.error("an outcome could not be handed on", e);
+                LOGGER.error("failed to deliver an outcome to its listener", e);
             }
         }
     }
@@ -392,7 +393,7 @@ public final class CommandBatcher implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        replies.execute(() -> settle(rest, new AppendResult.Unknown("the router is going down", Optional.empty())));
+        replies.execute(() -> settle(rest, new AppendResult.Unknown("the router is shutting down", Optional.empty())));
         // After what is queued: entries that completed before are still told.
         replies.shutdown();
     }

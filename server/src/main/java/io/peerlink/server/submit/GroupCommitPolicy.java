@@ -3,11 +3,12 @@ package io.peerlink.server.submit;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many sources an entry waits for. Many that each wait for an outcome before their next request come back one by one when an
- * entry has arrived. Were the first of them to leave alone, the others would wait for it; so the next entry holds as many as the
- * last two did on average, and they travel in two halves that take turns. Figures: docs/performance-notes.md. Those that send as they please
- * wait little: while an entry is under way, about as many come as came during the last one. (Simulated with 15 to 60 of them in an
- * entry: a tenth more in the mean.)
+ * Chooses how many senders a batch waits for.
+ *
+ * <p>Senders that wait for each outcome return one by one after an entry commits. If the first of them were submitted
+ * alone, the others would wait for its entry. The next batch therefore waits for the average sender count of the last
+ * two, and the senders settle into two alternating halves. Senders that do not wait for outcomes lose little, because
+ * about as many arrive during each commit as during the previous one.
  *
  * <p>Not thread-safe: guarded by the batcher's lock.
  */
@@ -19,27 +20,27 @@ final class GroupCommitPolicy {
 
     private int last;
     private int beforeLast;
-    private long wayNanos;
+    private long commitLatencyNanos;
 
     /** An entry with requests of so many has left. */
-    void left(int sources) {
+    void onSubmitted(int sources) {
         beforeLast = last;
         last = sources;
     }
 
     /** One has arrived, after so long. */
-    void arrived(long nanos) {
-        wayNanos = nanos;
+    void onApplied(long nanos) {
+        commitLatencyNanos = nanos;
     }
 
     /** How many the next one should hold; 0: it need not wait. */
-    int wanted() {
+    int targetSenders() {
         int average = (last + beforeLast) / 2;
         return average < SOURCES_MIN ? 0 : average;
     }
 
     /** How long it may wait for them: as long as the last one took. */
     long waitNanos() {
-        return Math.min(wayNanos, WAIT_NANOS_MAX);
+        return Math.min(commitLatencyNanos, WAIT_NANOS_MAX);
     }
 }

@@ -50,7 +50,7 @@ public final class CertificateCheck {
             try {
                 Credentials.requirePair(key.get(), chain.get(0));
             } catch (GeneralSecurityException e) {
-                tell(section + "key", files.key(), "is not the key of the certificate in " + files.certificate());
+                tell(section + "key", files.key(), "does not match the certificate in " + files.certificate());
             }
         }
         if (!chain.isEmpty()) {
@@ -72,7 +72,7 @@ public final class CertificateCheck {
             }
             return found;
         } catch (IOException | GeneralSecurityException e) {
-            tell(key, file, "holds no certificate that can be read");
+            tell(key, file, "contains no readable certificate");
             return List.of();
         }
     }
@@ -84,14 +84,14 @@ public final class CertificateCheck {
             tell(
                     key,
                     file,
-                    "ended at " + certificate.getNotAfter().toInstant() + " (" + certificate.getSubjectX500Principal()
+                    "expired at " + certificate.getNotAfter().toInstant() + " (" + certificate.getSubjectX500Principal()
                             + ")");
         } catch (CertificateNotYetValidException e) {
             tell(
                     key,
                     file,
-                    "begins at " + certificate.getNotBefore().toInstant() + " (" + certificate.getSubjectX500Principal()
-                            + ")");
+                    "is not valid until " + certificate.getNotBefore().toInstant() + " ("
+                            + certificate.getSubjectX500Principal() + ")");
         }
     }
 
@@ -103,7 +103,7 @@ public final class CertificateCheck {
             FilePermissions.exposure(file).ifPresent(fault -> tell(key, file, fault));
             return Optional.of(Credentials.key(Credentials.text(file), file));
         } catch (IOException | GeneralSecurityException e) {
-            tell(key, file, "holds no PKCS#8 key, RSA or EC");
+            tell(key, file, "contains no PKCS#8 RSA or EC key");
             return Optional.empty();
         }
     }

@@ -82,7 +82,8 @@ public final class Credentials {
         if (now.isAfter(validUntil.minus(SOON)) && now.isAfter(warned.plus(WARN_EACH))) {
             warned = now;
             LOGGER.warn(
-                    "the certificate in {} ends at {}: renew it (peerlink tls issue --replace); it is taken without a restart",
+                    "the certificate in {} expires at {}: renew it (peerlink tls issue --replace); the router reloads"
+                            + " it without a restart",
                     files.certificate(),
                     validUntil);
         }
@@ -101,7 +102,7 @@ public final class Credentials {
             String why = describe(files, e);
             if (!why.equals(complaint)) {
                 complaint = why;
-                LOGGER.error("{}; the certificate from before stays in use", why);
+                LOGGER.error("{}; keeping the previous certificate", why);
             }
         }
     }
@@ -137,13 +138,13 @@ public final class Credentials {
         identity.updateIdentityCredentials(chain, key);
         trust.updateTrustCredentials(authorities);
         validUntil = chain[0].getNotAfter().toInstant();
-        LOGGER.info("uses the certificate in {}, valid until {}", files.certificate(), validUntil);
+        LOGGER.info("using the certificate in {}, valid until {}", files.certificate(), validUntil);
     }
 
     static X509Certificate[] certificates(String pem, Path file) throws CertificateException {
         X509Certificate[] found = CertificateUtils.getX509Certificates(stream(pem));
         if (found.length == 0) {
-            throw new CertificateException(file + " holds no certificate");
+            throw new CertificateException(file + " contains no certificate");
         }
         return found;
     }
@@ -152,7 +153,7 @@ public final class Credentials {
         try {
             return CertificateUtils.getPrivateKey(stream(pem));
         } catch (IllegalArgumentException | InvalidKeySpecException e) {
-            throw new InvalidKeySpecException(file + " holds no PKCS#8 key, RSA or EC", e);
+            throw new InvalidKeySpecException(file + " contains no PKCS#8 RSA or EC key", e);
         }
     }
 
@@ -169,7 +170,7 @@ public final class Credentials {
         signature.initVerify(certificate.getPublicKey());
         signature.update(PROBE);
         if (!signature.verify(signed)) {
-            throw new CertificateException("the key is not the certificate's");
+            throw new CertificateException("the key does not match the certificate");
         }
     }
 

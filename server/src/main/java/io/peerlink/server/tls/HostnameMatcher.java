@@ -12,8 +12,10 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
 /**
- * Whether a certificate is for the host where a router is called: who calls it there believes no other. As Java's clients and the routers
- * themselves judge it: an asterisk stands for a part of the first label, and the subject's common name counts if there is no other.
+ * Checks that a certificate is valid for the host name under which clients reach a router.
+ *
+ * <p>Follows the rules of Java clients and of the routers themselves: a wildcard matches within the first label, and
+ * the subject's common name counts only if the certificate has no DNS name.
  */
 final class HostnameMatcher {
     /** Kinds of subject alternative names (RFC 5280). */
@@ -30,8 +32,9 @@ final class HostnameMatcher {
         boolean onlyCommon = names.stream().noneMatch(name -> name.get(0).equals(DNS_NAME));
         return named || (onlyCommon && covers(DNS_NAME, commonName(certificate), host))
                 ? Optional.empty()
-                : Optional.of("does not name " + host
-                        + ", where this router is called: peerlink tls issue --replace DIR HOST," + host + " adds it");
+                : Optional.of("is not valid for " + host
+                        + ", this router's configured host; to add it, run peerlink tls issue --replace DIR HOST,"
+                        + host);
     }
 
     private static Collection<List<?>> names(X509Certificate certificate) {
@@ -58,7 +61,7 @@ final class HostnameMatcher {
 
     private static boolean covers(Object kind, String name, String host) {
         if (host.indexOf(':') >= 0 || host.matches("[0-9.]+")) {
-            return kind.equals(IP_ADDRESS) && name.equals(written(host));
+            return kind.equals(IP_ADDRESS) && name.equals(canonicalAddress(host));
         }
         int label = Math.max(0, name.indexOf('.'));
         String pattern = Pattern.quote(name.substring(0, label)).replace("*", "\\E[^.]*\\Q")
@@ -70,7 +73,7 @@ final class HostnameMatcher {
     }
 
     /** An address as Java writes that of a certificate: no group of zeros is left out. */
-    private static String written(String address) {
+    private static String canonicalAddress(String address) {
         try {
             return InetAddress.getByName(address).getHostAddress();
         } catch (UnknownHostException e) {

@@ -45,7 +45,7 @@ public final class TlsContexts {
                     .protocols(protocols)
                     .build();
         } catch (SSLException e) {
-            throw new IllegalStateException("this Java cannot speak " + protocols, e);
+            throw new IllegalStateException("this JVM does not support " + protocols, e);
         }
     }
 }

@@ -47,7 +47,7 @@ final class ReplicaAgreementTest {
             agreement.onCompared(new StateCompared(7, THEIRS, Optional.of(OWN)));
             agreement.onCompared(new StateCompared(8, THEIRS, Optional.of(OWN)));
             await().until(() -> !told.isEmpty());
-            assertThat(told).containsExactly("after entry 8 the state here is not that of any majority");
+            assertThat(told).containsExactly("after entry 8 this router's state does not match any majority");
         }
     }
 }

@@ -84,17 +84,17 @@ final class AuditLogTest {
         List<String> changed = new ArrayList<>(lines);
         changed.set(1, lines.get(1).replace("bob", "eve"));
         Files.write(file, changed);
-        assertThat(verdict()).isEqualTo(new Verdict.Broken(file, "line 3 does not follow the one before it"));
+        assertThat(verdict()).isEqualTo(new Verdict.Broken(file, "line 3 does not follow the previous line"));
 
         Files.write(file, List.of(lines.get(0), lines.get(2)));
-        assertThat(verdict()).isEqualTo(new Verdict.Broken(file, "line 2 does not follow the one before it"));
+        assertThat(verdict()).isEqualTo(new Verdict.Broken(file, "line 2 does not follow the previous line"));
 
         Files.write(file, lines.subList(1, 3));
         assertThat(verdict())
-                .isEqualTo(new Verdict.Broken(file, "line 1 is not the first: what was before it is missing"));
+                .isEqualTo(new Verdict.Broken(file, "line 1 is not the first entry: earlier entries are missing"));
 
         Files.write(file, List.of(lines.get(0), "no entry", lines.get(1)));
-        assertThat(verdict()).isEqualTo(new Verdict.Broken(file, "line 2 is not an entry"));
+        assertThat(verdict()).isEqualTo(new Verdict.Broken(file, "line 2 is not a valid entry"));
     }
 
     @Test
@@ -218,8 +218,7 @@ final class AuditLogTest {
         Files.writeString(second, lines.get(0).replace("ann", "eve") + "\n");
         assertThat(verdict()).isEqualTo(new Verdict.Broken(third, "line 1 does not follow the end of audit.log.2"));
         Files.writeString(second, lines.get(0));
-        assertThat(verdict())
-                .isEqualTo(new Verdict.Broken(second, "ends in a line that is cut off, although it was set aside"));
+        assertThat(verdict()).isEqualTo(new Verdict.Broken(second, "is a rotated file but ends in a truncated line"));
     }
 
     @Test

@@ -25,7 +25,7 @@ final class RouterIdentityVerifierTest {
     private Path directory;
 
     private DataDirectory data;
-    private RouterIdentityVerifier introductions;
+    private RouterIdentityVerifier identityVerifier;
 
     @BeforeEach
     void open() throws Exception {
@@ -45,87 +45,90 @@ final class RouterIdentityVerifierTest {
         ServerConfig config = ConfigLoader.load(Optional.of(file), Map.of());
         data = DataDirectory.open(config.dataDir(), "acme", "n1", false);
         data.claim();
-        introductions = new RouterIdentityVerifier(config, data, new RouterClient(Optional.empty()));
+        identityVerifier = new RouterIdentityVerifier(config, data, new RouterClient(Optional.empty()));
     }
 
     @Test
     void oneStaleRouterDoesNotStopAHealthyOne() {
         meetBoth();
-        assertThat(hear("n2", "acme", "another")).isEmpty();
-        assertThat(hear("n2", "acme", "another")).as("said twice is one voice").isEmpty();
+        assertThat(onResponse("n2", "acme", "another")).isEmpty();
+        assertThat(onResponse("n2", "acme", "another"))
+                .as("said twice is one voice")
+                .isEmpty();
     }
 
     @Test
     void aMajorityOfTheOthersStopsIt() {
         meetBoth();
-        assertThat(hear("n2", "acme", "another")).isEmpty();
-        assertThat(hear("n3", "acme", "another")).isPresent();
+        assertThat(onResponse("n2", "acme", "another")).isEmpty();
+        assertThat(onResponse("n3", "acme", "another")).isPresent();
     }
 
     @Test
     void aVoiceThatWasTakenBackDoesNotCount() {
         meetBoth();
-        assertThat(hear("n2", "acme", "another")).isEmpty();
-        assertThat(hear("n2", "acme", data.owner().incarnation())).isEmpty();
-        assertThat(hear("n3", "acme", "another")).isEmpty();
+        assertThat(onResponse("n2", "acme", "another")).isEmpty();
+        assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
+        assertThat(onResponse("n3", "acme", "another")).isEmpty();
     }
 
     @Test
     void theLeaderThatItFollowsStopsIt() {
         meetBoth();
-        assertThat(introductions.hear("127.0.0.1:2", response("n2", "acme", "another"), status("n2"), OTHERS))
+        assertThat(identityVerifier.onResponse("127.0.0.1:2", response("n2", "acme", "another"), status("n2"), OTHERS))
                 .isPresent();
     }
 
     @Test
     void anotherClusterIsNeverBelieved() {
-        assertThat(hear("n2", "other", "another")).isEmpty();
-        assertThat(hear("n3", "other", "another")).isEmpty();
-        assertThat(introductions.hear("127.0.0.1:2", response("n2", "other", "another"), status("n2"), OTHERS))
+        assertThat(onResponse("n2", "other", "another")).isEmpty();
+        assertThat(onResponse("n3", "other", "another")).isEmpty();
+        assertThat(identityVerifier.onResponse("127.0.0.1:2", response("n2", "other", "another"), status("n2"), OTHERS))
                 .isEmpty();
     }
 
     @Test
     void aWipedRouterIsStoppedByTheFirstThatKnewIt() {
-        assertThat(hear("n2", "acme", "another")).isPresent();
+        assertThat(onResponse("n2", "acme", "another")).isPresent();
     }
 
     /** As when a machine with data of an earlier life of the cluster is switched on. */
     @Test
     void oneStaleRouterStopsNobodyWhoHasAMajorityWithAnother() {
-        assertThat(hear("n2", "acme", data.owner().incarnation())).isEmpty();
-        assertThat(hear("n3", "acme", "another")).isEmpty();
+        assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
+        assertThat(onResponse("n3", "acme", "another")).isEmpty();
     }
 
     @Test
     void aSuccessorAtAKnownAddressIsMetToo() {
         meetBoth();
-        assertThat(introductions.hasMet("127.0.0.1:2", status("", "n2"))).isTrue();
-        assertThat(introductions.hasMet("127.0.0.1:2", status("", "n4"))).isFalse();
+        assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n2"))).isTrue();
+        assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n4"))).isFalse();
 
         IntroduceResponse successor = response("n4", "acme", data.owner().incarnation());
-        assertThat(introductions.hear("127.0.0.1:2", successor, status("", "n4"), OTHERS))
+        assertThat(identityVerifier.onResponse("127.0.0.1:2", successor, status("", "n4"), OTHERS))
                 .isEmpty();
 
-        assertThat(introductions.hasMet("127.0.0.1:2", status("", "n4"))).isTrue();
+        assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n4"))).isTrue();
     }
 
     /** Else it would take its own clock for everybody's, and lead by it as soon as it is added. */
     @Test
     void whoWaitsToBeAddedHasAskedNobodyForTheTime() {
-        assertThat(introductions.clocks(status("")))
+        assertThat(identityVerifier.clocks(status("")))
                 .singleElement()
                 .matches(CompletableFuture::isCompletedExceptionally);
-        assertThat(introductions.clocks(status("", "n1"))).isEmpty();
+        assertThat(identityVerifier.clocks(status("", "n1"))).isEmpty();
     }
 
     private void meetBoth() {
-        assertThat(hear("n2", "acme", data.owner().incarnation())).isEmpty();
-        assertThat(hear("n3", "acme", data.owner().incarnation())).isEmpty();
+        assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
+        assertThat(onResponse("n3", "acme", data.owner().incarnation())).isEmpty();
     }
 
-    private Optional<?> hear(String id, String cluster, String known) {
-        return introductions.hear("127.0.0.1:" + id.substring(1), response(id, cluster, known), status(""), OTHERS);
+    private Optional<?> onResponse(String id, String cluster, String known) {
+        return identityVerifier.onResponse(
+                "127.0.0.1:" + id.substring(1), response(id, cluster, known), status(""), OTHERS);
     }
 
     private static IntroduceResponse response(String id, String cluster, String known) {

@@ -95,10 +95,10 @@ final class ConfigLoaderTest {
 
         assertThat(problems(file, Map.of()))
                 .anyMatch(problem -> problem.contains("\"a:70000\" is not host:port"))
-                .anyMatch(problem -> problem.contains("port from 1 to 65535; a host name has no underscore"))
+                .anyMatch(problem -> problem.contains("port from 1 to 65535; a host name cannot contain an underscore"))
                 .anyMatch(problem -> problem.contains("n1 is given twice"))
                 .anyMatch(problem -> problem.contains("a:1 is given twice"))
-                .anyMatch(problem -> problem.contains("\"n9\" is not among routers"));
+                .anyMatch(problem -> problem.contains("\"n9\" is not listed in routers"));
     }
 
     @Test
@@ -209,8 +209,8 @@ final class ConfigLoaderTest {
     /** The library takes them for files that set nothing: a router would start with open registration and data in the working directory. */
     @Test
     void whatIsNoFileIsNoConfiguration() {
-        assertThat(problems(directory, Map.of())).containsExactly(directory + ": is no file");
-        assertThat(problems(Path.of("/dev/null"), Map.of())).containsExactly("/dev/null: is no file");
+        assertThat(problems(directory, Map.of())).containsExactly(directory + ": is not a file");
+        assertThat(problems(Path.of("/dev/null"), Map.of())).containsExactly("/dev/null: is not a file");
     }
 
     /** One with comments only sets nothing either. */
@@ -224,11 +224,11 @@ final class ConfigLoaderTest {
     void objectsWithoutEndAreAProblem() throws IOException {
         String deep = "a{".repeat(20_000);
         assertThat(problems(write("peerlink{" + deep), Map.of()))
-                .containsExactly(directory.resolve("node.conf") + ": has too many objects or lists in one another");
+                .containsExactly(directory.resolve("node.conf") + ": objects or lists are nested too deeply");
         Path operators = Files.writeString(directory.resolve("operators.conf"), deep);
         Path naming = write("peerlink.access.operators-file = \"" + operators + "\"");
         assertThat(OperatorList.fault(ConfigLoader.load(Optional.of(naming), Map.of())))
-                .contains(operators + ": has too many objects or lists in one another");
+                .contains(operators + ": objects or lists are nested too deeply");
     }
 
     @Test
@@ -237,11 +237,11 @@ final class ConfigLoaderTest {
 
         assertThat(problems(file, Map.of()))
                 .anyMatch(problem -> problem.contains(": 2")
-                        && problem.endsWith("'soon'; needed is a time (10s): 100ms to 1m; the default is \"1s\""))
-                .anyMatch(problem -> problem.contains(": 3") && problem.contains("; needed is true or false;"))
+                        && problem.endsWith("'soon'; expected a duration (10s): 100ms to 1m; the default is \"1s\""))
+                .anyMatch(problem -> problem.contains(": 3") && problem.contains("; expected true or false;"))
                 .anyMatch(problem ->
-                        problem.contains(": 4") && problem.contains("; needed is bytes (64 MiB): 1 KiB to 1 MiB;"))
-                .anyMatch(problem -> problem.contains(": 5") && problem.contains("; needed is a list of { ... };"))
+                        problem.contains(": 4") && problem.contains("; expected bytes (64 MiB): 1 KiB to 1 MiB;"))
+                .anyMatch(problem -> problem.contains(": 5") && problem.contains("; expected a list of { ... };"))
                 .hasSize(4);
     }
 
@@ -252,7 +252,7 @@ final class ConfigLoaderTest {
 
         assertThat(problems(file, Map.of()))
                 .anyMatch(
-                        problem -> problem.contains("limits.ttl") && problem.contains("'86400' has no unit; needed is"))
+                        problem -> problem.contains("limits.ttl") && problem.contains("'86400' has no unit; expected"))
                 .anyMatch(problem -> problem.contains("retention.history"))
                 .hasSize(2);
     }
@@ -312,7 +312,8 @@ final class ConfigLoaderTest {
 
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .containsExactly("environment variable PEERLINK_TIK: no key is named so; did you mean PEERLINK_TICK?");
+                .containsExactly(
+                        "environment variable PEERLINK_TIK: no such configuration key; did you mean PEERLINK_TICK?");
         // That of a service named peerlink-http: it has the name of a key.
         assertThat(ConfigLoader.load(
                                 Optional.of(write("peerlink.http.port = 7481")),
@@ -323,7 +324,7 @@ final class ConfigLoaderTest {
         assertThat(problems(Optional.empty(), Map.of("PEERLINK_HTTP_PORT_FILE", "/run/port")))
                 .singleElement()
                 .asString()
-                .contains("PEERLINK_HTTP_PORT_FILE: no key is named so");
+                .contains("PEERLINK_HTTP_PORT_FILE: no such configuration key");
     }
 
     private static ServerConfig defaults() {

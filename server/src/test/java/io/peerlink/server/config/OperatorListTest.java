@@ -122,7 +122,7 @@ final class OperatorListTest {
             assertThat(name(list, thief)).as(rights).isEmpty();
             assertThat(name(list, bea)).as(rights).contains("bea");
             assertThat(OperatorList.fault(config()))
-                    .contains(file + ": others may write it (" + rights + "): chmod go-w");
+                    .contains(file + ": the file is writable by group or others (" + rights + "); run chmod go-w");
         }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         list.look();
@@ -135,7 +135,7 @@ final class OperatorListTest {
         assertThat(FilePermissions.fault(rights, 0, 1000)).isEmpty();
         assertThat(FilePermissions.fault(rights, 1000, 1000)).isEmpty();
         assertThat(FilePermissions.fault(rights, 1001, 1000).orElseThrow())
-                .contains("it belongs to user 1001")
+                .contains("the file is owned by user 1001")
                 .contains("the router's own user (1000)");
         assertThat(FilePermissions.fault(rights, 1001, 0))
                 .as("root is no exception")
@@ -147,7 +147,7 @@ final class OperatorListTest {
     void aRouterStartsWithABadFileAndTakesItOnceItIsGood() throws IOException {
         Files.writeString(file, "operators += { name = bea, key = guess }\n" + entry("ann", bea) + "more = 1");
         assertThat(OperatorList.fault(config()).orElseThrow())
-                .contains(file + ": 1: the key of \"bea\" is no Ed25519 public key")
+                .contains(file + ": 1: the key of \"bea\" is not a Base64 Ed25519 public key")
                 .contains(file + ": 2: name \"ann\" is given twice")
                 .contains(file + ": unknown key more");
 
@@ -157,7 +157,8 @@ final class OperatorListTest {
         assertThat(name(list, ann)).contains("ann");
         assertThat(name(list, bea)).isEmpty();
         Files.delete(file);
-        assertThat(OperatorList.fault(config()).orElseThrow()).contains(file + ": is no file of at most 1 MiB");
+        assertThat(OperatorList.fault(config()).orElseThrow())
+                .contains(file + ": must be a readable file of at most 1 MiB");
 
         Files.writeString(file, entry("bea", bea));
         list.look();

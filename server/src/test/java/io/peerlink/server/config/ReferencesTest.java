@@ -39,7 +39,7 @@ final class ReferencesTest {
                 .anyMatch(problem -> problem.contains("node.conf: 4") && problem.contains("1h is out of range"))
                 .anyMatch(problem -> problem.contains("unknown key peerlink.tack"))
                 .anyMatch(problem -> problem.contains("environment variable PEERLINK_ROUTERS"))
-                .anyMatch(problem -> problem.contains("PEERLINK_RAFT_TACK: no key is named so"))
+                .anyMatch(problem -> problem.contains("PEERLINK_RAFT_TACK: no such configuration key"))
                 .anyMatch(problem -> problem.contains("PEERLINK_LIMITS_SESSIONS") && problem.contains("out of range"))
                 .hasSize(7);
     }

@@ -39,7 +39,7 @@ class DataDirectoryTest {
         open().claim();
         assertThatThrownBy(() -> DataDirectory.open(directory, "acme", "n1", true))
                 .isInstanceOf(StartRefusedException.class)
-                .hasMessageContaining("was not begun with --join");
+                .hasMessageContaining("was not initialized with --join");
     }
 
     @Test
@@ -59,16 +59,18 @@ class DataDirectoryTest {
         // A crash before the log was made is harmless.
         assertThat(open().owner()).isEqualTo(data.owner());
         data.noteUsed();
-        assertThatThrownBy(this::open).isInstanceOf(StartRefusedException.class).hasMessageContaining("is gone");
+        assertThatThrownBy(this::open)
+                .isInstanceOf(StartRefusedException.class)
+                .hasMessageContaining("is missing from");
     }
 
     @Test
     void isNotOpenedAgainWhenItsStateWasNotTheOthers() {
         DataDirectory data = open();
         data.claim();
-        data.noteDiverged("after entry 7 the state here is not that of any majority");
+        data.noteDiverged("after entry 7 this router's state does not match any majority");
         assertThatThrownBy(this::open).isInstanceOfSatisfying(StartRefusedException.class, refusal -> {
-            assertThat(refusal).hasMessage("after entry 7 the state here is not that of any majority");
+            assertThat(refusal).hasMessage("after entry 7 this router's state does not match any majority");
             assertThat(refusal.hint()).contains("cluster help replace");
             assertThat(refusal.exitStatus()).as("as when that was found out").isEqualTo(73);
         });

@@ -79,7 +79,8 @@ final class MonitoringServerTest {
     @Test
     void readinessFollowsTheRouterAndLifeDoesNot() throws Exception {
         assertThat(call("GET", "/readyz").statusCode()).isEqualTo(200);
-        assertThat(call("GET", "/readyz").body()).contains("\"ready\":true", "\"serving\":true", "n1 leads in term 3");
+        assertThat(call("GET", "/readyz").body())
+                .contains("\"ready\":true", "\"serving\":true", "n1 is the leader in term 3");
 
         leader = Optional.empty();
         assertThat(call("GET", "/readyz").statusCode()).isEqualTo(503);
@@ -99,7 +100,7 @@ final class MonitoringServerTest {
         assertThat(call("GET", "/healthz").statusCode()).isEqualTo(200);
         assertThat(call("GET", "/readyz").statusCode()).isEqualTo(503);
         assertThat(call("GET", "/metrics").statusCode()).isEqualTo(503);
-        assertThat(call("GET", "/readyz").body()).contains("STARTING", "reads its log");
+        assertThat(call("GET", "/readyz").body()).contains("STARTING", "replaying its log");
 
         AutoCloseable pages = http.serve(readiness(), () -> "");
         assertThat(call("GET", "/readyz").statusCode()).isEqualTo(200);

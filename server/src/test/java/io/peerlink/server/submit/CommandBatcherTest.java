@@ -70,7 +70,7 @@ final class CommandBatcherTest {
         log.completeNext(done);
         await().untilAsserted(() -> assertThat(told).containsExactly("1"));
         batcher.submit(PEER, command(2), new Told(2));
-        assertThat(batcher.load().entriesUnderWay()).isEqualTo(1);
+        assertThat(batcher.load().entriesInFlight()).isEqualTo(1);
         assertThat(batcher.appendNext()).isFalse();
 
         done.complete(null);
@@ -122,13 +122,13 @@ final class CommandBatcherTest {
         await().pollDelay(Duration.ZERO).until(() -> {
             for (int entry = 0; entry < 10; entry++) {
                 appendOne();
-                LockSupport.parkNanos(2 * AdaptiveLinger.WAY_NANOS_MAX);
+                LockSupport.parkNanos(2 * AdaptiveLinger.LATENCY_NANOS_MAX);
                 log.complete();
             }
             appendOne();
             log.complete();
             batcher.submit(PEER, command(1), new Told(1));
-            LockSupport.parkNanos(AdaptiveLinger.WAY_NANOS_MAX / 10);
+            LockSupport.parkNanos(AdaptiveLinger.LATENCY_NANOS_MAX / 10);
             batcher.submit(PEER, command(2), new Told(2));
             log.completeNext();
             boolean together = log.sizes().contains(2);
@@ -152,7 +152,7 @@ final class CommandBatcherTest {
         batcher.submit(PEER, command(1), new Told(1));
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1));
         batcher.submit(PEER, command(2), new Told(2));
-        batcher.submit(PEER, large(CommandBatcher.COMPANY_BYTES), new Told(3));
+        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Told(3));
 
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1, 2));
     }
@@ -163,7 +163,7 @@ final class CommandBatcherTest {
         for (int number = 3; number <= 12; number++) {
             batcher.submit(PEER, command(number), new Told(number));
         }
-        batcher.submit(PEER, large(CommandBatcher.COMPANY_BYTES), new Told(13));
+        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Told(13));
         assertThat(batcher.appendNext()).isFalse();
         assertThat(log.sizes()).containsExactly(1, 1);
 
@@ -290,7 +290,7 @@ final class CommandBatcherTest {
 
         batcher.close();
 
-        await().untilAsserted(() -> assertThat(told).containsExactly("3 unknown the router is going down "));
+        await().untilAsserted(() -> assertThat(told).containsExactly("3 unknown the router is shutting down "));
         batcher.submit(PEER, command(4), new Told(4));
         assertThat(told).hasSize(2);
     }
@@ -298,7 +298,7 @@ final class CommandBatcherTest {
     private void fillWindow() {
         batcher.submit(PEER, command(1), new Told(1));
         await().untilAsserted(() -> assertThat(log.sizes()).hasSize(1));
-        batcher.submit(PEER, large(CommandBatcher.COMPANY_BYTES), new Told(2));
+        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Told(2));
         await().untilAsserted(() -> assertThat(log.sizes()).hasSize(2));
     }
 

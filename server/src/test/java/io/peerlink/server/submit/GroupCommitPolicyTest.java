@@ -5,32 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class GroupCommitPolicyTest {
-    private final GroupCommitPolicy company = new GroupCommitPolicy();
+    private final GroupCommitPolicy policy = new GroupCommitPolicy();
 
     @Test
     void manyTravelInHalves() {
-        company.left(1);
-        company.left(63);
-        assertThat(company.wanted()).isEqualTo(32);
+        policy.onSubmitted(1);
+        policy.onSubmitted(63);
+        assertThat(policy.targetSenders()).isEqualTo(32);
 
-        company.left(32);
-        company.left(32);
-        assertThat(company.wanted()).isEqualTo(32);
+        policy.onSubmitted(32);
+        policy.onSubmitted(32);
+        assertThat(policy.targetSenders()).isEqualTo(32);
     }
 
     @Test
     void aFewDoNotWaitForEachOther() {
-        company.left(7);
-        company.left(8);
-        assertThat(company.wanted()).isZero();
+        policy.onSubmitted(7);
+        policy.onSubmitted(8);
+        assertThat(policy.targetSenders()).isZero();
     }
 
     @Test
     void itWaitsNoLongerThanTheLastEntryTookAndNotLongAfterAStall() {
-        assertThat(company.waitNanos()).isZero();
-        company.arrived(2_000_000);
-        assertThat(company.waitNanos()).isEqualTo(2_000_000);
-        company.arrived(300_000_000);
-        assertThat(company.waitNanos()).isEqualTo(GroupCommitPolicy.WAIT_NANOS_MAX);
+        assertThat(policy.waitNanos()).isZero();
+        policy.onApplied(2_000_000);
+        assertThat(policy.waitNanos()).isEqualTo(2_000_000);
+        policy.onApplied(300_000_000);
+        assertThat(policy.waitNanos()).isEqualTo(GroupCommitPolicy.WAIT_NANOS_MAX);
     }
 }

@@ -17,7 +17,7 @@ final class CloseSessionApplier {
         SessionLedger ledger = state.sessions().find(command.getPeer(), command.getIncarnation());
         if (ledger != null && state.looksLeft() == 0) {
             // With its many outcomes; the next tick takes it for one that was not used for long.
-            ledger.reopen(0, state.dueWork());
+            ledger.reopen(0, state.taskQueue());
         } else {
             state.looked(state.sessions().forget(command.getPeer(), command.getIncarnation()));
         }

@@ -44,7 +44,7 @@ final class ConfirmedInboxRows {
     /** Schedules the deletion of the rows that are kept. */
     void finish() {
         if (firstKey != 0) {
-            state.dueWork()
+            state.taskQueue()
                     .put(new ScheduledTask(
                             ScheduledTask.Type.CONFIRMED_INBOX, state.clockMs(), peer, firstKey, lastKey, ""));
         }

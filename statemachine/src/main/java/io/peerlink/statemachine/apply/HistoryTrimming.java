@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryTrimming {
     private final EntryState state;
-    private final RecipientPager audience;
+    private final RecipientPager recipients;
     private final RowBudget budget;
-    private final WatermarkPruner forgetting;
+    private final WatermarkPruner pruner;
 
-    HistoryTrimming(EntryState state, RecipientPager audience, RowBudget budget) {
+    HistoryTrimming(EntryState state, RecipientPager recipients, RowBudget budget) {
         this.state = state;
-        this.audience = audience;
+        this.recipients = recipients;
         this.budget = budget;
-        this.forgetting = new WatermarkPruner(state, audience, budget);
+        this.pruner = new WatermarkPruner(state, recipients, budget);
     }
 
     /**
@@ -32,7 +32,7 @@ final class HistoryTrimming {
      */
     void trim(ScheduledTask due, long retainedMs) {
         if (due.upTo() != 0) {
-            forgetting.goOn(due);
+            pruner.resume(due);
             return;
         }
         byte[] key = KeyCodec.numbered(due.name(), due.number());
@@ -44,11 +44,11 @@ final class HistoryTrimming {
         StoredRun run = new StoredRun(row);
         ScheduledTask next = nextLook(due, run, retainedMs);
         if (next != null) {
-            state.dueWork().put(next);
+            state.taskQueue().put(next);
             return;
         }
         state.transaction().delete(Tables.MESSAGES, key);
-        forgetting.begin(due, due.number() + run.length() - 1, retainedMs);
+        pruner.begin(due, due.number() + run.length() - 1, retainedMs);
     }
 
     /**
@@ -57,7 +57,7 @@ final class HistoryTrimming {
      */
     private @Nullable ScheduledTask nextLook(ScheduledTask due, StoredRun run, long retainedMs) {
         Interval whole = new Interval(due.number(), due.number() + run.length() - 1);
-        Participants participants = audience.of(due);
+        Participants participants = recipients.of(due);
         Finality finality = new Finality(state.transaction(), due, run);
         String done = due.peer();
         boolean isOwed = false;
@@ -68,7 +68,7 @@ final class HistoryTrimming {
                 break;
             }
             done = participant.place();
-            if (audience.isEnough(finality.looked())) {
+            if (recipients.isPageFull(finality.looked())) {
                 break;
             }
         }

@@ -147,7 +147,7 @@ final class LeaveGroupApplier {
         owed.tellSenders(ReceiptKind.LEFT);
         if (entries.last() < due.upTo()) {
             // Queued after the tasks for the other groups, so that one inbox read serves all of them.
-            state.dueWork()
+            state.taskQueue()
                     .put(new ScheduledTask(
                             due.type(), state.clockMs(), due.name(), entries.last() + 1, due.upTo(), due.peer()));
         }

@@ -95,7 +95,7 @@ final class MarkReadApplier {
             cost[0] += read.cost();
             boolean stops = (cost[0] >= costMax || read.last() < part.last()) && read.last() < due.upTo();
             if (stops) {
-                state.dueWork().put(due.rest(read.last() + 1, due.upTo()));
+                state.taskQueue().put(due.rest(read.last() + 1, due.upTo()));
             }
             return !stops;
         });

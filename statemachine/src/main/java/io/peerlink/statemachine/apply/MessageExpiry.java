@@ -20,16 +20,16 @@ final class MessageExpiry {
     private static final int SPANS_PER_ROW = 50;
 
     private final EntryState state;
-    private final RecipientPager audience;
+    private final RecipientPager recipients;
     private final RowBudget budget;
     /** The run that the work before was about: it may be large, and much of the work in a row about it. */
     private @Nullable StoredRun latest;
 
     private byte[] latestKey = new byte[0];
 
-    MessageExpiry(EntryState state, RecipientPager audience, RowBudget budget) {
+    MessageExpiry(EntryState state, RecipientPager recipients, RowBudget budget) {
         this.state = state;
-        this.audience = audience;
+        this.recipients = recipients;
         this.budget = budget;
     }
 
@@ -42,7 +42,7 @@ final class MessageExpiry {
         long upToMs = Math.max(due.timeMs(), Math.min(due.upTo(), state.clockMs()));
         if (due.upTo() == ScheduledTask.EVER) {
             run.expiryAfter(upToMs)
-                    .ifPresent(next -> state.dueWork()
+                    .ifPresent(next -> state.taskQueue()
                             .put(new ScheduledTask(
                                     ScheduledTask.Type.EXPIRY,
                                     next,
@@ -53,19 +53,19 @@ final class MessageExpiry {
         }
         ExpiringMessages messages = new ExpiringMessages(due, run, upToMs);
         Interval whole = new Interval(due.number(), due.number() + run.length() - 1);
-        Participants participants = audience.of(due);
+        Participants participants = recipients.of(due);
         String done = due.peer();
         long rows = 0;
         for (Participant participant : participants.list()) {
             Interval part = participant.membership().clip(whole.first(), whole.last());
             rows += part.isEmpty() ? 0 : expire(messages, due.name(), participant.peer(), part);
             done = participant.place();
-            if (audience.isEnough(rows)) {
+            if (recipients.isPageFull(rows)) {
                 break;
             }
         }
         if (participants.hasBehind(done)) {
-            state.dueWork().put(due.behind(done, upToMs));
+            state.taskQueue().put(due.behind(done, upToMs));
         }
         budget.charge(rows + run.spans() / SPANS_PER_ROW);
     }

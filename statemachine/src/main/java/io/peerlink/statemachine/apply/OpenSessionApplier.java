@@ -42,7 +42,7 @@ final class OpenSessionApplier {
             if (ledger == null) {
                 return new Outcome.Refused(Rejection.UNKNOWN_INCARNATION);
             }
-            ledger.reopen(state.clockMs(), state.dueWork());
+            ledger.reopen(state.clockMs(), state.taskQueue());
         }
         ledger.openedWith(peer.getKeyChanges());
         OpenInbox inbox = state.inboxes().of(name);

@@ -34,25 +34,25 @@ final class RecipientPager {
     }
 
     /** Those who have not had their turn. */
-    Participants of(ScheduledTask due) {
+    Participants of(ScheduledTask task) {
 
-        if (Conversations.isDirect(due.name())) {
-            return Participants.some(state.transaction(), due.name(), due.peer(), MEMBERSHIPS_MAX);
+        if (Conversations.isDirect(task.name())) {
+            return Participants.some(state.transaction(), task.name(), task.peer(), MEMBERSHIPS_MAX);
         }
-        Participants before = due.peer().isEmpty() ? known.get(due.name()) : null;
+        Participants before = task.peer().isEmpty() ? known.get(task.name()) : null;
         if (before != null) {
             return before;
         }
-        Participants found = Participants.some(state.transaction(), due.name(), due.peer(), MEMBERSHIPS_MAX);
+        Participants found = Participants.some(state.transaction(), task.name(), task.peer(), MEMBERSHIPS_MAX);
         budget.charge(found.list().size());
-        if (due.peer().isEmpty() && !found.hasMore()) {
-            known.put(due.name(), found);
+        if (task.peer().isEmpty() && !found.hasMore()) {
+            known.put(task.name(), found);
         }
         return found;
     }
 
     /** Whether a portion that took so many rows ends. */
-    boolean isEnough(long rows) {
+    boolean isPageFull(long rows) {
         return rows >= ROWS_MAX;
     }
 }

@@ -59,7 +59,7 @@ final class SessionRequestsApplier {
             // What was on its way when the key was taken away comes too late.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
-        ledger.use(state.clockMs(), state.dueWork());
+        ledger.use(state.clockMs(), state.taskQueue());
         settle(ledger, command.getLowestUnsettled());
         markRead.begin();
         RequestRuns runs = new RequestRuns();

@@ -26,9 +26,9 @@ final class TickApplier {
         RowBudget budget = new RowBudget(rowsMax);
         // Who sends much that expires soon, or reads much, must not keep old messages from being deleted.
         long kept = rowsMax / 4;
-        RecipientPager audience = new RecipientPager(state, budget);
-        MessageExpiry expiry = new MessageExpiry(state, audience, budget);
-        HistoryTrimming trimming = new HistoryTrimming(state, audience, budget);
+        RecipientPager recipients = new RecipientPager(state, budget);
+        MessageExpiry expiry = new MessageExpiry(state, recipients, budget);
+        HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
         // First: senders are told of what is stored.
         work(
                 ScheduledTask.Type.READING,
@@ -62,11 +62,11 @@ final class TickApplier {
 
     private void work(
             ScheduledTask.Type type, long upToMs, Predicate<ScheduledTask> mayGoOn, Consumer<ScheduledTask> work) {
-        ScheduledTask due = state.dueWork().next(type, upToMs);
+        ScheduledTask due = state.taskQueue().next(type, upToMs);
         while (due != null && mayGoOn.test(due)) {
-            state.dueWork().delete(due);
+            state.taskQueue().delete(due);
             work.accept(due);
-            due = state.dueWork().next(type, upToMs);
+            due = state.taskQueue().next(type, upToMs);
         }
     }
 }

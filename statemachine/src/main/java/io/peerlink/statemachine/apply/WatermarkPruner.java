@@ -15,23 +15,25 @@ import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 
 /**
- * Forgets what became of messages that were deleted: steps, endings and memberships below the oldest message that is left
- * answer no question any more.
+ * Deletes the delivery state of trimmed messages.
+ *
+ * <p>No query needs the watermarks, undelivered ranges and past memberships below the oldest stored message. The pruner
+ * visits the participants page by page and schedules a follow-up task for the rest. Apply thread only.
  */
 final class WatermarkPruner {
     /** Of one peer in one table, that go at once. */
-    private static final int SHARE_ROWS = 300;
+    private static final int PEER_ROWS_MAX = 300;
 
     /** What it takes to find that there is nothing to forget of a peer. */
     private static final int ROWS_PER_PEER = 5;
 
     private final EntryState state;
-    private final RecipientPager audience;
+    private final RecipientPager recipients;
     private final RowBudget budget;
 
-    WatermarkPruner(EntryState state, RecipientPager audience, RowBudget budget) {
+    WatermarkPruner(EntryState state, RecipientPager recipients, RowBudget budget) {
         this.state = state;
-        this.audience = audience;
+        this.recipients = recipients;
         this.budget = budget;
     }
 
@@ -52,50 +54,50 @@ final class WatermarkPruner {
         ScheduledTask work =
                 new ScheduledTask(ScheduledTask.Type.RETENTION, retainedMs, run.name(), run.number(), last, "");
         if (!inProgress && Conversations.isDirect(run.name())) {
-            goOn(work);
+            resume(work);
         } else if (!inProgress) {
             // Behind the other runs that go now, so that one round over all members is for all of these.
-            state.dueWork().put(work);
+            state.taskQueue().put(work);
         }
     }
 
     /** Does a part of a round over everybody. */
-    void goOn(ScheduledTask due) {
-        OpenConversation conversation = state.messages().of(due.name());
+    void resume(ScheduledTask task) {
+        OpenConversation conversation = state.messages().of(task.name());
         // Where somebody's share is used up, the round ends there for all behind him too.
-        long upTo = due.peer().isEmpty() ? conversation.firstSequence() - 1 : due.upTo();
-        Interval gone = new Interval(conversation.forgottenBelow(), upTo);
-        PruneProgress forgetting = new PruneProgress(due.name(), gone, SHARE_ROWS);
-        Participants participants = audience.of(due);
-        String done = due.peer();
+        long upTo = task.peer().isEmpty() ? conversation.firstSequence() - 1 : task.upTo();
+        Interval deleted = new Interval(conversation.forgottenBelow(), upTo);
+        PruneProgress progress = new PruneProgress(task.name(), deleted, PEER_ROWS_MAX);
+        Participants participants = recipients.of(task);
+        String done = task.peer();
         long rows = 0;
         for (Participant participant : participants.list()) {
-            forget(participant, forgetting);
+            forget(participant, progress);
             done = participant.place();
             rows += ROWS_PER_PEER;
-            if (audience.isEnough(rows + forgetting.rows())) {
+            if (recipients.isPageFull(rows + progress.rows())) {
                 break;
             }
         }
-        budget.charge(rows + forgetting.rows());
+        budget.charge(rows + progress.rows());
         if (participants.hasBehind(done)) {
-            state.dueWork().put(due.behind(done, forgetting.last()));
+            state.taskQueue().put(task.behind(done, progress.last()));
             return;
         }
-        conversation.forgotBelow(forgetting.last() + 1);
+        conversation.forgotBelow(progress.last() + 1);
         if (conversation.forgottenBelow() < conversation.firstSequence()) {
-            state.dueWork().put(due.behind("", forgetting.last()));
+            state.taskQueue().put(task.behind("", progress.last()));
         }
     }
 
-    private void forget(Participant participant, PruneProgress forgetting) {
+    private void forget(Participant participant, PruneProgress progress) {
         Transaction transaction = state.transaction();
         String peer = participant.peer();
-        Marks.DELIVERED.forget(transaction, peer, forgetting);
-        Marks.READ.forget(transaction, peer, forgetting);
-        UndeliveredRanges.forget(transaction, peer, forgetting);
-        if (participant.membership().last() <= forgetting.last()) {
-            state.groups().forget(forgetting.conversation(), peer, participant.membership());
+        Marks.DELIVERED.forget(transaction, peer, progress);
+        Marks.READ.forget(transaction, peer, progress);
+        UndeliveredRanges.forget(transaction, peer, progress);
+        if (participant.membership().last() <= progress.last()) {
+            state.groups().forget(progress.conversation(), peer, participant.membership());
         }
     }
 

@@ -30,7 +30,7 @@ public final class EntryState {
     private final Groups groups;
     private final Peers peers;
     private final Invites invites;
-    private final TaskQueue dueWork;
+    private final TaskQueue taskQueue;
     private final RunningHash hashes;
     private long looks;
 
@@ -53,7 +53,7 @@ public final class EntryState {
 
     /** What lives longer than an entry. */
     public record Memory(
-            MemberCache members, TaskProgress dueProgress, SharedInboxCache sharedInboxes, RunningHash hashes) {
+            MemberCache members, TaskProgress taskProgress, SharedInboxCache sharedInboxes, RunningHash hashes) {
         public Memory() {
             this(new MemberCache(), new TaskProgress(), new SharedInboxCache(), new RunningHash());
         }
@@ -68,10 +68,10 @@ public final class EntryState {
         this.clockMs = clockMs;
         this.hashes = memory.hashes();
         this.inboxes = new Inboxes(transaction);
-        this.dueWork = new TaskQueue(
-                transaction, memory.dueProgress(), entry.position().index());
-        this.messages = new Messages(transaction, entry.position(), clockMs, dueWork);
-        this.sessions = new Sessions(transaction, dueWork, memory.sharedInboxes());
+        this.taskQueue = new TaskQueue(
+                transaction, memory.taskProgress(), entry.position().index());
+        this.messages = new Messages(transaction, entry.position(), clockMs, taskQueue);
+        this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());
         this.groups = new Groups(transaction, memory.members(), inboxes, clockMs);
         this.peers = new Peers(transaction, clockMs);
         this.invites = new Invites(transaction, clockMs);
@@ -113,8 +113,8 @@ public final class EntryState {
         return invites;
     }
 
-    public TaskQueue dueWork() {
-        return dueWork;
+    public TaskQueue taskQueue() {
+        return taskQueue;
     }
 
     public RunningHash hashes() {
@@ -141,7 +141,7 @@ public final class EntryState {
         messages.store();
         inboxes.store();
         sessions.store();
-        dueWork.store();
+        taskQueue.store();
         transaction.commit(
                 Tables.APPLIED,
                 Tables.appliedKey(),

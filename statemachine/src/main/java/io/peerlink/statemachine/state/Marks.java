@@ -51,8 +51,8 @@ public record Marks(Table<MarkRecord> table) {
     }
 
     /** Forgets the steps, but not the watermark. */
-    public void forget(Transaction transaction, String peer, PruneProgress forgetting) {
-        long watermark = watermark(transaction, forgetting.conversation(), peer);
-        forgetting.visit(transaction, table, peer, watermark, row -> transaction.delete(table, row.key()));
+    public void forget(Transaction transaction, String peer, PruneProgress progress) {
+        long watermark = watermark(transaction, progress.conversation(), peer);
+        progress.visit(transaction, table, peer, watermark, row -> transaction.delete(table, row.key()));
     }
 }

@@ -13,17 +13,17 @@ public final class Messages {
     private final Transaction transaction;
     private final LogPosition position;
     private final long clockMs;
-    private final TaskQueue dueWork;
+    private final TaskQueue taskQueue;
     private final TreeMap<String, OpenConversation> open = new TreeMap<>();
 
     /**
      * @param position recorded with each message
      */
-    Messages(Transaction transaction, LogPosition position, long clockMs, TaskQueue dueWork) {
+    Messages(Transaction transaction, LogPosition position, long clockMs, TaskQueue taskQueue) {
         this.transaction = transaction;
         this.position = position;
         this.clockMs = clockMs;
-        this.dueWork = dueWork;
+        this.taskQueue = taskQueue;
     }
 
     /** Called per row with the sequence of its first message; the return value says whether to go on. */
@@ -46,17 +46,17 @@ public final class Messages {
     /** The conversation with everything appended so far readable as rows. */
     public OpenConversation sealed(String conversation) {
         OpenConversation known = of(conversation);
-        known.seal(transaction, dueWork);
+        known.seal(transaction, taskQueue);
         return known;
     }
 
     /** Makes rows of all messages appended so far. */
     public void seal() {
-        open.values().forEach(conversation -> conversation.seal(transaction, dueWork));
+        open.values().forEach(conversation -> conversation.seal(transaction, taskQueue));
     }
 
     void store() {
-        open.values().forEach(conversation -> conversation.store(transaction, dueWork));
+        open.values().forEach(conversation -> conversation.store(transaction, taskQueue));
     }
 
     /** Visits the rows that hold {@code first..last}, as far as they still exist. */

@@ -107,14 +107,14 @@ public final class OpenConversation {
         return first;
     }
 
-    void seal(Transaction transaction, TaskQueue dueWork) {
+    void seal(Transaction transaction, TaskQueue taskQueue) {
         MessageRun.Builder sealed = run;
         if (sealed == null) {
             return;
         }
         transaction.put(Tables.MESSAGES, KeyCodec.numbered(conversation, runFirst), sealed.build());
-        dueWork.putExpiries(conversation, runFirst, expiries);
-        dueWork.put(new ScheduledTask(ScheduledTask.Type.RETENTION, clockMs, conversation, runFirst));
+        taskQueue.putExpiries(conversation, runFirst, expiries);
+        taskQueue.put(new ScheduledTask(ScheduledTask.Type.RETENTION, clockMs, conversation, runFirst));
         run = null;
         span = null;
         senders.clear();
@@ -123,8 +123,8 @@ public final class OpenConversation {
         lastSenderIndex = -1;
     }
 
-    void store(Transaction transaction, TaskQueue dueWork) {
-        seal(transaction, dueWork);
+    void store(Transaction transaction, TaskQueue taskQueue) {
+        seal(transaction, taskQueue);
         if (changed) {
             transaction.put(
                     Tables.CONVERSATIONS,

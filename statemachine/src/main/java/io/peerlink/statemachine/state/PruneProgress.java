@@ -8,22 +8,24 @@ import io.peerlink.statemachine.store.Transaction;
 import java.util.function.Consumer;
 
 /**
- * How far one go gets with forgetting what became of messages that are no longer stored. Behind a message that waited for weeks
- * there may be a row for each ack of these weeks: a peer's share of each table is bounded, and where one is used up, the go
- * ends there for all. Apply thread only.
+ * Tracks how far one pass gets in pruning the delivery state of trimmed messages.
+ *
+ * <p>A message that waited for weeks may be followed by one row for each ack of those weeks. A pass therefore visits a
+ * bounded number of rows per peer and table. When one peer reaches the bound, the pass ends at that sequence for all
+ * peers. Apply thread only.
  */
 public final class PruneProgress {
     private final String conversation;
     private final long first;
-    private final int shareRows;
+    private final int peerRowsMax;
     private long last;
     private long rows;
 
-    public PruneProgress(String conversation, Interval wanted, int shareRows) {
+    public PruneProgress(String conversation, Interval wanted, int peerRowsMax) {
         this.conversation = conversation;
         this.first = wanted.first();
         this.last = wanted.last();
-        this.shareRows = shareRows;
+        this.peerRowsMax = peerRowsMax;
     }
 
     public String conversation() {
@@ -54,7 +56,7 @@ public final class PruneProgress {
             }
             visitor.accept(row);
             rows++;
-            if (rows - before == shareRows) {
+            if (rows - before == peerRowsMax) {
                 last = row.lastNumber();
                 return false;
             }

@@ -3,18 +3,20 @@ package io.peerlink.statemachine.state;
 import io.peerlink.statemachine.store.KeyCodec;
 
 /**
- * Work that a tick does when its time has come: (type, time, name, number), in this order; or, without a name, the row of all
- * work that one entry left for that time. Immutable.
+ * A task that a tick runs when it is due. Immutable.
+ *
+ * <p>Tasks are ordered by (type, time, name, number). A task without a name stands for the row that groups all tasks
+ * which one entry scheduled for that time.
  *
  * @param type what to do
- * @param timeMs when: an expiry; or the time since which a retention counts
- * @param name the conversation or the peer; empty: a group
- * @param number first sequence of the message run, or the incarnation; of a group the entry's index
- * @param upTo where the rest of work that is done in portions ends; 0: it was not begun. Of an expiry: the last time to which
- *     messages live that end now, 0 for {@code timeMs} alone, or {@link #EVER}
- * @param peer who has read; or who left the group {@code name}, of whose inbox the two numbers are then; of work about
- *     everybody in a conversation the place of the last {@link Participants.Participant} that had its turn; or
- *     empty
+ * @param timeMs the expiry time, or the start of a retention period
+ * @param name the conversation or the peer; empty for a grouped row
+ * @param number the first sequence of the message run, or the incarnation; for a grouped row, the entry's index
+ * @param upTo the end of the remaining work of a task that runs in parts; 0 if it has not started. For an expiry: the
+ *     latest expiry time to process now, 0 for {@code timeMs} alone, or {@link #EVER}
+ * @param peer the reader; or the peer that left group {@code name}, in which case both numbers refer to its inbox; or,
+ *     for a task that visits a whole conversation, the position of the last {@link Participants.Participant} visited;
+ *     or empty
  */
 public record ScheduledTask(Type type, long timeMs, String name, long number, long upTo, String peer) {
     /** {@code upTo} of an expiry that leads to the next one of the same run. */

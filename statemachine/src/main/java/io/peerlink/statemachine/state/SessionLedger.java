@@ -89,16 +89,16 @@ public final class SessionLedger {
     public record Recalled(RequestResult result, int checksum) {}
 
     /** Marks the session as used now, which postpones its being forgotten. */
-    public void reopen(long clockMs, TaskQueue dueWork) {
-        dueWork.delete(due());
+    public void reopen(long clockMs, TaskQueue taskQueue) {
+        taskQueue.delete(due());
         usedAtMs = clockMs;
-        dueWork.put(due());
+        taskQueue.put(due());
     }
 
     /** Like {@link #reopen}, unless the last use was noted a short while ago. */
-    public void use(long clockMs, TaskQueue dueWork) {
+    public void use(long clockMs, TaskQueue taskQueue) {
         if (clockMs - usedAtMs >= USE_STEP_MS) {
-            reopen(clockMs, dueWork);
+            reopen(clockMs, taskQueue);
         }
     }
 
@@ -170,9 +170,9 @@ public final class SessionLedger {
     }
 
     /** Deletes everything about the incarnation. The ledger must not be used afterwards. */
-    long forget(TaskQueue dueWork) {
+    long forget(TaskQueue taskQueue) {
         seal();
-        dueWork.delete(due());
+        taskQueue.delete(due());
         long rows = deleteRows(lowestUnsettled, newestFirst(), Long.MAX_VALUE).rows();
         transaction.delete(Tables.INCARNATIONS, prefix);
         return rows;

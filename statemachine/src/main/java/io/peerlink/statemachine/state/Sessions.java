@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** The incarnations that the entry being applied touches. Apply thread only. */
 public final class Sessions {
     private final Transaction transaction;
-    private final TaskQueue dueWork;
+    private final TaskQueue taskQueue;
     private final SharedInboxCache sharedInboxes;
     private final TreeMap<String, TreeMap<Long, SessionLedger>> open = new TreeMap<>();
 
-    Sessions(Transaction transaction, TaskQueue dueWork, SharedInboxCache sharedInboxes) {
+    Sessions(Transaction transaction, TaskQueue taskQueue, SharedInboxCache sharedInboxes) {
         this.sharedInboxes = sharedInboxes;
         this.transaction = transaction;
-        this.dueWork = dueWork;
+        this.taskQueue = taskQueue;
     }
 
     /** The incarnation's ledger, or null if it is not known. */
@@ -43,7 +43,7 @@ public final class Sessions {
                 .build();
         transaction.put(Tables.INCARNATIONS, KeyCodec.numbered(peer, incarnation), fresh);
         sharedInboxes.invalidate(peer);
-        dueWork.put(new ScheduledTask(ScheduledTask.Type.INCARNATION, clockMs, peer, incarnation));
+        taskQueue.put(new ScheduledTask(ScheduledTask.Type.INCARNATION, clockMs, peer, incarnation));
         SessionLedger ledger = new SessionLedger(transaction, peer, incarnation, fresh);
         open.computeIfAbsent(peer, any -> new TreeMap<>()).put(incarnation, ledger);
         return ledger;
@@ -57,7 +57,7 @@ public final class Sessions {
         }
         open.computeIfAbsent(peer, any -> new TreeMap<>()).remove(incarnation);
         sharedInboxes.invalidate(peer);
-        return ledger.forget(dueWork);
+        return ledger.forget(taskQueue);
     }
 
     /** Whether the peer has more than one incarnation, so that one session may confirm what another has yet to read. */

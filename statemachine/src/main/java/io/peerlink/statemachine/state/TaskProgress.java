@@ -5,9 +5,11 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Where due work of each type starts: there is none below these keys. Outlives entries, because work is always taken from
- * the front and RocksDB would wade through all the rows deleted there. Only a hint: it never hides a row, so the state does
- * not depend on it, and a restart may begin without it. Apply thread only.
+ * Remembers, for each task type, the key below which no task exists.
+ *
+ * <p>Tasks are always taken from the front of the queue, so without this hint RocksDB would scan all the tombstones
+ * there. The hint outlives entries. It never hides a row, so the state does not depend on it and a restart can begin
+ * without it. Apply thread only.
  */
 public final class TaskProgress {
     private final Map<ScheduledTask.Type, byte[]> starts = new EnumMap<>(ScheduledTask.Type.class);

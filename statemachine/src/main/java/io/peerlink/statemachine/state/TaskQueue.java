@@ -13,9 +13,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work for ticks, as the entry being applied sees and changes it. What an entry leaves to be done about messages at one time is
- * one row, however many conversations it is about: alone, each message of an entry with many senders would cost two. Apply
- * thread only.
+ * The queue of {@link ScheduledTask}s, as the entry being applied reads and changes it.
+ *
+ * <p>All message tasks that one entry schedules for the same time share one row, however many conversations they cover.
+ * Otherwise each message in an entry with many senders would cost two rows. Apply thread only.
  */
 public final class TaskQueue {
     /** Within a row. */
@@ -72,17 +73,17 @@ public final class TaskQueue {
         }
     }
 
-    public void put(ScheduledTask due) {
-        if (due.type() == ScheduledTask.Type.INCARNATION) {
+    public void put(ScheduledTask task) {
+        if (task.type() == ScheduledTask.Type.INCARNATION) {
             // Its key must be known to who moves it.
-            putRow(due, DueRecord.getDefaultInstance());
+            putRow(task, DueRecord.getDefaultInstance());
         } else {
-            gathered.computeIfAbsent(new Slot(due.type(), due.timeMs()), any -> new ArrayList<>())
+            gathered.computeIfAbsent(new Slot(task.type(), task.timeMs()), any -> new ArrayList<>())
                     .add(DueRun.newBuilder()
-                            .setConversation(due.name())
-                            .setFirstSequence(due.number())
-                            .setUpTo(due.upTo())
-                            .setPeer(due.peer())
+                            .setConversation(task.name())
+                            .setFirstSequence(task.number())
+                            .setUpTo(task.upTo())
+                            .setPeer(task.peer())
                             .build());
         }
     }
@@ -101,11 +102,11 @@ public final class TaskQueue {
     }
 
     /** Work that is done, or no longer to be done: what {@link #next} gave, or of an incarnation. */
-    public void delete(ScheduledTask due) {
-        if (open != null && !open.isDone() && open.first().equals(due)) {
+    public void delete(ScheduledTask task) {
+        if (open != null && !open.isDone() && open.first().equals(task)) {
             open.done++;
         } else {
-            transaction.delete(Tables.DUE, due.key());
+            transaction.delete(Tables.DUE, task.key());
         }
     }
 
@@ -125,11 +126,11 @@ public final class TaskQueue {
         if (row == null) {
             return null;
         }
-        ScheduledTask due = ScheduledTask.at(type, row.key());
-        if (!due.isGroup()) {
-            return due;
+        ScheduledTask task = ScheduledTask.at(type, row.key());
+        if (!task.isGroup()) {
+            return task;
         }
-        open = new OpenGroup(due, row.value());
+        open = new OpenGroup(task, row.value());
         return open.first();
     }
 
@@ -168,9 +169,9 @@ public final class TaskQueue {
         }
     }
 
-    private void putRow(ScheduledTask due, DueRecord record) {
-        byte[] key = due.key();
+    private void putRow(ScheduledTask task, DueRecord record) {
+        byte[] key = task.key();
         transaction.put(Tables.DUE, key, record);
-        progress.lowerTo(due.type(), key);
+        progress.lowerTo(task.type(), key);
     }
 }

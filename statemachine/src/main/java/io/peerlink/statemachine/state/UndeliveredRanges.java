@@ -10,8 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that are no longer owed to a recipient although it never confirmed them: it left the group, or they expired.
- * Ranges of one (conversation, peer) never overlap. Stateless.
+ * Stores the ranges of messages that a recipient never confirmed and is no longer owed, because they expired or the
+ * recipient left the group.
+ *
+ * <p>The ranges of one (conversation, peer) pair never overlap. Stateless.
  */
 public final class UndeliveredRanges {
     private UndeliveredRanges() {}
@@ -119,8 +121,8 @@ public final class UndeliveredRanges {
      * Forgets ranges, but not those that the peer's cursor has not passed: its inbox still points to the messages, and only
      * the endings tell that they are not owed.
      */
-    public static void forget(Transaction transaction, String peer, PruneProgress forgetting) {
-        forgetting.visit(transaction, Tables.ENDINGS, peer, Interval.OPEN, row -> {
+    public static void forget(Transaction transaction, String peer, PruneProgress progress) {
+        progress.visit(transaction, Tables.ENDINGS, peer, Interval.OPEN, row -> {
             if (row.value().getPassed()) {
                 transaction.delete(Tables.ENDINGS, row.key());
             }

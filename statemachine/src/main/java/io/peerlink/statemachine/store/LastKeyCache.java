@@ -6,9 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the rows of a prefix end, for the prefixes that apply asked about lately. Each ack and each run that is trimmed asks for
- * watermarks, and for endings that are hardly ever there: a seek each, which costs as much as all else that a message takes. Never
- * stale, because apply is the only writer and tells each change. Apply thread only.
+ * Caches the highest key under each recently used prefix.
+ *
+ * <p>Every ack and every trimmed run looks up watermarks and undelivered ranges, and the ranges rarely exist. Each
+ * lookup would need a seek, which costs as much as all other work for a message. The cache is never stale, because the
+ * apply thread is the only writer and reports every change. Apply thread only.
  */
 final class LastKeyCache {
     /** Above the members that a group may have by default: a round over more than fit finds none. Some 5 MB a table. */

@@ -3,7 +3,7 @@ package io.peerlink.statemachine.store;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Keeps so many values, and drops the one that was not used for longest. Not thread-safe, also for reading. */
+/** A bounded map that evicts the least recently used entry. Not thread-safe, even for reads. */
 final class LruCache<V> extends LinkedHashMap<RowKey, V> {
     private static final long serialVersionUID = 1;
 

@@ -43,7 +43,7 @@ public final class RocksStore implements AutoCloseable {
     private final WriteOptions writeOptions;
     private final ReadOptions readOptions;
     private final RowCache cache = new RowCache();
-    private final LastKeyCache lastNumbers = new LastKeyCache();
+    private final LastKeyCache lastKeys = new LastKeyCache();
     private final WriteBehind behind = new WriteBehind(this::write);
     private boolean closed;
 
@@ -85,7 +85,7 @@ public final class RocksStore implements AutoCloseable {
 
     /** Begins the changes of one entry. */
     public Transaction begin() {
-        return new Transaction(this, cache, lastNumbers, readOptions, behind);
+        return new Transaction(this, cache, lastKeys, readOptions, behind);
     }
 
     /** Writes what is held back. Any thread; waits while RocksDB stalls its writers. */

@@ -1,14 +1,14 @@
 package io.peerlink.statemachine.store;
 
 /**
- * What the database takes, by RocksDB's own word, all tables together.
+ * The database's resource usage as RocksDB reports it, summed over all tables.
  *
- * @param tableBytes in table files that are in use
- * @param memtableBytes in memory, not in table files yet
- * @param readerBytes in memory for indexes and filters of table files
- * @param rows an estimate
- * @param pendingCompactionBytes what compaction has to rewrite, an estimate
- * @param runningCompactions going on now
+ * @param tableBytes size of the live table files
+ * @param memtableBytes size of the memtables
+ * @param readerBytes memory for the indexes and filters of table files
+ * @param rows estimated number of rows
+ * @param pendingCompactionBytes estimated bytes that compaction has to rewrite
+ * @param runningCompactions compactions in progress
  */
 public record StoreUsage(
         long tableBytes,

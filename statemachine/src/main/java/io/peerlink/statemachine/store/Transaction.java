@@ -16,7 +16,7 @@ import org.rocksdb.ReadOptions;
 public final class Transaction implements Rows {
     private final RocksStore store;
     private final RowCache cache;
-    private final LastKeyCache lastNumbers;
+    private final LastKeyCache lastKeys;
     private final ReadOptions options;
     private final WriteBehind behind;
     /** Of this entry. */
@@ -27,15 +27,15 @@ public final class Transaction implements Rows {
     /** That of this entry, in order, once it is committed. */
     private Map<ColumnFamily, Change[]> changed = Map.of();
 
-    Transaction(RocksStore store, RowCache cache, LastKeyCache lastNumbers, ReadOptions options, WriteBehind behind) {
+    Transaction(RocksStore store, RowCache cache, LastKeyCache lastKeys, ReadOptions options, WriteBehind behind) {
         this.store = store;
         this.cache = cache;
-        this.lastNumbers = lastNumbers;
+        this.lastKeys = lastKeys;
         this.options = options;
         this.behind = behind;
         Changes overlay = behind.takeOverlay();
         this.all = overlay == null ? own : overlay;
-        lastNumbers.begin();
+        lastKeys.begin();
     }
 
     public <V extends MessageLite> void put(Table<V> table, byte[] key, V value) {
@@ -52,7 +52,7 @@ public final class Transaction implements Rows {
         if (all != own) {
             all.put(table.family(), change);
         }
-        lastNumbers.changed(table.family(), key, value != null);
+        lastKeys.changed(table.family(), key, value != null);
     }
 
     @Override
@@ -134,18 +134,18 @@ public final class Transaction implements Rows {
 
     @Override
     public long lastNumber(Table<?> table, byte[] prefix) {
-        LastKeyCache.Last known = lastNumbers.of(table.family(), prefix);
+        LastKeyCache.Last known = lastKeys.of(table.family(), prefix);
         if (known != null && known.isExact()) {
             return known.number();
         }
         long last = Rows.super.lastNumber(table, prefix);
-        lastNumbers.found(table.family(), prefix, last, true);
+        lastKeys.found(table.family(), prefix, last, true);
         return last;
     }
 
     @Override
     public <V extends MessageLite> void scanFrom(Table<V> table, byte[] prefix, long first, Visitor<V> visitor) {
-        LastKeyCache.Last known = lastNumbers.of(table.family(), prefix);
+        LastKeyCache.Last known = lastKeys.of(table.family(), prefix);
         if (known != null && first > known.number()) {
             return;
         }
@@ -155,7 +155,7 @@ public final class Transaction implements Rows {
             return visitor.visit(row);
         });
         if (!isAny[0] && first > 0) {
-            lastNumbers.found(table.family(), prefix, first - 1, false);
+            lastKeys.found(table.family(), prefix, first - 1, false);
         }
     }
 
@@ -200,7 +200,7 @@ public final class Transaction implements Rows {
         changed.put(table.family(), last);
         all.put(table.family(), last[0]);
         behind.add(changed, encoded.bytes() + sealed.bytes(), all);
-        lastNumbers.commit();
+        lastKeys.commit();
     }
 
     private void remember(Map<ColumnFamily, Change[]> changes) {

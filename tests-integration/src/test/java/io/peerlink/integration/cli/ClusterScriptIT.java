@@ -136,7 +136,7 @@ final class ClusterScriptIT {
         assertStarts(false, "start");
         Ended refused = run("start", "--tls");
         assertThat(refused.status()).as(refused.output()).isEqualTo(CONFLICT);
-        assertThat(refused.output()).contains("error: CONFLICT router 1 runs without TLS", "bin/cluster stop");
+        assertThat(refused.output()).contains("error: CONFLICT router 1 is running without TLS", "bin/cluster stop");
         assertThat(run("status").status()).as("nothing changed").isEqualTo(OK);
     }
 

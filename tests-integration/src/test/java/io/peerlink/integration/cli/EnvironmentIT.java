@@ -73,8 +73,8 @@ final class EnvironmentIT {
         CommandResult doctor = peerlink(Map.of(), "doctor", "-c", config).assertStatus(OK);
 
         assertThat(check.errors().lines())
-                .containsExactly(
-                        "note: environment variable PEERLINK_TIK: no key is named so; did you mean PEERLINK_TICK?");
+                .containsExactly("note: environment variable PEERLINK_TIK: no such configuration key; did you mean"
+                        + " PEERLINK_TICK?");
         assertThat(doctor.errors()).isEmpty();
     }
 

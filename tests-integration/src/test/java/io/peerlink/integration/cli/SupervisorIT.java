@@ -113,7 +113,7 @@ final class SupervisorIT {
                 """);
         assertThat(exitStatus(supervisor)).isEqualTo(74);
         assertThat(Files.readAllLines(output))
-                .containsExactly("peerlink-server: the router ended with status 71; it starts again in 1 s");
+                .containsExactly("peerlink-server: the router exited with status 71; restarting in 1 s");
     }
 
     /** Any other would refuse to start. */

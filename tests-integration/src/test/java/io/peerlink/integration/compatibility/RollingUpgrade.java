@@ -103,7 +103,8 @@ final class RollingUpgrade {
         });
         for (LocalRouter router : cluster.routers()) {
             assertThat(Files.readString(router.log()))
-                    .doesNotContain("differs from the majority", "not that of any majority");
+                    .doesNotContain(
+                            "differs from the majority", "not that of any majority", "does not match any majority");
         }
     }
 

@@ -68,7 +68,7 @@ final class JsonLogIT {
 
         List<String> lines = Files.readAllLines(router.log());
         assertThat(lines).hasSizeGreaterThan(5);
-        assertThat(messages(lines)).anyMatch(message -> message.contains("listens for clients"));
+        assertThat(messages(lines)).anyMatch(message -> message.contains("listening for clients"));
         assertThat(String.join("\n", lines)).doesNotContain(secrets);
     }
 

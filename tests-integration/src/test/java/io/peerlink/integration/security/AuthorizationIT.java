@@ -213,7 +213,7 @@ final class AuthorizationIT {
         for (LocalRouter router : CLUSTER.routers()) {
             await("what is bad is not taken")
                     .atMost(TestCluster.PATIENCE)
-                    .until(() -> Files.readString(router.log()).contains("operators stay as they were"));
+                    .until(() -> Files.readString(router.log()).contains("keeping the previous operators"));
             admin(Optional.of(BEA)).checkpoint(router.clientAddress());
         }
 

@@ -211,7 +211,8 @@ final class RemoteAccessIT {
 
             assertThat(refusal(Identity.generate("stranger"), RouterTrust.plainText(), open.servers()))
                     .isEqualTo(ErrorCode.INVITE_NEEDED);
-            assertThat(Files.readString(router.log())).contains("WARN", "INSECURE: other machines reach these ports");
+            assertThat(Files.readString(router.log()))
+                    .contains("WARN", "INSECURE: other machines can reach these ports");
         }
     }
 

@@ -212,7 +212,7 @@ final class TlsIT {
             Files.writeString(CLUSTER.shown().resolve("raft.pem"), "not a certificate");
             for (LocalRouter router : CLUSTER.routers()) {
                 await().atMost(TestCluster.PATIENCE)
-                        .until(() -> Files.readString(router.log()).contains("stays in use"));
+                        .until(() -> Files.readString(router.log()).contains("keeping the previous certificate"));
             }
             honest.assertTalk();
 

@@ -75,7 +75,7 @@ final class VirtualRouter {
 
     /** Stops as {@code PeerLinkServer} does, after it handed over: nobody comes in, who is in is sent on, the parts close. */
     void stop() {
-        sessions.goAway("the router stops", replica.otherLeaderAddress());
+        sessions.goAway("the router is shutting down", replica.otherLeaderAddress());
         network.refuse(replica.address());
         try {
             for (AutoCloseable part : parts) {

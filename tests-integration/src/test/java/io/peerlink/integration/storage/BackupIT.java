@@ -283,7 +283,7 @@ final class BackupIT {
                         .checkpoint(lost.routers().get(0).clientAddress());
                 sender.send(OutgoingMessage.text("left-bob", "in the log alone"));
             }
-            assertThat(restore(lost.routers().get(0).data(), begun).output()).contains("still runs");
+            assertThat(restore(lost.routers().get(0).data(), begun).output()).contains("is still running");
         }
         Restored done = restore(lost.routers().get(0).data(), begun);
         assertThat(done.exitStatus()).as(done.output()).isEqualTo(OK);

@@ -146,7 +146,7 @@ final class CorruptDataIT {
 
     @Test
     void anUnfinishedLastEntryIsCutOff() throws Exception {
-        assertThat(doctor()).doesNotContain("fail  ").contains("every entry is whole");
+        assertThat(doctor()).doesNotContain("fail  ").contains("all entries are intact");
         Path open = find(Damage.OPEN_SEGMENT);
         long end = endOfEntries(open);
         try (RandomAccessFile bytes = new RandomAccessFile(open.toFile(), "rw")) {
@@ -194,7 +194,7 @@ final class CorruptDataIT {
                 .doesNotContain("fail  ")
                 .contains("warn  checkpoints")
                 .contains(aside + " is restored")
-                .contains("1, all whole");
+                .contains("1, all intact");
         CLUSTER.start(router);
         sendSome("after");
         assertThat(Files.readString(router.log())).contains(aside + " is restored");

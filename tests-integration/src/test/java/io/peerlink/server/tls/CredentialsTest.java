@@ -86,7 +86,7 @@ final class CredentialsTest {
         credentials.look();
         assertThat(serial(credentials)).isEqualTo(first);
         assertThatThrownBy(() -> Credentials.read(files, HOST.get(0)))
-                .hasMessageContaining("can be read or written by everybody (rw-r--r--)");
+                .hasMessageContaining("is world-readable or world-writable (rw-r--r--)");
 
         Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r-----"));
         credentials.look();
@@ -139,7 +139,7 @@ final class CredentialsTest {
         assertThatThrownBy(() -> Credentials.read(
                         new PemFiles(files.certificate(), other.resolve("router.key"), files.authority()), HOST.get(0)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("the key is not the certificate's");
+                .hasMessageContaining("the key does not match the certificate");
         assertThatThrownBy(() -> Credentials.read(
                         new PemFiles(files.certificate(), files.certificate(), files.authority()), HOST.get(0)))
                 .isInstanceOf(IOException.class);

@@ -107,8 +107,8 @@ public final class DoctorCommand implements Callable<Integer> {
                         FAIL,
                         "leader",
                         Table.NOT_KNOWN,
-                        "no router leads",
-                        "a majority must run and reach each other; see their logs"));
+                        "no router is the leader",
+                        "a majority of routers must be running and connected; see their logs"));
         Set<String> clusters = new HashSet<>();
         Set<String> versions = new HashSet<>();
         for (ScanResult result : results) {
@@ -120,8 +120,8 @@ public final class DoctorCommand implements Callable<Integer> {
                         id,
                         "does not answer: " + result.failure(),
                         result.requiresOperator()
-                                ? "it does not list the key of --operator: see access.operators-file"
-                                : "start it, or replace it if its disk is lost");
+                                ? "the router does not list the --operator key; see access.operators-file"
+                                : "start the router, or replace it if its disk is lost");
                 continue;
             }
             RouterInfo router = result.info().get();
@@ -133,7 +133,7 @@ public final class DoctorCommand implements Callable<Integer> {
             clock(cluster, result.address(), router.routerId());
         }
         same("cluster", clusters, FAIL, "--servers must name routers of one cluster");
-        same("version", versions, WARN, "fine during an upgrade; finish it");
+        same("version", versions, WARN, "expected during an upgrade; upgrade the remaining routers");
     }
 
     private void same(String check, Set<String> values, String level, String advice) {
@@ -148,7 +148,12 @@ public final class DoctorCommand implements Callable<Integer> {
         long lag = Math.max(0, leader.log().committed() - router.log().applied());
         String detail = lag + " entries behind the leader";
         if (lag > LAG_MAX) {
-            add(WARN, "lag", router.routerId(), detail, "it is catching up, or its disk or network is too slow");
+            add(
+                    WARN,
+                    "lag",
+                    router.routerId(),
+                    detail,
+                    "the router is catching up, or its disk or network is too slow");
         } else {
             add(OK, "lag", router.routerId(), detail, "");
         }
@@ -158,7 +163,12 @@ public final class DoctorCommand implements Callable<Integer> {
         String detail = router.disk().free() / 1_000_000 + " MB free of "
                 + router.disk().total() / 1_000_000 + " MB";
         if (router.disk().free() < FREE_MIN_BYTES) {
-            add(WARN, "disk", router.routerId(), detail, "make room: below disk-free-min new messages are refused");
+            add(
+                    WARN,
+                    "disk",
+                    router.routerId(),
+                    detail,
+                    "free up disk space: the router rejects new messages below disk-free-min");
         } else {
             add(OK, "disk", router.routerId(), detail, "");
         }
@@ -177,7 +187,7 @@ public final class DoctorCommand implements Callable<Integer> {
                     "clock",
                     routerId,
                     "does not answer: " + e.code(),
-                    "ask again; if it stays so, it is overloaded or just stopped: see its log");
+                    "try again; if this persists, the router is overloaded or has just stopped: see its log");
             return;
         }
         Instant after = Instant.now();
@@ -193,7 +203,9 @@ public final class DoctorCommand implements Callable<Integer> {
                     "clock",
                     routerId,
                     skew.toMillis() + " ms " + (ahead.compareTo(behind) > 0 ? "ahead of" : "behind") + " this machine",
-                    level.equals(OK) ? "" : "synchronise clocks: time stamps and expiry follow what most of them say");
+                    level.equals(OK)
+                            ? ""
+                            : "synchronize the clocks: timestamps and expiry follow the majority of routers");
         }
     }
 

@@ -49,7 +49,7 @@ final class DoctorCommandTest {
     @Test
     void aRouterThatAnswersLateIsWarnedOfAndTheExaminationGoesOn() throws IOException {
         assertThat(examine(1))
-                .contains("warn clock n1 does not answer: UNAVAILABLE ask again;")
+                .contains("warn clock n1 does not answer: UNAVAILABLE try again;")
                 .contains("ok version all 1");
     }
 

@@ -10,21 +10,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes administrative calls that were refused to the audit log: so many at once, and then one every few minutes, since anybody can
- * cause them and the log is kept for ever. A line also tells how many there were since the one before that got none. Any thread.
+ * Writes denied administrative calls to the audit log, with a rate limit.
+ *
+ * <p>Anyone can cause a denied call and the audit log is kept forever, so this class writes a burst of {@value #LINES}
+ * lines and then one line every five minutes. Each line reports how many calls were suppressed since the previous one.
+ * Thread-safe.
  */
 final class DeniedCallAuditor {
     /** At once. */
     static final int LINES = 20;
 
-    private static final Duration PAUSE = Duration.ofMinutes(5);
+    private static final Duration REFILL_INTERVAL = Duration.ofMinutes(5);
     private static final Logger LOGGER = LoggerFactory.getLogger(DeniedCallAuditor.class);
 
     private final AuditLog audit;
     private final Bucket lines = Bucket.builder()
-            .addLimit(limit -> limit.capacity(LINES).refillGreedy(1, PAUSE))
+            .addLimit(limit -> limit.capacity(LINES).refillGreedy(1, REFILL_INTERVAL))
             .build();
-    private final AtomicLong untold = new AtomicLong();
+    private final AtomicLong suppressed = new AtomicLong();
 
     DeniedCallAuditor(AuditLog audit) {
         this.audit = audit;
@@ -36,15 +39,15 @@ final class DeniedCallAuditor {
      */
     void write(String from, String call, String why) {
         if (!lines.tryConsume(1)) {
-            untold.incrementAndGet();
+            suppressed.incrementAndGet();
             return;
         }
-        long others = untold.getAndSet(0);
+        long others = suppressed.getAndSet(0);
         String what = "from=" + from + " " + why + (others == 0 ? "" : "; " + others + " others were refused before");
         audit.write(ServerConfig.STRANGER, call, what, ErrorCode.OPERATOR_NEEDED.name())
                 .whenComplete((written, failure) -> {
                     if (failure != null) {
-                        LOGGER.error("that {} was refused is not in the audit log", call, failure);
+                        LOGGER.error("failed to write denied call {} to the audit log", call, failure);
                     }
                 });
     }

@@ -14,16 +14,18 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Challenges for operators. Nothing is kept of one until it was used well, so that a stranger who asks for many takes no room and
- * pushes nobody's out: each tells by itself, under a MAC with a key of this process, when it was made (as SYN cookies do). Any
- * thread.
+ * Issues and verifies single-use challenges for operator authentication.
+ *
+ * <p>Like a SYN cookie, a challenge carries its creation time under a MAC with a per-process key. Nothing is stored
+ * until a challenge is used successfully, so an unauthenticated caller can neither consume memory nor evict other
+ * challenges. Thread-safe.
  */
 final class OperatorChallenges {
     /** 8 bytes of time, 8 random, 16 of the MAC. */
     private static final int MAC_AT = 16;
 
     private static final int BYTES = 32;
-    private static final Duration LIFE = Duration.ofSeconds(30);
+    private static final Duration LIFETIME = Duration.ofSeconds(30);
     private static final String ALGORITHM = "HmacSHA256";
 
     private final RandomGenerator random;
@@ -31,7 +33,7 @@ final class OperatorChallenges {
     private final SecretKeySpec secret;
     /** Only proven operators add to it. */
     private final Cache<ByteString, Boolean> used =
-            Caffeine.newBuilder().expireAfterWrite(LIFE.multipliedBy(2)).build();
+            Caffeine.newBuilder().expireAfterWrite(LIFETIME.multipliedBy(2)).build();
 
     /**
      * @param random makes the key too, so it must be unpredictable; any thread
@@ -52,7 +54,7 @@ final class OperatorChallenges {
     }
 
     /** Whether it was issued here a short while ago and was not used. */
-    boolean isGood(ByteString challenge) {
+    boolean isValid(ByteString challenge) {
         if (challenge.size() != BYTES) {
             return false;
         }
@@ -60,7 +62,7 @@ final class OperatorChallenges {
         boolean ours = MessageDigest.isEqual(
                 Arrays.copyOfRange(bytes, MAC_AT, BYTES), Arrays.copyOf(mac(bytes), BYTES - MAC_AT));
         long age = nanoTime.getAsLong() - ByteBuffer.wrap(bytes).getLong();
-        return ours && age <= LIFE.toNanos() && used.getIfPresent(challenge) == null;
+        return ours && age <= LIFETIME.toNanos() && used.getIfPresent(challenge) == null;
     }
 
     /** Uses it up; false if another call was faster. */

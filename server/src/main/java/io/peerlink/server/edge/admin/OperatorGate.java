@@ -174,7 +174,7 @@ public final class OperatorGate {
         if (operator.isEmpty()) {
             throw refusal("the key is not among this router's operators");
         }
-        if (!challenges.isGood(proof.getNonce())) {
+        if (!challenges.isValid(proof.getNonce())) {
             throw refusal(STALE);
         }
         byte[] signed = Signatures.fields(

@@ -56,7 +56,7 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
                 proof.verify(attach);
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no Ed25519", e);
+            throw new IllegalStateException("this JVM does not support Ed25519", e);
         }
     }
 

@@ -16,8 +16,10 @@ import java.security.cert.CertificateEncodingException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Tells a stream which certificate its connection was shown, for the proof to be bound to it: who stands between a client and
- * the router cannot pass a proof on, as it shows another one. After a new certificate old connections keep theirs.
+ * Passes the hash of the connection's server certificate to the service, for channel binding.
+ *
+ * <p>Clients bind their proofs to this hash. A man in the middle presents a different certificate and so cannot relay a
+ * proof. After a certificate reload, existing connections keep the old hash.
  */
 final class ChannelBindingInterceptor implements ServerInterceptor {
     private static final Context.Key<ByteString> CONTEXT =
@@ -35,19 +37,20 @@ final class ChannelBindingInterceptor implements ServerInterceptor {
         if (session == null) {
             return next.startCall(call, headers);
         }
-        Certificate[] shown = session.getLocalCertificates();
-        if (shown == null || shown.length == 0) {
-            call.close(Status.INTERNAL.withDescription("no certificate was shown here"), new Metadata());
+        Certificate[] certificates = session.getLocalCertificates();
+        if (certificates == null || certificates.length == 0) {
+            call.close(Status.INTERNAL.withDescription("the TLS session has no server certificate"), new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        return Contexts.interceptCall(Context.current().withValue(CONTEXT, fingerprint(shown[0])), call, headers, next);
+        return Contexts.interceptCall(
+                Context.current().withValue(CONTEXT, fingerprint(certificates[0])), call, headers, next);
     }
 
     private static ByteString fingerprint(Certificate certificate) {
         try {
             return ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
         } catch (NoSuchAlgorithmException | CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate in use has no encoding", e);
+            throw new IllegalStateException("cannot encode the server certificate", e);
         }
     }
 }

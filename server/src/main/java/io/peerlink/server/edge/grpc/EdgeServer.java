@@ -103,7 +103,7 @@ public final class EdgeServer implements AutoCloseable {
                 .permitKeepAliveTime(KEEP_ALIVE_MIN_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .addServices(services(cluster, gate).stream()
-                        .map(MalformedRequestHandler::answeredFor)
+                        .map(MalformedRequestHandler::wrap)
                         .toList());
         this.server = builder.build();
         setServing(false);

@@ -14,8 +14,10 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import java.io.InputStream;
 
 /**
- * Answers messages that cannot be parsed. gRPC by itself ends such a call as "unknown" and logs a stack trace as if the router were
- * at fault; anybody could fill its disk by that.
+ * Rejects requests that cannot be parsed with {@code PROTOCOL_VIOLATION}.
+ *
+ * <p>By default gRPC fails such a call with {@code UNKNOWN} and logs a stack trace, which would let any client fill the
+ * router's disk.
  */
 final class MalformedRequestHandler implements ServerInterceptor {
     private static final MethodDescriptor.Marshaller<InputStream> UNPARSED = new Unparsed();
@@ -23,7 +25,7 @@ final class MalformedRequestHandler implements ServerInterceptor {
     private MalformedRequestHandler() {}
 
     /** The service, whose messages are parsed where this can see it. */
-    static ServerServiceDefinition answeredFor(ServerServiceDefinition service) {
+    static ServerServiceDefinition wrap(ServerServiceDefinition service) {
         return ServerInterceptors.intercept(
                 ServerInterceptors.useMarshalledMessages(service, UNPARSED), new MalformedRequestHandler());
     }

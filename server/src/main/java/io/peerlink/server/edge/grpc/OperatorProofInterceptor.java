@@ -11,7 +11,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.peerlink.server.edge.admin.OperatorCall;
 
-/** Carries an operator's proof from a call's metadata to the service. */
+/** Passes an operator's proof from the call's metadata to the service, through the gRPC context. */
 final class OperatorProofInterceptor implements ServerInterceptor {
     private static final Metadata.Key<byte[]> METADATA =
             Metadata.Key.of("peerlink-operator-bin", Metadata.BINARY_BYTE_MARSHALLER);

@@ -10,7 +10,7 @@ import io.grpc.ServerInterceptor;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Carries the other end of a call's connection to the service: with its port it names the connection. */
+/** Passes a call's remote address to the service. The address and port identify the connection. */
 final class RemoteAddressInterceptor implements ServerInterceptor {
     private static final Context.Key<SocketAddress> CONTEXT = Context.key("peerlink-remote");
 

@@ -7,7 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/** Carries the session token of a unary call from its metadata to the service. */
+/** Passes the session token of a unary call from its metadata to the service, through the gRPC context. */
 final class SessionTokenInterceptor implements ServerInterceptor {
     private static final Metadata.Key<String> METADATA =
             Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);

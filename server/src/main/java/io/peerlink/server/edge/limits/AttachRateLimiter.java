@@ -12,9 +12,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast each peer may attach, and each address under names that are not registered with the key that is shown: each attach takes a
- * place in the log, on the disks of all routers, whether it registers the name or is refused. A peer is not charged for those who only
- * know its name. Any thread but an event loop.
+ * Limits the rate of attaches, because every attach writes a log entry on all routers, even if it is rejected.
+ *
+ * <p>An attach with a registered name and its key is charged to the peer. Any other attach is charged to the remote
+ * address, so knowing a peer's name is not enough to use up its quota. Thread-safe, but must not be called on an event
+ * loop.
  */
 public final class AttachRateLimiter {
     private final LinearizableReads state;

@@ -17,31 +17,34 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many connections each address has, how many of them without an attached session (strangers, so far), and how fast it makes new
- * ones. Bounded by the connections that are open, and {@link KeyedRateLimiter}. Any thread; the lock is held for a few steps.
+ * Admission control for client connections.
+ *
+ * <p>Tracks, per address, the open connections, the unattached ones (those without a session yet) and the rate of new
+ * ones. Memory is bounded by the open connections and by {@link KeyedRateLimiter}. Thread-safe; the lock is held only
+ * briefly.
  */
 public final class ConnectionLimiter {
     /**
      * For which a stranger keeps its place however many come: time to attach. It also bounds how many of those who come again as soon as
      * they are cut off cost more than being closed.
      */
-    private static final long PLACE_NANOS = Duration.ofSeconds(4).toNanos();
+    private static final long GRACE_NANOS = Duration.ofSeconds(4).toNanos();
 
     private final Connections limits;
     private final TimeMeter clock;
     private final KeyedRateLimiter<InetAddress> rates;
     /** Of all addresses; one that attaches was no stranger, and gives back what it took. */
-    private final Bucket newStrangers;
+    private final Bucket unattachedRate;
     /** What an address has when those are used up: strangers of a few cannot keep out the others' newcomers. */
-    private final KeyedRateLimiter<InetAddress> fewOfEach;
+    private final KeyedRateLimiter<InetAddress> reservePerAddress;
 
     private final Map<InetAddress, Set<SocketAddress>> open = new HashMap<>();
     /** The oldest first. */
-    private final Map<SocketAddress, Stranger> strangers = new LinkedHashMap<>();
+    private final Map<SocketAddress, Unattached> unattached = new LinkedHashMap<>();
     /** With the first peer whose session was attached there. */
     private final Map<InetAddress, Map<SocketAddress, String>> attached = new HashMap<>();
 
-    private record Stranger(long sinceNanos, Runnable cut) {}
+    private record Unattached(long sinceNanos, Runnable disconnect) {}
 
     public ConnectionLimiter(Connections limits) {
         this(limits, TimeMeter.SYSTEM_NANOTIME);
@@ -55,20 +58,20 @@ public final class ConnectionLimiter {
         this.clock = clock;
         this.rates = new KeyedRateLimiter<>(limits.newPerSecond(), clock);
         int perMinute = limits.unattachedPerMinute() == 0 ? Integer.MAX_VALUE : limits.unattachedPerMinute();
-        this.newStrangers = Bucket.builder()
+        this.unattachedRate = Bucket.builder()
                 .addLimit(limit -> limit.capacity(perMinute).refillGreedy(perMinute, Duration.ofMinutes(1)))
                 .withCustomTimePrecision(clock)
                 .build();
-        this.fewOfEach = new KeyedRateLimiter<>(1, clock);
+        this.reservePerAddress = new KeyedRateLimiter<>(1, clock);
     }
 
     /**
      * Notes a new connection; or says why it may not be, and then nothing is noted. Among too many strangers it takes the place of the one
      * that has been here for longest: who means to attach does so within moments, so newcomers get in whoever holds connections.
      *
-     * @param cut closes the connection, and waits for nothing
+     * @param disconnect closes the connection, and waits for nothing
      */
-    public synchronized Optional<ConnectionCloseReason> admit(SocketAddress remote, Runnable cut) {
+    public synchronized Optional<ConnectionCloseReason> admit(SocketAddress remote, Runnable disconnect) {
         InetAddress address = NetworkAddress.of(remote);
         if (address == null) {
             return Optional.empty();
@@ -81,23 +84,23 @@ public final class ConnectionLimiter {
         if (total - known >= limits.unattachedPerAddress()) {
             return Optional.of(ConnectionCloseReason.TOO_MANY_UNATTACHED);
         }
-        boolean full = strangers.size() >= limits.unattached();
-        if (full && now() - strangers.values().iterator().next().sinceNanos() < PLACE_NANOS) {
+        boolean full = unattached.size() >= limits.unattached();
+        if (full && now() - unattached.values().iterator().next().sinceNanos() < GRACE_NANOS) {
             return Optional.of(ConnectionCloseReason.UNATTACHED);
         }
         if (!rates.take(address)) {
             return Optional.of(ConnectionCloseReason.TOO_FAST);
         }
-        if (!newStrangers.tryConsume(1) && !fewOfEach.take(address)) {
+        if (!unattachedRate.tryConsume(1) && !reservePerAddress.take(address)) {
             return Optional.of(ConnectionCloseReason.UNATTACHED_TOO_FAST);
         }
         if (full) {
-            Iterator<Stranger> oldest = strangers.values().iterator();
-            oldest.next().cut().run();
+            Iterator<Unattached> oldest = unattached.values().iterator();
+            oldest.next().disconnect().run();
             oldest.remove();
         }
         open.computeIfAbsent(address, any -> new HashSet<>()).add(remote);
-        strangers.put(remote, new Stranger(now(), cut));
+        unattached.put(remote, new Unattached(now(), disconnect));
         return Optional.empty();
     }
 
@@ -112,9 +115,9 @@ public final class ConnectionLimiter {
                 && address != null
                 && open.getOrDefault(address, Set.of()).contains(remote)) {
             attached.computeIfAbsent(address, any -> new HashMap<>()).putIfAbsent(remote, peer);
-            if (strangers.remove(remote) != null) {
-                newStrangers.addTokens(1);
-                fewOfEach.giveBack(address);
+            if (unattached.remove(remote) != null) {
+                unattachedRate.addTokens(1);
+                reservePerAddress.refund(address);
             }
         }
     }
@@ -123,7 +126,7 @@ public final class ConnectionLimiter {
     public synchronized void closed(SocketAddress remote) {
         InetAddress address = NetworkAddress.of(remote);
         if (address != null) {
-            strangers.remove(remote);
+            unattached.remove(remote);
             open.computeIfPresent(address, (any, there) -> there.remove(remote) && there.isEmpty() ? null : there);
             attached.computeIfPresent(
                     address, (any, there) -> there.remove(remote) != null && there.isEmpty() ? null : there);

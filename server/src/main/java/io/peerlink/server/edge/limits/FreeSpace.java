@@ -44,14 +44,14 @@ public final class FreeSpace {
             if (now != low) {
                 low = now;
                 LOGGER.warn(
-                        "{} bytes are free in {}, the floor is {}: new messages are {}",
+                        "{} bytes are free in {}, disk-free-min is {}: new messages are {}",
                         free,
                         directory,
                         floorBytes,
-                        now ? "refused" : "taken again");
+                        now ? "rejected" : "accepted again");
             }
         } catch (IOException e) {
-            LOGGER.warn("cannot tell how much is free in {}", directory, e);
+            LOGGER.warn("cannot determine the free space in {}", directory, e);
         }
     }
 

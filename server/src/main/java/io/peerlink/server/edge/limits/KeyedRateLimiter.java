@@ -7,8 +7,10 @@ import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
 
 /**
- * So many of something a second for each key (an address, a peer), and ten seconds' worth at once (token buckets). Bounded: a key that
- * was not heard of for a while is forgotten, and of very many the least used ones; a new bucket is a full one. Any thread.
+ * A rate limiter with one token bucket per key, such as an address or a peer.
+ *
+ * <p>Each bucket allows a burst of {@value #BURST_SECONDS} seconds. Idle keys expire, and above {@value #KEYS_MAX} keys
+ * the least used are evicted. A new bucket starts full. Thread-safe.
  */
 public final class KeyedRateLimiter<K> {
     private static final int BURST_SECONDS = 10;
@@ -45,7 +47,7 @@ public final class KeyedRateLimiter<K> {
     }
 
     /** Takes back one that was noted for this key. */
-    void giveBack(K key) {
+    void refund(K key) {
         Bucket bucket = byKey.getIfPresent(key);
         if (bucket != null) {
             bucket.addTokens(1);

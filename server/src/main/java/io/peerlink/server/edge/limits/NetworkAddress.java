@@ -25,7 +25,7 @@ final class NetworkAddress {
         try {
             return InetAddress.getByAddress(bytes);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address of " + bytes.length + " bytes", e);
+            throw new IllegalStateException("invalid address length: " + bytes.length + " bytes", e);
         }
     }
 }

@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What one peer may send, and have delivered, in a second, all its sessions together. Who goes beyond is read from later: that
- * slows an honest client down and costs the router nothing. Whose debt is more than a second's worth (large frames, large groups)
- * is refused new messages until it is less. Any thread.
+ * The send and delivery rate limits of one peer, shared by all of its sessions.
+ *
+ * <p>The router throttles a peer that exceeds a rate by pausing reads from its streams. This slows a well-behaved
+ * client down at no cost to the router. If the debt exceeds one second (large frames, large groups), new messages are
+ * rejected until it falls below that. Thread-safe.
  */
 public final class PeerQuota {
     /** Debt beyond which sends are refused, and the longest time for which a stream is not read on its account. */
@@ -38,12 +40,12 @@ public final class PeerQuota {
     }
 
     /** Notes what the peer asked for. */
-    public void asked(long messages, long otherRequests) {
+    public void chargeRequests(long messages, long otherRequests) {
         take(sends, messages + otherRequests * OTHER_REQUEST_COST);
     }
 
     /** Notes what came of it: of an accepted message one delivery for each recipient. */
-    public void delivers(List<RequestRun> runs) {
+    public void chargeDeliveries(List<RequestRun> runs) {
         long recipients = 0;
         for (RequestRun run : runs) {
             if (run.result() instanceof RequestResult.Sent sent) {

@@ -8,8 +8,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Each peer's {@link PeerQuota}. It outlives sessions for a while, so that to attach again gives no new one. Bounded: a peer's
- * is dropped a minute after it last asked for anything. Any thread.
+ * Holds the {@link PeerQuota} of each peer.
+ *
+ * <p>A quota outlives its sessions, so attaching again does not reset it. It is evicted one minute after the peer's
+ * last request. Thread-safe.
  */
 public final class PeerQuotas {
     private static final Duration IDLE_MAX = Duration.ofMinutes(1);

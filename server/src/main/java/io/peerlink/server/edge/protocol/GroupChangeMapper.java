@@ -8,7 +8,7 @@ import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Rejection;
 import java.util.Optional;
 
-/** {@link RequestMapper} for what owners and admins ask for. Stateless. */
+/** The part of {@link RequestMapper} that handles group changes by owners and admins. Stateless. */
 final class GroupChangeMapper {
     private GroupChangeMapper() {}
 

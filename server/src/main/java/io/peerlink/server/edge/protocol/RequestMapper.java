@@ -24,8 +24,10 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * Checks a public request for form and translates it. What fails becomes a {@code Refused} command rather than an answer
- * from here: its sequence is used up in the log like any other's, and a repeat gets the same refusal on every router.
+ * Validates a client request and translates it to a log command.
+ *
+ * <p>An invalid request becomes a {@code Refused} command instead of an immediate error. It therefore consumes its
+ * sequence number in the log like any other request, and a retry gets the same rejection on every router.
  */
 public final class RequestMapper {
     private static final int CONTENT_TYPE_LENGTH_MAX = 127;

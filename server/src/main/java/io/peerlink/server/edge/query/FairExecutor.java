@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * Work of many peers on a few threads. Peers take turns with one piece each, so whoever asks for much waits for himself, and not the
- * others for him. Any thread. Bound: that of the threads' queue. The threads must be others than those who ask.
+ * Runs tasks round-robin by peer, so that a busy peer delays only its own queries.
+ *
+ * <p>The queue of the underlying executor bounds the waiting tasks. That executor must not run tasks on the calling
+ * thread. Thread-safe.
  */
 final class FairExecutor {
     private final Executor threads;

@@ -38,7 +38,7 @@ public final class QueryHandler {
             String caller, Function<StateView, T> query, Consumer<Runnable> onClose) {
         QueryLimiter.Query permit = limiter.begin(caller)
                 .orElseThrow(() -> overloaded("too many concurrent queries (limit " + QueryLimiter.PER_PEER_MAX + ")"));
-        onClose.accept(permit::over);
+        onClose.accept(permit::release);
         return read(caller, permit, query)
                 .whenComplete(
                         (response, failure) -> permit.answered(response == null ? 0 : response.getSerializedSize()));

@@ -5,9 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Queries that are not over: they wait, or their answer has not left, which is up to the client. So many of one peer, and of the
- * answers so many bytes: a peer may have less of them than is free, as with what waits for the log ({@code FairQueue}). One that
- * takes no answers gets half, n get a share each and leave one for the others. Any thread.
+ * Limits each peer's concurrent queries and the memory that their responses hold.
+ *
+ * <p>A query counts while it is queued and until the client has read the response. A peer may hold fewer response bytes
+ * than remain free, the same rule as in {@code FairQueue}. One peer that reads no responses therefore gets half of the
+ * budget, and n such peers get one share each and leave one share for all others. Thread-safe.
  */
 final class QueryLimiter {
     /** As many as one connection may have by default. */
@@ -28,8 +30,8 @@ final class QueryLimiter {
     final class Query {
         private final String name;
         private long answerBytes;
-        private boolean worked;
-        private boolean left;
+        private boolean finished;
+        private boolean clientGone;
 
         private Query(String name) {
             this.name = name;
@@ -38,7 +40,7 @@ final class QueryLimiter {
         /** Whether the client still waits for it. */
         boolean isWanted() {
             synchronized (QueryLimiter.this) {
-                return !left;
+                return !clientGone;
             }
         }
 
@@ -53,8 +55,8 @@ final class QueryLimiter {
         /** The work for it has ended, and an answer of this size is about to be sent. To be called once. */
         void answered(long size) {
             synchronized (QueryLimiter.this) {
-                worked = true;
-                if (left) {
+                finished = true;
+                if (clientGone) {
                     // Whoever asks and goes would otherwise have as many worked on as he likes.
                     free();
                 } else {
@@ -66,15 +68,15 @@ final class QueryLimiter {
         }
 
         /** The client has its answer, or wants none. Idempotent. */
-        void over() {
+        void release() {
             synchronized (QueryLimiter.this) {
-                if (left) {
+                if (clientGone) {
                     return;
                 }
-                left = true;
+                clientGone = true;
                 bytes -= answerBytes;
                 of(name).bytes -= answerBytes;
-                if (worked) {
+                if (finished) {
                     free();
                 }
             }

@@ -164,10 +164,10 @@ final class AttachedSession implements DeliverySink {
             goAway("too many commands are waiting for the log (raft.waiting-bytes)", Optional.empty());
             return;
         }
-        Asked asked = Asked.of(frame, context.config().limits().bodyBytes());
-        if (asked.requests() == 0 || asked.requests() > REQUESTS_PER_FRAME_MAX) {
+        Asked chargeRequests = Asked.of(frame, context.config().limits().bodyBytes());
+        if (chargeRequests.requests() == 0 || chargeRequests.requests() > REQUESTS_PER_FRAME_MAX) {
             refuse(ErrorCode.PROTOCOL_VIOLATION, "a frame must hold 1 to " + REQUESTS_PER_FRAME_MAX + " requests");
-        } else if (unsettled.addAndGet(asked.requests())
+        } else if (unsettled.addAndGet(chargeRequests.requests())
                 > context.config().limits().unsettledRequests()) {
             refuse(
                     ErrorCode.WINDOW_EXCEEDED,
@@ -176,19 +176,19 @@ final class AttachedSession implements DeliverySink {
                                     context.config().limits().unsettledRequests(), "limits.unsettled-requests"));
         } else if (frame.getRequestsList().stream().anyMatch(Request::hasMarkRead)) {
             // The mark may only cover what was confirmed before it in stream order.
-            acks.runBehind(() -> carryOut(frame, asked));
+            acks.runBehind(() -> carryOut(frame, chargeRequests));
         } else {
-            carryOut(frame, asked);
+            carryOut(frame, chargeRequests);
         }
     }
 
-    private void carryOut(Requests frame, Asked asked) {
-        context.observer().requested(asked.requests());
+    private void carryOut(Requests frame, Asked chargeRequests) {
+        context.observer().requested(chargeRequests.requests());
         Optional<Rejection> overdrawn = quota().refusal();
         // Refused sends cost next to nothing, if they are not large; other requests are carried out all the same.
-        quota().asked(
-                        (overdrawn.isPresent() ? 0 : asked.sends()) + asked.kibTooLarge(),
-                        asked.requests() - asked.sends());
+        quota().chargeRequests(
+                        (overdrawn.isPresent() ? 0 : chargeRequests.sends()) + chargeRequests.kibTooLarge(),
+                        chargeRequests.requests() - chargeRequests.sends());
         if (frame.getRequestsList().stream().anyMatch(this::isTooNew)) {
             submitOneByOne(frame, overdrawn);
         } else {
@@ -251,7 +251,7 @@ final class AttachedSession implements DeliverySink {
             if (outcome instanceof Outcome.Settled settled) {
                 writer.write(reply.apply(settled.runs()));
                 Outcome.Settled done = settled.after(carriedOutBefore);
-                quota().delivers(done.runs());
+                quota().chargeDeliveries(done.runs());
                 done.runs().forEach(AttachedSession.this::observe);
             } else if (outcome instanceof Outcome.Refused refused) {
                 Error error = mapper.error(refused.rejection());

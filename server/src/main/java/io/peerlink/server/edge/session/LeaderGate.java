@@ -13,9 +13,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Whether this router serves clients: only a leader that has applied everything before its term does. Clients that have
- * proved who they are while nobody leads wait here: they are attached, or told where to go, in the moment of the decision and
- * need not ask again and again. Thread-safe.
+ * Decides whether this router serves clients. Only a leader that has applied all entries of earlier terms does.
+ *
+ * <p>While there is no leader, authenticated clients wait here. They are attached or redirected as soon as the election
+ * is decided, so they do not have to poll. Thread-safe.
  */
 public final class LeaderGate {
     private static final int WAITING_MAX = 10_000;

@@ -16,14 +16,14 @@ final class OperatorChallengesTest {
     void isGoodOnceAndForAWhile() {
         ByteString challenge = challenges.issue();
         now.addAndGet(TimeUnit.SECONDS.toNanos(29));
-        assertThat(challenges.isGood(challenge)).isTrue();
+        assertThat(challenges.isValid(challenge)).isTrue();
         assertThat(challenges.use(challenge)).isTrue();
-        assertThat(challenges.isGood(challenge)).isFalse();
+        assertThat(challenges.isValid(challenge)).isFalse();
         assertThat(challenges.use(challenge)).isFalse();
 
         ByteString late = challenges.issue();
         now.addAndGet(TimeUnit.SECONDS.toNanos(31));
-        assertThat(challenges.isGood(late)).isFalse();
+        assertThat(challenges.isValid(late)).isFalse();
     }
 
     @Test
@@ -32,10 +32,10 @@ final class OperatorChallengesTest {
         for (int i = 0; i < challenge.size(); i++) {
             byte[] changed = challenge.toByteArray();
             changed[i] ^= 1;
-            assertThat(challenges.isGood(ByteString.copyFrom(changed))).isFalse();
+            assertThat(challenges.isValid(ByteString.copyFrom(changed))).isFalse();
         }
-        assertThat(challenges.isGood(challenge.substring(1))).isFalse();
-        assertThat(challenges.isGood(new OperatorChallenges(new Random(2), now::get).issue()))
+        assertThat(challenges.isValid(challenge.substring(1))).isFalse();
+        assertThat(challenges.isValid(new OperatorChallenges(new Random(2), now::get).issue()))
                 .as("another router's, or one of before a restart")
                 .isFalse();
     }
@@ -46,6 +46,6 @@ final class OperatorChallengesTest {
         for (int i = 0; i < 100_000; i++) {
             challenges.issue();
         }
-        assertThat(challenges.isGood(operators)).isTrue();
+        assertThat(challenges.isValid(operators)).isTrue();
     }
 }

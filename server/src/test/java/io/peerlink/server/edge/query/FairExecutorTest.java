@@ -14,7 +14,7 @@ final class FairExecutorTest {
 
     private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
     private final List<String> done = new ArrayList<>();
-    private final FairExecutor turns = new FairExecutor(this::offer);
+    private final FairExecutor executor = new FairExecutor(this::offer);
 
     private void offer(Runnable task) {
         if (queue.size() == QUEUE_MAX) {
@@ -24,7 +24,7 @@ final class FairExecutorTest {
     }
 
     private void ask(String peer, int number) {
-        turns.execute(peer, () -> done.add(peer + number));
+        executor.execute(peer, () -> done.add(peer + number));
     }
 
     @Test

@@ -25,12 +25,12 @@ final class QueryLimiterTest {
         assertThat(open.begin("greedy")).isEmpty();
         assertThat(open.begin("modest")).isPresent();
 
-        greedy.get(0).over();
+        greedy.get(0).release();
         assertThat(greedy.get(0).isWanted()).isFalse();
         assertThat(open.begin("greedy")).as("it is left, but still worked on").isEmpty();
         greedy.get(0).answered(0);
         assertThat(open.begin("greedy")).isPresent();
-        greedy.get(0).over();
+        greedy.get(0).release();
         assertThat(open.begin("greedy")).as("one is over only once").isEmpty();
     }
 
@@ -49,7 +49,7 @@ final class QueryLimiterTest {
     void anAnswerThatIsTakenMakesRoom() {
         QueryLimiter.Query taken = begin("peer");
         taken.answered(HALF);
-        taken.over();
+        taken.release();
 
         assertThat(begin("peer").hasRoom()).isTrue();
     }
@@ -57,7 +57,7 @@ final class QueryLimiterTest {
     @Test
     void anAnswerThatNobodyWantsAnyMoreTakesNoRoom() {
         QueryLimiter.Query cancelled = begin("peer");
-        cancelled.over();
+        cancelled.release();
         cancelled.answered(2 * HALF);
 
         assertThat(begin("peer").hasRoom()).isTrue();

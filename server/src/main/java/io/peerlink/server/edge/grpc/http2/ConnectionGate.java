@@ -43,9 +43,9 @@ public final class ConnectionGate implements AutoCloseable {
     private final EventLoopGroup boss;
     private final EventLoopGroup worker;
 
-    public ConnectionGate(ConnectionLimiter counts, Connections limits, EdgeObserver observer) {
+    public ConnectionGate(ConnectionLimiter limiter, Connections limits, EdgeObserver observer) {
         boss = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("edge-accept", true), loops());
-        worker = new Worker(counts, limits, observer);
+        worker = new Worker(limiter, limits, observer);
     }
 
     public EventLoopGroup boss() {
@@ -71,22 +71,22 @@ public final class ConnectionGate implements AutoCloseable {
     }
 
     private static final class Worker extends MultiThreadIoEventLoopGroup {
-        private final ConnectionLimiter counts;
+        private final ConnectionLimiter limiter;
         private final int controlFramesPerSecond;
         private final int callsMax;
         private final long handshakeNanos;
-        private final InboundBufferLimiter halfRequests;
+        private final InboundBufferLimiter inboundBuffers;
         private final EdgeObserver observer;
 
-        private Worker(ConnectionLimiter counts, Connections limits, EdgeObserver observer) {
+        private Worker(ConnectionLimiter limiter, Connections limits, EdgeObserver observer) {
             // Netty's own number of threads. Half of it is quicker for many senders, but less fair beside one that
             // floods.
             super(0, new DefaultThreadFactory("edge", true), loops());
-            this.counts = counts;
+            this.limiter = limiter;
             this.controlFramesPerSecond = limits.controlFramesPerSecond();
             this.callsMax = Math.max(CALLS_MAX, 2 * limits.calls());
             this.handshakeNanos = limits.handshakeTimeout().toNanos();
-            this.halfRequests = new InboundBufferLimiter(limits.halfRequestBytes());
+            this.inboundBuffers = new InboundBufferLimiter(limits.halfRequestBytes());
             this.observer = observer;
         }
 
@@ -95,13 +95,13 @@ public final class ConnectionGate implements AutoCloseable {
             SocketAddress remote = channel.remoteAddress();
             Optional<ConnectionCloseReason> refusal = remote == null
                     ? Optional.empty()
-                    : counts.admit(remote, () -> {
+                    : limiter.admit(remote, () -> {
                         observer.turnedAway(ConnectionCloseReason.UNATTACHED);
                         channel.eventLoop().execute(() -> close(channel));
                     });
             if (refusal.isEmpty()) {
                 if (remote != null) {
-                    channel.closeFuture().addListener(closed -> counts.closed(remote));
+                    channel.closeFuture().addListener(closed -> limiter.closed(remote));
                 }
                 guardFrames(channel, Optional.ofNullable(remote));
                 return super.register(channel);
@@ -117,19 +117,19 @@ public final class ConnectionGate implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(KeyedRateLimiter.bucket(
                             controlFramesPerSecond, FRAMES_BURST_SECONDS, TimeMeter.SYSTEM_NANOTIME));
-            InboundBufferLimiter.Connection half = halfRequests.open(() -> remote.flatMap(counts::peer), bytes -> {
+            InboundBufferLimiter.Connection half = inboundBuffers.open(() -> remote.flatMap(limiter::peer), bytes -> {
                 observer.turnedAway(ConnectionCloseReason.HALF_REQUESTS);
                 if (bytes >= UNUSUAL_BYTES) {
-                    remote.ifPresent(counts::misbehaved);
+                    remote.ifPresent(limiter::misbehaved);
                 }
                 channel.eventLoop().execute(() -> close(channel));
             });
             Runnable onFlood = () -> {
                 observer.turnedAway(ConnectionCloseReason.CONTROL_FRAMES);
-                remote.ifPresent(counts::misbehaved);
+                remote.ifPresent(limiter::misbehaved);
             };
-            OutboundFrameMonitor answers = new OutboundFrameMonitor(observer::turnedAway, observer::callRefused);
-            FrameGuard guard = new FrameGuard(bucket, callsMax, half, onFlood, answers);
+            OutboundFrameMonitor outboundFrames = new OutboundFrameMonitor(observer::turnedAway, observer::callRefused);
+            FrameGuard guard = new FrameGuard(bucket, callsMax, half, onFlood, outboundFrames);
             channel.pipeline().addFirst(new FrameGuard.Entry(guard));
             long since = System.nanoTime();
             channel.closeFuture().addListener(closed -> {

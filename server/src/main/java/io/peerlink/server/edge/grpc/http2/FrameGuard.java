@@ -43,9 +43,9 @@ final class FrameGuard extends ChannelDuplexHandler {
     private final Optional<Bucket> bucket;
     private final int callsMax;
     private final InboundBufferTracker requests = new InboundBufferTracker(System::nanoTime, this::unreadBytes);
-    private final InboundBufferLimiter.Connection half;
+    private final InboundBufferLimiter.Connection bufferAccount;
     private final Runnable onFlood;
-    private final OutboundFrameMonitor answers;
+    private final OutboundFrameMonitor outboundFrames;
     private final byte[] header = new byte[HEADER_BYTES];
     private int headerBytes;
     private int toSkip = PREFACE_BYTES;
@@ -65,21 +65,21 @@ final class FrameGuard extends ChannelDuplexHandler {
      *
      * @param bucket of frames that carry nothing; empty: no limit
      * @param callsMax at once; beyond, the connection is closed
-     * @param half hears what is kept of requests
+     * @param bufferAccount hears what is kept of requests
      * @param onFlood hears of it if the connection is closed for what it brings
-     * @param answers sees what the connection is answered
+     * @param outboundFrames sees what the connection is answered
      */
     FrameGuard(
             Optional<Bucket> bucket,
             int callsMax,
-            InboundBufferLimiter.Connection half,
+            InboundBufferLimiter.Connection bufferAccount,
             Runnable onFlood,
-            OutboundFrameMonitor answers) {
+            OutboundFrameMonitor outboundFrames) {
         this.bucket = bucket;
         this.callsMax = callsMax;
-        this.half = half;
+        this.bufferAccount = bufferAccount;
         this.onFlood = onFlood;
-        this.answers = answers;
+        this.outboundFrames = outboundFrames;
     }
 
     /** Stands in front of everything until the first bytes come: then it is known whether there is TLS to stand behind. */
@@ -128,7 +128,7 @@ final class FrameGuard extends ChannelDuplexHandler {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         if (message instanceof ByteBuf bytes) {
-            answers.read(bytes);
+            outboundFrames.read(bytes);
         }
         context.write(message, promise);
     }
@@ -158,10 +158,10 @@ final class FrameGuard extends ChannelDuplexHandler {
         int further = connection == null ? 0 : Math.max(0, connection.numActiveStreams() - 1);
         if (further == 0) {
             severalSinceNanos = 0;
-            half.holds(requests.held(), requests.held() == 0 ? 0 : requests.sinceNanos());
+            bufferAccount.holds(requests.held(), requests.held() == 0 ? 0 : requests.sinceNanos());
         } else {
             severalSinceNanos = severalSinceNanos == 0 ? System.nanoTime() : severalSinceNanos;
-            half.holds(requests.held() + (long) further * CALL_BYTES, severalSinceNanos);
+            bufferAccount.holds(requests.held() + (long) further * CALL_BYTES, severalSinceNanos);
         }
     }
 

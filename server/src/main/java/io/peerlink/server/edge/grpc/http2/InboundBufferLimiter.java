@@ -13,17 +13,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all connections together take for requests that are not whole yet, or that nobody has read, and for calls beside the first of
- * each: gRPC keeps these for as long as the client likes, and counts a client's bytes, not its own. Beyond the limit the peer that takes most of it loses the connections on
- * which it does: honest ones take little each, also while they are read late. Strangers, who have nothing large to say, may take an
- * eighth. Of them the one whose request began first is cut off: an honest one is there within moments. Any thread.
+ * A router-wide memory budget for partly received requests, unread requests, and each connection's calls beyond the
+ * first.
+ *
+ * <p>gRPC retains these for as long as the client likes, and counts only the client's bytes, not its own overhead. Over
+ * the limit, the peer that holds the most loses its connections that hold memory. Well-behaved peers hold little, even
+ * while they are throttled.
+ *
+ * <p>Unattached connections send nothing large and may use one eighth of the budget. Over that share, the one with the
+ * oldest request is closed, because a legitimate request completes quickly. Thread-safe.
  */
 final class InboundBufferLimiter {
-    private static final int STRANGERS_PART = 8;
+    private static final int UNATTACHED_DIVISOR = 8;
 
     private final long bytesMax;
     private final AtomicLong held = new AtomicLong();
-    private final AtomicLong heldByStrangers = new AtomicLong();
+    private final AtomicLong heldByUnattached = new AtomicLong();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
     /**
@@ -37,10 +42,10 @@ final class InboundBufferLimiter {
      * A new connection.
      *
      * @param peer whose session is attached on it; once there, there for good
-     * @param cut closes it, and hears what it held, with its peer's others that are cut off after it; any thread
+     * @param disconnect closes it, and hears what it held, with its peer's others that are cut off after it; any thread
      */
-    Connection open(Supplier<Optional<String>> peer, LongConsumer cut) {
-        Connection connection = new Connection(peer, cut);
+    Connection open(Supplier<Optional<String>> peer, LongConsumer disconnect) {
+        Connection connection = new Connection(peer, disconnect);
         connections.add(connection);
         return connection;
     }
@@ -50,18 +55,18 @@ final class InboundBufferLimiter {
         return held.get();
     }
 
-    private boolean isTooMuch() {
-        return bytesMax > 0 && (held.get() > bytesMax || isTooMuchOfStrangers());
+    private boolean isOverLimit() {
+        return bytesMax > 0 && (held.get() > bytesMax || isOverUnattachedLimit());
     }
 
-    private boolean isTooMuchOfStrangers() {
-        return heldByStrangers.get() > bytesMax / STRANGERS_PART;
+    private boolean isOverUnattachedLimit() {
+        return heldByUnattached.get() > bytesMax / UNATTACHED_DIVISOR;
     }
 
     /** Cuts off until what is left is within the limits. */
-    private synchronized void makeRoom() {
-        while (isTooMuch()) {
-            List<Connection> worst = isTooMuchOfStrangers() ? oldestStranger() : ofLargestPeer();
+    private synchronized void evict() {
+        while (isOverLimit()) {
+            List<Connection> worst = isOverUnattachedLimit() ? oldestUnattached() : ofLargestPeer();
             if (worst.isEmpty()) {
                 return;
             }
@@ -69,13 +74,13 @@ final class InboundBufferLimiter {
             long bytes = worst.stream().mapToLong(each -> each.bytes).sum();
             for (Connection each : worst) {
                 each.forget();
-                each.cut.accept(bytes);
+                each.disconnect.accept(bytes);
                 bytes = 0;
             }
         }
     }
 
-    private List<Connection> oldestStranger() {
+    private List<Connection> oldestUnattached() {
         long now = System.nanoTime();
         return connections.stream()
                 .filter(each -> each.bytes > 0 && each.peer == null)
@@ -103,7 +108,7 @@ final class InboundBufferLimiter {
     /** One connection's part. Guarded by itself. */
     final class Connection {
         private final Supplier<Optional<String>> attached;
-        private final LongConsumer cut;
+        private final LongConsumer disconnect;
         /** Null: a stranger's. */
         private volatile @Nullable String peer;
 
@@ -111,9 +116,9 @@ final class InboundBufferLimiter {
         private volatile long sinceNanos;
         private boolean gone;
 
-        private Connection(Supplier<Optional<String>> attached, LongConsumer cut) {
+        private Connection(Supplier<Optional<String>> attached, LongConsumer disconnect) {
             this.attached = attached;
-            this.cut = cut;
+            this.disconnect = disconnect;
         }
 
         /**
@@ -127,8 +132,8 @@ final class InboundBufferLimiter {
                 return;
             }
             take(now, since);
-            if (isTooMuch()) {
-                makeRoom();
+            if (isOverLimit()) {
+                evict();
             }
         }
 
@@ -139,7 +144,7 @@ final class InboundBufferLimiter {
             if (peer == null) {
                 peer = attached.get().orElse(null);
                 if (peer != null) {
-                    heldByStrangers.addAndGet(-bytes);
+                    heldByUnattached.addAndGet(-bytes);
                 }
             }
             sinceNanos = since;
@@ -155,7 +160,7 @@ final class InboundBufferLimiter {
         private void set(long now) {
             held.addAndGet(now - bytes);
             if (peer == null) {
-                heldByStrangers.addAndGet(now - bytes);
+                heldByUnattached.addAndGet(now - bytes);
             }
             bytes = now;
         }

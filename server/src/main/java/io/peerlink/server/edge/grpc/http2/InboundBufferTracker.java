@@ -12,9 +12,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one connection's requests take in memory until they are whole and read: follows gRPC's framing (a flag, four bytes of length,
- * the message) in the data of each call, and asks HTTP/2's flow control how much of it nobody has read. Counted is what is kept, not
- * what was said: a few bytes keep the whole buffer with which they came. On the connection's event loop.
+ * Measures the memory that one connection's partly received and unread requests hold.
+ *
+ * <p>Follows gRPC's framing (a flag, a four-byte length, the message) in each call's data, and asks HTTP/2 flow control
+ * how much is unread. It counts retained memory, not payload, because a few bytes pin the whole buffer in which they
+ * arrived. Runs on the connection's event loop.
  */
 final class InboundBufferTracker {
     /** From here on, those that are over are looked for whenever one begins. */

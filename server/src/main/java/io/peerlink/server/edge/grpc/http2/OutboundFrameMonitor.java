@@ -7,9 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * Reads along what one connection is answered. gRPC keeps its own limits of HTTP/2 and tells nobody when it refuses a call or ends a
- * connection; the frames by which it does (RFC 9113, sections 6.4 and 6.8) tell. On the connection's event loop; keeps no more than
- * the beginning of a frame.
+ * Watches one connection's outbound HTTP/2 frames to report rejected calls and closed connections.
+ *
+ * <p>gRPC enforces its own HTTP/2 limits and has no callback for them, so this class reads the RST_STREAM and GOAWAY
+ * frames (RFC 9113, sections 6.4 and 6.8). It buffers only the start of a frame. Runs on the connection's event loop.
  */
 final class OutboundFrameMonitor {
     private static final int HEADER_BYTES = 9;
@@ -63,7 +64,7 @@ final class OutboundFrameMonitor {
             }
             if (started == wanted) {
                 toSkip = (number(0) >>> 8) - (wanted - HEADER_BYTES);
-                look(start[3], number(5));
+                onFrame(start[3], number(5));
                 started = 0;
                 wanted = HEADER_BYTES;
             }
@@ -79,7 +80,7 @@ final class OutboundFrameMonitor {
         };
     }
 
-    private void look(int type, int stream) {
+    private void onFrame(int type, int stream) {
         switch (type) {
             case HEADERS -> answeredStream = stream;
             case RST_STREAM -> callReset(stream, number(HEADER_BYTES));

@@ -21,11 +21,11 @@ final class FrameGuardTest {
 
     private final HandClock clock = new HandClock();
     private final AtomicInteger floods = new AtomicInteger();
-    private final InboundBufferLimiter half = new InboundBufferLimiter(0);
+    private final InboundBufferLimiter limiter = new InboundBufferLimiter(0);
     private final EmbeddedChannel channel = new EmbeddedChannel(new FrameGuard.Entry(new FrameGuard(
             Optional.of(KeyedRateLimiter.bucket(1, 10, clock)),
             1_000,
-            half.open(Optional::empty, bytes -> {}),
+            limiter.open(Optional::empty, bytes -> {}),
             floods::incrementAndGet,
             new OutboundFrameMonitor(why -> {}, why -> {}))));
 

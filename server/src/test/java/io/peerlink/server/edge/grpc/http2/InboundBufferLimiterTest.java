@@ -21,7 +21,7 @@ final class InboundBufferLimiterTest {
     private static final int PREFIX = 5;
     private static final int CALLS_MAX = 1_500;
 
-    private final InboundBufferLimiter half = new InboundBufferLimiter(800_000);
+    private final InboundBufferLimiter limiter = new InboundBufferLimiter(800_000);
     private final List<String> cut = new ArrayList<>();
 
     /** A connection with a guard. */
@@ -29,7 +29,7 @@ final class InboundBufferLimiterTest {
         private final EmbeddedChannel channel;
 
         private Client(String name, Optional<String> peer) {
-            InboundBufferLimiter.Connection holding = half.open(() -> peer, bytes -> cut.add(name));
+            InboundBufferLimiter.Connection holding = limiter.open(() -> peer, bytes -> cut.add(name));
             channel = new EmbeddedChannel(new FrameGuard.Entry(new FrameGuard(
                     Optional.empty(),
                     CALLS_MAX,
@@ -75,26 +75,26 @@ final class InboundBufferLimiterTest {
     @Test
     void aRequestIsHeldUntilItIsWhole() {
         Client client = stranger("a").call(1);
-        assertThat(half.held()).isEqualTo(CALL);
+        assertThat(limiter.held()).isEqualTo(CALL);
 
         client.begin(1, 1_000).frame(DATA, 0, 1, new byte[600]);
-        assertThat(half.held()).isEqualTo(CALL + kept(PREFIX) + kept(600));
+        assertThat(limiter.held()).isEqualTo(CALL + kept(PREFIX) + kept(600));
 
         client.frame(DATA, 0, 1, new byte[400]);
-        assertThat(half.held()).isZero();
+        assertThat(limiter.held()).isZero();
     }
 
     @Test
     void afterTheFirstOnlyTheirBytesCount() {
         Client client = stranger("a").call(1).begin(1, 1).frame(DATA, 0, 1, new byte[] {7});
-        assertThat(half.held()).isZero();
+        assertThat(limiter.held()).isZero();
 
         // The rest of one message, another, and the start of a third.
         client.begin(1, 10).frame(DATA, 0, 1, new byte[10]).frame(DATA, 0, 1, (byte) 0, (byte) 0);
-        assertThat(half.held()).isEqualTo(kept(2));
+        assertThat(limiter.held()).isEqualTo(kept(2));
 
         client.frame(DATA, 0, 1, (byte) 0, (byte) 0, (byte) 0);
-        assertThat(half.held()).as("an empty message").isZero();
+        assertThat(limiter.held()).as("an empty message").isZero();
     }
 
     @Test
@@ -110,13 +110,13 @@ final class InboundBufferLimiterTest {
                 .writeByte(0)
                 .writeInt(1)
                 .writeBytes(data);
-        assertThat(half.held()).isEqualTo(CALL);
+        assertThat(limiter.held()).isEqualTo(CALL);
         while (all.isReadable()) {
             client.channel.writeInbound(all.readRetainedSlice(1));
         }
-        assertThat(half.held()).isZero();
+        assertThat(limiter.held()).isZero();
         client.begin(1, 1);
-        assertThat(half.held()).as("it still knows where a message begins").isEqualTo(kept(PREFIX));
+        assertThat(limiter.held()).as("it still knows where a message begins").isEqualTo(kept(PREFIX));
     }
 
     @Test
@@ -124,7 +124,7 @@ final class InboundBufferLimiterTest {
         Client client = stranger("a").call(1).begin(1, 2);
         client.frame(DATA, PADDED, 1, (byte) 0, (byte) 1, (byte) 2);
 
-        assertThat(half.held()).isGreaterThan(CALL);
+        assertThat(limiter.held()).isGreaterThan(CALL);
     }
 
     @Test
@@ -135,7 +135,7 @@ final class InboundBufferLimiterTest {
 
         second.begin(1, 190_000).frame(DATA, 0, 1, new byte[95_000]);
         assertThat(cut).as("its request began before that of the first").containsExactly("second");
-        assertThat(half.held()).isLessThan(CALL + 1_000);
+        assertThat(limiter.held()).isLessThan(CALL + 1_000);
 
         first.frame(DATA, 0, 1, new byte[101_000]);
         assertThat(cut).containsExactly("second", "first");
@@ -158,7 +158,7 @@ final class InboundBufferLimiterTest {
 
         assertThat(cut).containsExactlyInAnyOrder("many 0", "many 1", "many 2", "many 3", "many 4");
         stranger.begin(1, 10);
-        assertThat(half.held()).isBetween(300_000L, 320_000L);
+        assertThat(limiter.held()).isBetween(300_000L, 320_000L);
     }
 
     @Test
@@ -166,7 +166,7 @@ final class InboundBufferLimiterTest {
         Client client = stranger("a").call(1);
         client.channel.close();
 
-        assertThat(half.held()).isZero();
+        assertThat(limiter.held()).isZero();
     }
 
     @Test
