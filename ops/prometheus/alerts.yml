@@ -7,16 +7,16 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          description: The cluster goes on while a majority runs. Look at its log and its supervisor.
+          summary: "{{ $labels.instance }} is down"
+          description: The cluster stays available while a majority runs. Check the log and the supervisor of this router.
 
       - alert: PeerLinkNobodyLeads
         expr: sum by (job) (peerlink_raft_led or up{job=~"peerlink.*"} * 0) == 0
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }}: no router leads with a majority"
-          description: Sends and reads wait. Is a majority of the routers up, and do they reach each other?
+          summary: "{{ $labels.job }}: no leader has a majority"
+          description: Sends and reads wait. Check that a majority of routers are up and can reach each other.
 
       # The leader writes an entry each second, also when nobody sends. Heartbeats need no disk, so a leader whose entries reach no majority's stays.
       - alert: PeerLinkStandsStill
@@ -24,8 +24,8 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }}: the log does not move, although routers answer"
-          description: Sends and reads wait. Do the disks of a majority still write? Restart the leader if they do.
+          summary: "{{ $labels.job }}: nothing is committed although routers are up"
+          description: Sends and reads wait. Check the disks. If a majority can write, restart the leader.
 
       # Its heartbeats go on, so nothing else tells of a disk that hangs without an error.
       - alert: PeerLinkRouterStandsStill
@@ -33,23 +33,23 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} applies nothing, while others do"
-          description: Its disk may hang. Then the cluster has no router to spare; stop this one if its disk does not write.
+          summary: "{{ $labels.instance }} has stopped applying entries"
+          description: Its disk may be stalled, which leaves the cluster without redundancy. If so, stop this router.
 
       - alert: PeerLinkRestartsAgainAndAgain
         expr: changes(process_start_time_seconds{job=~"peerlink.*"}[30m]) > 3
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} starts again and again"
-          description: The last line of its log before each end says why.
+          summary: "{{ $labels.instance }} keeps restarting"
+          description: The last log line before each exit gives the reason.
 
       - alert: PeerLinkRefusesMessages
         expr: sum by (job) (rate(peerlink_outcomes_total{code="STORAGE_LOW"}[2m])) > 0
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} refuses new messages, as the leader's disk is full"
-          description: Make room outside of data-dir, or let another router lead (peerlink cluster transfer-leader).
+          summary: "{{ $labels.job }} refuses new messages because the leader's disk is full"
+          description: Free disk space outside data-dir, or transfer leadership (peerlink cluster transfer-leader).
 
       - alert: PeerLinkNotReady
         expr: peerlink_ready == 0
@@ -57,7 +57,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is not ready"
-          description: /readyz of that router tells why.
+          description: Its /readyz endpoint gives the reason.
 
       - alert: PeerLinkFollowerLags
         expr: peerlink_raft_lag_entries > 1000
@@ -65,14 +65,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} entries behind"
-          description: If the leader dies now, this one takes long to take over.
+          description: This router would be slow to take over from a failed leader.
 
       - alert: PeerLinkLeaderUnstable
         expr: max by (job) (increase(peerlink_leader_changes_total[10m])) > 5
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }}: the leader changes again and again"
-          description: A slow disk, a slow network or long pauses. See peerlink_fsync_seconds and jvm_gc_pause_seconds.
+          summary: "{{ $labels.job }}: the leader changes frequently"
+          description: Likely causes are a slow disk, a slow network or long GC pauses. See peerlink_fsync_seconds and jvm_gc_pause_seconds.
 
       - alert: PeerLinkDiskAlmostFull
         expr: peerlink_disk_free_bytes / peerlink_disk_total_bytes < 0.1
@@ -87,8 +87,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }}: one in a hundred log entries takes more than a second"
-          description: Compare peerlink_fsync_seconds and the processors' load of the routers.
+          summary: "{{ $labels.job }}: p99 commit latency exceeds one second"
+          description: Check peerlink_fsync_seconds and the CPU load of the routers.
 
       - alert: PeerLinkDiskSlow
         expr: peerlink_fsync_seconds{quantile="0.99"} > 0.5
@@ -104,31 +104,31 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} makes no checkpoints"
-          description: A restart would have to replay all that; the log grows. Its log tells why.
+          summary: "{{ $labels.instance }} takes no checkpoints"
+          description: The Raft log grows, and a restart must replay all of it. The router's log gives the reason.
 
       - alert: PeerLinkClockOff
         expr: abs(peerlink_clock_ahead_seconds) > 2
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: its clock is {{ $value | humanizeDuration }} off most others'"
-          description: From 5 s on it no longer dates messages itself. If most clocks are wrong, messages expire at wrong times.
+          summary: "{{ $labels.instance }}: its clock is {{ $value | humanizeDuration }} off the majority's"
+          description: Beyond 5 s, a leader uses the majority's time for timestamps. If most clocks are wrong, messages expire at wrong times.
 
       - alert: PeerLinkCertificateEnds
         expr: peerlink_certificate_expiry_seconds < 14 * 86400
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: the certificate of the {{ $labels.port }} port ends in {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }}: the certificate of the {{ $labels.port }} port expires in {{ $value | humanizeDuration }}"
           description: Renew it (peerlink tls issue --replace); the router reloads it without a restart. After it expires, new connections fail and the router cannot start.
 
       - alert: PeerLinkCertificateEndsNow
         expr: peerlink_certificate_expiry_seconds < 2 * 86400
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }}: the certificate of the {{ $labels.port }} port ends in {{ $value | humanizeDuration }}"
-          description: Renew it (peerlink tls issue --replace). Do not restart a router whose certificate has ended, as it would not start.
+          summary: "{{ $labels.instance }}: the certificate of the {{ $labels.port }} port expires in {{ $value | humanizeDuration }}"
+          description: Renew it (peerlink tls issue --replace). A router with an expired certificate cannot start, so do not restart it first.
 
       # The file is looked at each second: an editor that is just writing it is no reason.
       - alert: PeerLinkOperatorsFileRefused

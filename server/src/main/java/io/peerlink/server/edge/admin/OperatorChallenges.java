@@ -78,7 +78,7 @@ final class OperatorChallenges {
             mac.update(challenge, 0, MAC_AT);
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no " + ALGORITHM, e);
+            throw new IllegalStateException("this JVM does not support " + ALGORITHM, e);
         }
     }
 }
