@@ -90,6 +90,7 @@ final class ShellIT {
     }
 
     @Test
+    @Tag("long")
     void groupsAreManagedAndPeersBlockedInExactlyTheseLines() {
         try (ShellProcess amy = peerlink("shell", "--id", "amy");
                 ShellProcess bob = peerlink("shell", "--id", "bob")) {
@@ -281,6 +282,7 @@ final class ShellIT {
     }
 
     @Test
+    @Tag("long")
     void theDemoKeepsItsPromise() {
         try (ShellProcess demo = peerlink("demo")) {
             assertThat(demo.end()).as(String.join("\n", demo.output())).isEqualTo(OK);

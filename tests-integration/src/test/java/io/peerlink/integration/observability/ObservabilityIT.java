@@ -77,6 +77,7 @@ final class ObservabilityIT {
     private Path data = Path.of("");
 
     @Test
+    @Tag("long")
     void everyFirstClassMeterMovesUnderLoad() throws Exception {
         theBacklogRisesAndFalls();
         LocalRouter leader = CLUSTER.leader();

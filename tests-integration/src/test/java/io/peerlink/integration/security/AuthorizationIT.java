@@ -139,6 +139,7 @@ final class AuthorizationIT {
     }
 
     @Test
+    @Tag("long")
     void anInviteIsGoodOnceOnWhicheverRouterLeads() {
         assertCannotAttach(Identity.generate("uninvited"), "", ErrorCode.INVITE_NEEDED);
         assertCannotAttach(Identity.generate("uninvited"), "plinv_guess", ErrorCode.INVITE_INVALID);

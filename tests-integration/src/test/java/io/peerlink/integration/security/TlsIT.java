@@ -71,6 +71,7 @@ final class TlsIT {
     }
 
     @Test
+    @Tag("long")
     void shellsTalkAcrossTheLeadersDeath() {
         String authority = CLUSTER.authority().toString();
         try (ShellProcess ann = ShellProcess.start(CLUSTER.servers(), data, "--ca", authority, "shell", "--id", "ann");
@@ -203,6 +204,7 @@ final class TlsIT {
     }
 
     @Test
+    @Tag("long")
     void newCertificatesAreTakenWithoutARestart() throws IOException, GeneralSecurityException {
         try (HonestPair honest = HonestPair.attach(CLUSTER)) {
             CLUSTER.renewCertificates();

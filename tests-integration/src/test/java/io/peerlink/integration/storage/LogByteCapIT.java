@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A busy router caps its Raft log in bytes, although the log has far fewer entries than {@code keep-entries}. */
 @Tag("parallel")
+@Tag("long")
 final class LogByteCapIT {
     private static final int MIB = 1 << 20;
 

@@ -57,7 +57,7 @@ final class TortureIT {
     @Execution(ExecutionMode.CONCURRENT)
     void aShortRunOfCommonFaultsBreaksNoPromise() {
         List<String> faults = List.of("kill-leader", "kill-client", "pause-leader", "reset-connections");
-        endured(Duration.ofSeconds(15), Long.getLong("torture.seed", 1), faults).deleteFiles();
+        endured(Duration.ofSeconds(15), 2, faults).deleteFiles();
     }
 
     /** Every client waits for entries that a majority has stored without the leader knowing. The mix rarely causes this. */

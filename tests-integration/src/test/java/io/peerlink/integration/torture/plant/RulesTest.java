@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jboss.byteman.check.RuleCheck;
+import org.jboss.byteman.check.RuleCheckResult;
 import org.junit.jupiter.api.Test;
 
 /** Byteman passes over a rule whose place is gone, and the bug that it plants would be looked for in vain. */
@@ -35,6 +37,23 @@ final class RulesTest {
             }
         }
         assertThat(places).isGreaterThan(30);
+    }
+
+    /** Byteman disables a rule that names a missing method or field, and the router runs on without the bug. */
+    @Test
+    void everyRuleTypeChecks() throws IOException {
+        RuleCheck check = new RuleCheck();
+        scripts().forEach(script -> check.addRuleFile(script.toString()));
+        check.checkRules();
+
+        RuleCheckResult result = check.getResult();
+        assertThat(List.of(
+                        result.getErrorMessages(),
+                        result.getParseErrorMessages(),
+                        result.getTypeErrorMessages(),
+                        result.getWarningMessages(),
+                        result.getTypeWarningMessages()))
+                .allSatisfy(messages -> assertThat(messages).isEmpty());
     }
 
     private static List<Path> scripts() throws IOException {
