@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -36,6 +37,12 @@ final class EarlyElectionTest {
         LeaderElection election = LeaderElection.newInstance(candidate, false);
         election.start();
         assertThat(candidate.asked.await(10, TimeUnit.SECONDS)).isTrue();
+        // The request runs on another thread. An election that is shut down before it waits ends by itself.
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> candidate.group.equals(thread.getThreadGroup())
+                        && thread.getState() == Thread.State.TIMED_WAITING
+                        && Arrays.stream(thread.getStackTrace())
+                                .anyMatch(frame -> frame.getMethodName().equals("waitForResults"))));
 
         CompletableFuture<Void> ended = election.shutdown();
         assertThat(ended).as("what Ratis does by itself").isNotDone();
