@@ -29,6 +29,7 @@ public enum ExitCode {
     public static ExitCode of(ErrorCode code) {
         return switch (code) {
             case UNKNOWN_NAME,
+                    UNKNOWN_TOKEN,
                     UNKNOWN_MESSAGE,
                     UNKNOWN_CONVERSATION,
                     NOT_REGISTERED,
@@ -36,6 +37,8 @@ public enum ExitCode {
                     NO_ENCRYPTION_KEY,
                     PEER_NOT_A_MEMBER -> NOT_FOUND;
             case NAME_TAKEN,
+                    TOO_MANY_TOKENS,
+                    IDEMPOTENCY_CONFLICT,
                     GROUP_EXISTS,
                     ALREADY_A_MEMBER,
                     SEQUENCE_CONFLICT,
@@ -61,6 +64,7 @@ public enum ExitCode {
                     TOO_MANY_SESSIONS -> UNAVAILABLE;
             case OUTCOME_UNKNOWN -> UNKNOWN_OUTCOME;
             case WRONG_KEY,
+                    BAD_TOKEN,
                     BAD_SIGNATURE,
                     UNAUTHENTICATED,
                     NOT_PERMITTED,
@@ -78,8 +82,15 @@ public enum ExitCode {
                     ROLE_TOO_LOW,
                     READ_ONLY,
                     OPERATOR_NEEDED -> NOT_AUTHORISED;
-            case BAD_NAME, BAD_ID, BAD_TTL, BAD_CONTENT_TYPE, BODY_TOO_LARGE, NOT_YOURSELF, BAD_ROUTER, TLS_MISMATCH ->
-                USAGE;
+            case BAD_NAME,
+                    BAD_HEADERS,
+                    BAD_ID,
+                    BAD_TTL,
+                    BAD_CONTENT_TYPE,
+                    BODY_TOO_LARGE,
+                    NOT_YOURSELF,
+                    BAD_ROUTER,
+                    TLS_MISMATCH -> USAGE;
             default -> FAILED;
         };
     }

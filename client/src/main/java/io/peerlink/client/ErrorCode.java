@@ -193,7 +193,17 @@ public enum ErrorCode {
     /** The router returned a code that this version of the SDK does not know. */
     UNKNOWN,
     /** The request needs a log format that some routers do not support yet. Retry after they are upgraded. */
-    UPGRADE_PENDING;
+    UPGRADE_PENDING,
+    /** The API token is malformed, unknown, revoked or expired. */
+    BAD_TOKEN,
+    /** The peer has reached its token limit (limits.tokens-per-peer). */
+    TOO_MANY_TOKENS,
+    /** The idempotency key was already used for a different message. */
+    IDEMPOTENCY_CONFLICT,
+    /** The headers exceed 32 pairs or 4,096 bytes, or a name or value is invalid. */
+    BAD_HEADERS,
+    /** The caller has no token with this id. */
+    UNKNOWN_TOKEN;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {

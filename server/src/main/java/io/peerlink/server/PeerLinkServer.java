@@ -11,6 +11,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
 import io.peerlink.server.edge.admin.ClusterAccess;
+import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.grpc.EdgeServer;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
@@ -147,6 +148,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 format,
                 raft::clientAddresses,
                 sessions,
+                new ApiTokens(raft),
                 ClientLimits.of(config, raft),
                 freeSpace,
                 meters.edge(),
@@ -176,6 +178,7 @@ public final class PeerLinkServer implements AutoCloseable {
         each(timer, CHECK_MS, freeSpace::look);
         each(timer, CHECK_MS, () -> edge.setReady(readiness.look().ready()));
         each(timer, CHECK_MS, duties::check);
+        each(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
         each(timer, MEET_MS, raiser::poll);
         each(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
         each(timer, MEET_MS, () -> verifyWithOthers(work));

@@ -13,11 +13,15 @@ public final class Formats {
     /** Adds the expiry of deliveries by their recipient, and keeps confirmed inbox entries for a peer's slower sessions. */
     public static final int SESSION_DELIVERY = 11;
 
+    /** Adds API tokens, requests without a session, idempotency keys, message headers and the expiry of receipts. */
+    public static final int TOKENS_AND_HEADERS = 12;
+
     /** The highest log format that this version reads and writes. */
-    public static final int NEWEST = SESSION_DELIVERY;
+    public static final int NEWEST = TOKENS_AND_HEADERS;
 
     private static final int BASELINE_TABLES = 3;
     private static final int SESSION_DELIVERY_TABLES = 4;
+    private static final int TOKENS_AND_HEADERS_TABLES = 5;
 
     private Formats() {}
 
@@ -38,6 +42,9 @@ public final class Formats {
 
     /** The table format of a state in this cluster format. */
     public static int tables(int clusterFormat) {
+        if (clusterFormat >= TOKENS_AND_HEADERS) {
+            return TOKENS_AND_HEADERS_TABLES;
+        }
         return clusterFormat >= SESSION_DELIVERY ? SESSION_DELIVERY_TABLES : BASELINE_TABLES;
     }
 

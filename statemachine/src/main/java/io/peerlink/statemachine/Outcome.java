@@ -64,6 +64,12 @@ public sealed interface Outcome {
      */
     record AccessChanged(long atMs) implements Outcome {}
 
+    /** A token was created, on its own or with a new peer. */
+    record TokenCreated(StateView.TokenView token) implements Outcome {}
+
+    /** The result of a request without a session. */
+    record Executed(RequestResult result) implements Outcome {}
+
     /** The cluster format was raised, or had been raised before. */
     record FormatRaised() implements Outcome {}
 

@@ -89,7 +89,21 @@ public enum Rejection {
     /** Refused by the edge: the peer causes deliveries faster than it may. */
     FANOUT_LIMITED(51),
     /** The bodies that wait for the recipient are as large as they may be together. */
-    INBOX_BYTES_FULL(52);
+    INBOX_BYTES_FULL(52),
+    /** The caller's token is unknown, revoked or expired. */
+    BAD_TOKEN(53),
+    /** The caller's token lacks a scope. */
+    NOT_PERMITTED(54),
+    /** The peer has reached its token limit. */
+    TOO_MANY_TOKENS(55),
+    /** The peer has no token with this id. */
+    UNKNOWN_TOKEN(56),
+    /** The idempotency key was used for a different message. */
+    IDEMPOTENCY_CONFLICT(57),
+    /** Refused by the edge: the headers are too many, too large or malformed. */
+    BAD_HEADERS(58),
+    /** Refused by the edge: {@code in_reply_to} is not a message id. */
+    BAD_ID(59);
 
     private final int number;
 

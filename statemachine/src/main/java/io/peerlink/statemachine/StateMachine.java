@@ -94,13 +94,20 @@ public final class StateMachine implements AutoCloseable {
             ticked |= command.hasTick();
             outcomes.add(applier.apply(command));
         }
-        decided.accept(List.copyOf(outcomes));
+        // The edge authenticates from the tables, so a client must not learn of a token before they have it.
+        boolean tokensChanged = state.tokens().hasChanged();
+        if (!tokensChanged) {
+            decided.accept(List.copyOf(outcomes));
+        }
         List<Effect> effects = state.commit();
         // Keys and the backlog are read from what is written. And a disk's fault shows by the next tick.
-        if (ticked || transaction.hasChanged(Tables.PEERS)) {
+        if (ticked || tokensChanged || transaction.hasChanged(Tables.PEERS)) {
             store.flush();
         }
         view.advance(new SnapshotStateView.Applied(position, clockMs, epoch, clusterFormat), transaction.changed());
+        if (tokensChanged) {
+            decided.accept(List.copyOf(outcomes));
+        }
         return new ApplyResult(outcomes, effects);
     }
 

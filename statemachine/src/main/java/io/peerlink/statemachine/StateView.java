@@ -121,6 +121,12 @@ public interface StateView {
     /** A peer's public keys, or empty if there is no such peer. */
     Optional<PeerKeysView> peerKeys(String peer);
 
+    /** The peer's token with this SHA-256 hash, even if it has expired. Reflects every change whose outcome is known. */
+    Optional<TokenView> token(String peer, ByteString hash);
+
+    /** The peer's tokens, including expired ones, in the order of their hashes. */
+    List<TokenView> tokens(String peer);
+
     /** The running hash after an entry, if it is among the last few thousand or was compared lately. */
     Optional<ByteString> runningHash(long index);
 
@@ -228,6 +234,7 @@ public interface StateView {
      * @param conversation conversation id
      * @param firstSequence place of the first in the conversation, from 1
      * @param bodies of each message, at least one
+     * @param metadata a serialized {@code MessageMetadata} that the messages share; empty if they have none
      */
     record MessagesView(
             String conversation,
@@ -236,7 +243,20 @@ public interface StateView {
             long sentAtMs,
             long expiresAtMs,
             String contentType,
-            List<ByteString> bodies) {
+            List<ByteString> bodies,
+            ByteString metadata) {
+        /** Messages without metadata. */
+        public MessagesView(
+                String conversation,
+                long firstSequence,
+                String sender,
+                long sentAtMs,
+                long expiresAtMs,
+                String contentType,
+                List<ByteString> bodies) {
+            this(conversation, firstSequence, sender, sentAtMs, expiresAtMs, contentType, bodies, ByteString.EMPTY);
+        }
+
         /** The bodies together. */
         public long bodyBytes() {
             long bytes = 0;
@@ -296,6 +316,17 @@ public interface StateView {
         ADMIN,
         /** Everything. */
         OWNER
+    }
+
+    /**
+     * An API token.
+     *
+     * @param expiresAtMs 0 if it never expires
+     */
+    record TokenView(ByteString hash, int scopes, String label, long createdAtMs, long expiresAtMs) {
+        public boolean hasExpired(long nowMs) {
+            return expiresAtMs != 0 && expiresAtMs <= nowMs;
+        }
     }
 
     record MemberView(String peer, long sinceMs, GroupRole role) {}

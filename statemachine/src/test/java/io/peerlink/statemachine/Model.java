@@ -162,6 +162,8 @@ final class Model {
             case ADVANCE_CURSOR -> advance(command.getAdvanceCursor());
             case COMPARE_STATE -> new Outcome.Compared();
             case RAISE_FORMAT -> new Outcome.FormatRaised();
+            case CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST ->
+                throw new AssertionError("the generator makes no " + command.getKindCase());
             case TICK -> new ModelTick(this).apply(command.getTick());
             case KIND_NOT_SET -> throw new IllegalArgumentException("empty command");
         };
@@ -305,7 +307,8 @@ final class Model {
                 .filter(Objects::nonNull)
                 .mapToLong(message -> message.request.getBodies(0).size())
                 .sum();
-        if (request.getInboxMax() != 0 && waiting.size() >= request.getInboxMax()) {
+        if (request.getInboxMax() != 0
+                && waiting.stream().filter(entry -> entry.message() != null).count() >= request.getInboxMax()) {
             return Rejection.INBOX_FULL;
         }
         return request.getInboxBytesMax() != 0 && bytes >= request.getInboxBytesMax()

@@ -57,6 +57,7 @@ public final class ConfigLoader {
             "PEERLINK_CA",
             "PEERLINK_ID",
             "PEERLINK_INVITE",
+            "PEERLINK_TOKEN",
             "PEERLINK_OPERATOR");
 
     /** What a Kubernetes service named peerlink-raft, say, brings: PEERLINK_RAFT_SERVICE_HOST and more. */

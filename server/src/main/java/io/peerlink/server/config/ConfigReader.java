@@ -83,7 +83,8 @@ final class ConfigReader {
                 access(),
                 new Retention(
                         duration("retention.history", Duration.ofSeconds(1), Duration.ofDays(36500)),
-                        duration("retention.incarnations", Duration.ofMinutes(1), Duration.ofDays(36500))),
+                        duration("retention.incarnations", Duration.ofMinutes(1), Duration.ofDays(36500)),
+                        duration("retention.receipts", Duration.ofSeconds(1), Duration.ofDays(36500))),
                 duration("tick", Duration.ofMillis(100), Duration.ofMinutes(1)),
                 tls(),
                 value("insecure", key -> StrictValues.flag(config, key), false, "true or false"));
@@ -167,6 +168,7 @@ final class ConfigReader {
                 (int) number("limits.members-per-group", 0, 1_000_000),
                 (int) number("limits.invitations-per-peer", 0, 1_000_000),
                 (int) number("limits.blocked-per-peer", 0, 1_000_000),
+                (int) number("limits.tokens-per-peer", 1, 1_000),
                 duration("limits.attach-timeout", Duration.ofMillis(100), Duration.ofMinutes(5)));
     }
 

@@ -191,6 +191,7 @@ public record ServerConfig(
             int membersPerGroup,
             int invitationsPerPeer,
             int blockedPerPeer,
+            int tokensPerPeer,
             Duration attachTimeout) {}
 
     /**
@@ -261,5 +262,5 @@ public record ServerConfig(
             Duration age) {}
 
     /** How long finished things are remembered. */
-    public record Retention(Duration history, Duration incarnations) {}
+    public record Retention(Duration history, Duration incarnations, Duration receipts) {}
 }

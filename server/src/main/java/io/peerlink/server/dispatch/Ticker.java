@@ -41,6 +41,7 @@ public final class Ticker implements AutoCloseable {
                         .setHistoryRetentionMs(config.retention().history().toMillis())
                         .setIncarnationRetentionMs(
                                 config.retention().incarnations().toMillis())
+                        .setReceiptRetentionMs(config.retention().receipts().toMillis())
                         .setRowsMax(ROWS_PER_TICK))
                 .build();
         long periodMs = config.tick().toMillis();

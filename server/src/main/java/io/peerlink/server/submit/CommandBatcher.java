@@ -156,6 +156,16 @@ public final class CommandBatcher implements AutoCloseable {
         task.run();
     }
 
+    /** Whether this source may submit another command now. For callers that refuse instead of waiting. */
+    public boolean hasRoom(String source) {
+        lock.lock();
+        try {
+            return queue.hasRoom(source);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
      * Whether twice as much has no outcome as may. Each session was asked for a frame while there was room, so very many may bring
      * one at once; somebody must go then, before memory does.

@@ -17,12 +17,17 @@ public final class CommandApplier {
     private final TickApplier tick;
     private final CompareStateApplier compareState;
     private final AccessApplier access;
+    private final TokenApplier tokens;
+    private final PeerRequestApplier peerRequest;
 
     public CommandApplier(EntryState state) {
         registerPeer = new RegisterPeerApplier(state);
         openSession = new OpenSessionApplier(state);
         closeSession = new CloseSessionApplier(state);
-        sessionRequests = new SessionRequestsApplier(state);
+        RequestApplier requests = new RequestApplier(state);
+        sessionRequests = new SessionRequestsApplier(state, requests);
+        peerRequest = new PeerRequestApplier(state, requests);
+        tokens = new TokenApplier(state);
         advanceCursor = new AdvanceCursorApplier(state);
         tick = new TickApplier(state);
         compareState = new CompareStateApplier(state);
@@ -45,6 +50,9 @@ public final class CommandApplier {
             case CREATE_INVITE -> access.invite(command.getCreateInvite());
             case REVOKE_INVITE -> access.revoke(command.getRevokeInvite());
             case LOCK_PEER -> access.lock(command.getLockPeer());
+            case CREATE_TOKEN -> tokens.create(command.getCreateToken());
+            case REVOKE_TOKEN -> tokens.revoke(command.getRevokeToken());
+            case PEER_REQUEST -> peerRequest.apply(command.getPeerRequest());
             // The format of the entry that carries the command is what raises the cluster format.
             case RAISE_FORMAT -> new Outcome.FormatRaised();
             case KIND_NOT_SET -> throw new IllegalStateException("unknown command in the log");

@@ -24,8 +24,12 @@ final class OpenSessionApplier {
         if (peer == null) {
             return new Outcome.Refused(Rejection.NOT_REGISTERED);
         }
-        // A locked peer has no key, which no key fits.
-        if (peer.getPublicKey().isEmpty() || !peer.getPublicKey().equals(command.getPublicKey())) {
+        if (!command.getToken().isEmpty()) {
+            if (state.tokens().valid(name, command.getToken()) == null) {
+                return new Outcome.Refused(Rejection.BAD_TOKEN);
+            }
+        } else if (peer.getPublicKey().isEmpty() || !peer.getPublicKey().equals(command.getPublicKey())) {
+            // A peer that is locked, or that registered with a token, has no key.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
         SessionLedger ledger;

@@ -7,7 +7,10 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a free name to a key, or a locked one to who holds the code for it; the same key again changes nothing. */
+/**
+ * Registers an unused name with a key or a first token, or recovers a locked name with its code. Registering the same
+ * key again changes nothing.
+ */
 final class RegisterPeerApplier {
     private final EntryState state;
 
@@ -27,7 +30,7 @@ final class RegisterPeerApplier {
                     yield new Outcome.Refused(refusal);
                 }
                 state.peers().add(name, command.getPublicKey());
-                yield new Outcome.Registered(true);
+                yield registered(command, true);
             }
             case PEER -> again(command);
             case GROUP, DELETED_GROUP -> new Outcome.Refused(Rejection.NAME_TAKEN);
@@ -53,7 +56,7 @@ final class RegisterPeerApplier {
 
     private Outcome again(RegisterPeer command) {
         PeerRecord peer = state.peers().find(command.getName());
-        if (peer != null && peer.getPublicKey().equals(command.getPublicKey())) {
+        if (!command.hasToken() && peer != null && peer.getPublicKey().equals(command.getPublicKey())) {
             return new Outcome.Registered(false);
         }
         if (peer == null
@@ -61,7 +64,7 @@ final class RegisterPeerApplier {
                 || command.getInvite().isEmpty()) {
             return new Outcome.Refused(Rejection.NAME_TAKEN);
         }
-        if (peer.getLockedKey().equals(command.getPublicKey())) {
+        if (!command.hasToken() && peer.getLockedKey().equals(command.getPublicKey())) {
             // Who forgot to make another one would let the thief in again.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
@@ -71,6 +74,12 @@ final class RegisterPeerApplier {
             return new Outcome.Refused(Rejection.INVITE_INVALID);
         }
         state.peers().setKey(command.getName(), command.getPublicKey());
-        return new Outcome.Registered(false);
+        return registered(command, false);
+    }
+
+    private Outcome registered(RegisterPeer command, boolean created) {
+        return command.hasToken()
+                ? new Outcome.TokenCreated(state.tokens().add(command.getName(), command.getToken(), 0))
+                : new Outcome.Registered(created);
     }
 }

@@ -74,8 +74,9 @@ final class SendMessageApplier {
             return new RequestResult.Refused(full);
         }
         OpenConversation conversation = route.conversation();
-        long sequence = conversation.append(sender, request.getTtlMs(), request.getContentType(), bodies);
-        long bytes = bytes(bodies);
+        long sequence = conversation.append(
+                sender, request.getTtlMs(), request.getContentType(), bodies, request.getMetadata());
+        long bytes = bytes(bodies) + request.getMetadata().size();
         for (OpenInbox recipient : route.inboxes()) {
             boolean isAddressed = direct || !recipient.peer().equals(sender);
             if (isAddressed
@@ -96,7 +97,7 @@ final class SendMessageApplier {
 
     /** Returns a rejection if the inbox is at its message or byte limit. One request may exceed a limit; 0 disables it. */
     private @Nullable Rejection fullness(OpenInbox inbox, SendMessage request) {
-        if (reaches(inbox.head() - inbox.confirmed(), request.getInboxMax())) {
+        if (reaches(inbox.waitingMessages(), request.getInboxMax())) {
             return Rejection.INBOX_FULL;
         }
         if (reaches(inbox.waitingBytes(), request.getInboxBytesMax())) {

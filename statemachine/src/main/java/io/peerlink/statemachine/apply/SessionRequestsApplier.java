@@ -1,8 +1,6 @@
 package io.peerlink.statemachine.apply;
 
-import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Request;
-import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SessionRequests;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Outcome;
@@ -26,27 +24,11 @@ final class SessionRequestsApplier {
     private static final long ROWS_SURE = 200;
 
     private final EntryState state;
-    private final SendMessageApplier sendMessage;
-    private final CreateGroupApplier createGroup;
-    private final JoinGroupApplier joinGroup;
-    private final LeaveGroupApplier leaveGroup;
-    private final MarkReadApplier markRead;
-    private final PublishKeysApplier publishKeys;
-    private final ChangeGroupApplier changeGroup;
-    private final SetBlockedApplier setBlocked;
-    private final ExpireDeliveriesApplier expireDeliveries;
+    private final RequestApplier requests;
 
-    SessionRequestsApplier(EntryState state) {
+    SessionRequestsApplier(EntryState state, RequestApplier requests) {
         this.state = state;
-        sendMessage = new SendMessageApplier(state);
-        createGroup = new CreateGroupApplier(state);
-        joinGroup = new JoinGroupApplier(state);
-        leaveGroup = new LeaveGroupApplier(state);
-        markRead = new MarkReadApplier(state);
-        publishKeys = new PublishKeysApplier(state);
-        changeGroup = new ChangeGroupApplier(state, leaveGroup);
-        setBlocked = new SetBlockedApplier(state);
-        expireDeliveries = new ExpireDeliveriesApplier(state);
+        this.requests = requests;
     }
 
     Outcome apply(SessionRequests command) {
@@ -59,9 +41,12 @@ final class SessionRequestsApplier {
             // What was on its way when the key was taken away comes too late.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
+        if (!command.getToken().isEmpty() && state.tokens().valid(command.getPeer(), command.getToken()) == null) {
+            return new Outcome.Refused(Rejection.BAD_TOKEN);
+        }
         ledger.use(state.clockMs(), state.taskQueue());
         settle(ledger, command.getLowestUnsettled());
-        markRead.begin();
+        requests.beginCommand();
         RequestRuns runs = new RequestRuns();
         long sequence = command.getFirstSequence();
         for (Request request : command.getRequestsList()) {
@@ -108,18 +93,13 @@ final class SessionRequestsApplier {
                 : new RequestResult.Refused(Rejection.SEQUENCE_CONFLICT);
     }
 
-    /** Format 1 left out a checksum of 0. */
+    /** A request without checksums takes one sequence. */
     private static List<Integer> checksums(Request request) {
         List<Integer> checksums = request.getChecksumsCount() == 0 ? List.of(0) : request.getChecksumsList();
-        if (request.hasSendMessage() && bodies(request.getSendMessage()).size() != checksums.size()) {
+        if (request.hasSendMessage() && Math.max(1, request.getSendMessage().getBodiesCount()) != checksums.size()) {
             throw new IllegalStateException("a send with another number of bodies than of checksums");
         }
         return checksums;
-    }
-
-    /** Format 1 left out an empty body. */
-    private static List<ByteString> bodies(SendMessage send) {
-        return send.getBodiesCount() == 0 ? List.of(ByteString.EMPTY) : send.getBodiesList();
     }
 
     private static <T> List<T> from(int first, List<T> all) {
@@ -127,22 +107,6 @@ final class SessionRequestsApplier {
     }
 
     private RequestResult execute(String peer, Request request, int from) {
-        return switch (request.getKindCase()) {
-            case SEND_MESSAGE ->
-                sendMessage.apply(peer, request.getSendMessage(), from(from, bodies(request.getSendMessage())));
-            case CREATE_GROUP -> createGroup.apply(peer, request.getCreateGroup());
-            case JOIN_GROUP -> joinGroup.apply(peer, request.getJoinGroup());
-            case LEAVE_GROUP -> leaveGroup.apply(peer, request.getLeaveGroup());
-            case MARK_READ -> markRead.apply(peer, request.getMarkRead());
-            case PUBLISH_KEYS -> publishKeys.apply(peer, request.getPublishKeys());
-            case CHANGE_GROUP -> changeGroup.apply(peer, request.getChangeGroup());
-            case SET_BLOCKED -> setBlocked.apply(peer, request.getSetBlocked());
-            case EXPIRE_DELIVERIES -> expireDeliveries.apply(peer, request.getExpireDeliveries());
-            // A number from a later version still refuses; which words it had does not matter here.
-            case REFUSED ->
-                new RequestResult.Refused(
-                        Rejection.of(request.getRefused().getRejection()).orElse(Rejection.BAD_REQUEST));
-            case KIND_NOT_SET -> new RequestResult.Refused(Rejection.BAD_REQUEST);
-        };
+        return requests.apply(peer, request, from);
     }
 }

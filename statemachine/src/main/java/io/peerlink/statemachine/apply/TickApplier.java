@@ -45,6 +45,21 @@ final class TickApplier {
                     due -> budget.take(),
                     due -> ConfirmedInboxRows.delete(state.transaction(), due, budget));
         }
+        if (state.entry().supports(Formats.TOKENS_AND_HEADERS)) {
+            work(
+                    ScheduledTask.Type.IDEMPOTENCY_KEY,
+                    state.clockMs() - PeerRequestApplier.KEY_RETENTION_MS,
+                    due -> budget.take(),
+                    due -> PeerRequestApplier.expire(state.transaction(), due));
+            if (command.getReceiptRetentionMs() > 0) {
+                long cutoffMs = state.clockMs() - command.getReceiptRetentionMs();
+                work(
+                        ScheduledTask.Type.RECEIPTS,
+                        cutoffMs,
+                        due -> budget.take(),
+                        new ReceiptExpiry(state, budget, cutoffMs)::expire);
+            }
+        }
         long rememberedMs = state.clockMs() - Math.max(0, command.getIncarnationRetentionMs());
         work(ScheduledTask.Type.INCARNATION, rememberedMs, due -> budget.take(), due -> forget(due, budget));
         // Last: whoever leaves again and again must not keep the rest from being done.

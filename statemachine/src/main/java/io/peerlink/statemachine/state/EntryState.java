@@ -30,6 +30,7 @@ public final class EntryState {
     private final Groups groups;
     private final Peers peers;
     private final Invites invites;
+    private final Tokens tokens;
     private final TaskQueue taskQueue;
     private final RunningHash hashes;
     private long looks;
@@ -67,13 +68,14 @@ public final class EntryState {
         this.entry = entry;
         this.clockMs = clockMs;
         this.hashes = memory.hashes();
-        this.inboxes = new Inboxes(transaction);
+        this.inboxes = new Inboxes(transaction, entry.supports(Formats.TOKENS_AND_HEADERS));
         this.taskQueue = new TaskQueue(
                 transaction, memory.taskProgress(), entry.position().index());
         this.messages = new Messages(transaction, entry.position(), clockMs, taskQueue);
         this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());
         this.groups = new Groups(transaction, memory.members(), inboxes, clockMs);
-        this.peers = new Peers(transaction, clockMs);
+        this.tokens = new Tokens(transaction, clockMs);
+        this.peers = new Peers(transaction, tokens, clockMs);
         this.invites = new Invites(transaction, clockMs);
     }
 
@@ -109,6 +111,10 @@ public final class EntryState {
         return peers;
     }
 
+    public Tokens tokens() {
+        return tokens;
+    }
+
     public Invites invites() {
         return invites;
     }
@@ -139,7 +145,7 @@ public final class EntryState {
     /** Commits everything together with the position, and tells what changed for whom. */
     public List<Effect> commit() {
         messages.store();
-        inboxes.store();
+        inboxes.store(taskQueue, clockMs);
         sessions.store();
         taskQueue.store();
         transaction.commit(

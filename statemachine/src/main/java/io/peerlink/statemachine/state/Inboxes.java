@@ -15,7 +15,10 @@ public final class Inboxes {
     private final TreeMap<String, OpenInbox> open = new TreeMap<>();
     private final TreeSet<String> withEnded = new TreeSet<>();
 
-    Inboxes(Transaction transaction) {
+    private final boolean countsReceipts;
+
+    Inboxes(Transaction transaction, boolean countsReceipts) {
+        this.countsReceipts = countsReceipts;
         this.transaction = transaction;
     }
 
@@ -27,7 +30,7 @@ public final class Inboxes {
             if (stored == null) {
                 return null;
             }
-            inbox = new OpenInbox(peer, stored);
+            inbox = new OpenInbox(peer, stored, countsReceipts);
             open.put(peer, inbox);
         }
         return inbox;
@@ -52,8 +55,8 @@ public final class Inboxes {
         withEnded.add(peer);
     }
 
-    void store() {
-        open.values().forEach(inbox -> inbox.store(transaction));
+    void store(TaskQueue tasks, long clockMs) {
+        open.values().forEach(inbox -> inbox.store(transaction, tasks, clockMs));
     }
 
     List<Effect> effects() {

@@ -77,7 +77,7 @@ public final class OpenConversation {
     }
 
     /** Appends messages and gives the sequence of the first. */
-    public long append(String sender, long ttlMs, String contentType, List<ByteString> bodies) {
+    public long append(String sender, long ttlMs, String contentType, List<ByteString> bodies, ByteString metadata) {
         MessageRun.Builder open = run;
         long first = lastSequence + 1;
         lastSequence += bodies.size();
@@ -95,12 +95,14 @@ public final class OpenConversation {
         if (last == null
                 || last.getSender() != senderIndex
                 || last.getExpiresAtMs() != expiresAtMs
-                || !last.getContentType().equals(contentType)) {
+                || !last.getContentType().equals(contentType)
+                || !last.getMetadata().equals(metadata)) {
             expiries.add(expiresAtMs);
             last = open.addSpansBuilder()
                     .setSender(senderIndex)
                     .setExpiresAtMs(expiresAtMs)
-                    .setContentType(contentType);
+                    .setContentType(contentType)
+                    .setMetadata(metadata);
             span = last;
         }
         last.addAllBodies(bodies);

@@ -22,6 +22,10 @@ public final class OpenInbox {
     private long head;
     private long confirmed;
     private long waitingBytes;
+    private final boolean countsReceipts;
+    private long waitingReceipts;
+    private boolean expiryScheduled;
+    private boolean expiryChanged;
 
     private InboxRun.@Nullable Builder run;
     private long runFirst;
@@ -33,7 +37,10 @@ public final class OpenInbox {
     private int count;
     private long bytes;
 
-    OpenInbox(String peer, CursorRecord stored) {
+    OpenInbox(String peer, CursorRecord stored, boolean countsReceipts) {
+        this.countsReceipts = countsReceipts;
+        this.waitingReceipts = stored.getWaitingReceipts();
+        this.expiryScheduled = stored.getReceiptExpiryScheduled();
         this.peer = peer;
         this.head = stored.getHead();
         this.confirmed = stored.getConfirmed();
@@ -57,6 +64,17 @@ public final class OpenInbox {
     /** Of the bodies that are not confirmed. */
     public long waitingBytes() {
         return waitingBytes;
+    }
+
+    /** Unconfirmed messages, including those that have ended. */
+    public long waitingMessages() {
+        return head - confirmed - waitingReceipts;
+    }
+
+    /** Records that the task which expires receipts has finished. The next receipt schedules a new one. */
+    public void receiptExpiryFinished() {
+        expiryScheduled = false;
+        expiryChanged = true;
     }
 
     boolean hasGrown() {
@@ -99,6 +117,7 @@ public final class OpenInbox {
         endSpan();
         startRun().addSpans(InboxSpan.newBuilder().setReceipt(receipt));
         head++;
+        waitingReceipts += countsReceipts ? 1 : 0;
     }
 
     /** Makes a row of what was appended, so that it can be read. */
@@ -122,6 +141,8 @@ public final class OpenInbox {
         InboxRows.walkRows(transaction, peer, from, upTo, (rowFirst, row) -> {
             InboxRows.walkSpans(rowFirst, row, from, upTo, (first, span) -> {
                 waitingBytes -= span.getMessages().getBytes();
+                // Receipts from before the count began leave first, so the count may be too low until the inbox drains.
+                waitingReceipts -= span.hasReceipt() && waitingReceipts > 0 ? 1 : 0;
                 passed.accept(span);
                 return true;
             });
@@ -133,9 +154,14 @@ public final class OpenInbox {
         confirmed = upTo;
     }
 
-    void store(Transaction transaction) {
+    void store(Transaction transaction, TaskQueue tasks, long clockMs) {
         seal(transaction);
-        if (hasGrown() || hasMoved()) {
+        if (waitingReceipts > 0 && !expiryScheduled) {
+            tasks.put(new ScheduledTask(ScheduledTask.Type.RECEIPTS, clockMs, peer, 0));
+            expiryScheduled = true;
+            expiryChanged = true;
+        }
+        if (hasGrown() || hasMoved() || expiryChanged) {
             transaction.put(
                     Tables.CURSORS,
                     KeyCodec.name(peer),
@@ -143,6 +169,8 @@ public final class OpenInbox {
                             .setConfirmed(confirmed)
                             .setHead(head)
                             .setWaitingBytes(waitingBytes)
+                            .setWaitingReceipts(waitingReceipts)
+                            .setReceiptExpiryScheduled(expiryScheduled)
                             .build());
         }
     }

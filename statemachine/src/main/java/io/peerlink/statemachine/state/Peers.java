@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Peers {
     private final Transaction transaction;
+    private final Tokens tokens;
     private final long clockMs;
     private long blockChanges;
 
-    Peers(Transaction transaction, long clockMs) {
+    Peers(Transaction transaction, Tokens tokens, long clockMs) {
+        this.tokens = tokens;
         this.transaction = transaction;
         this.clockMs = clockMs;
     }
@@ -72,8 +74,9 @@ public final class Peers {
         return before.getUnlock();
     }
 
-    /** What it published was signed with the key before. */
+    /** Also drops what the previous key vouched for: the published encryption key and all tokens. */
     private PeerRecord.Builder changed(String name, ByteString publicKey) {
+        tokens.removeIf(name, any -> true);
         PeerRecord.Builder record = known(name);
         return record.setPublicKey(publicKey)
                 .setKeyChanges(record.getKeyChanges() + 1)

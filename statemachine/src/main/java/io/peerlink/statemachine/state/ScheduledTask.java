@@ -38,7 +38,11 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         /** Senders are told what else a peer has read. */
         READING(5),
         /** The confirmed inbox rows of peer {@code name} with keys from {@code number} to {@code upTo} are deleted. */
-        CONFIRMED_INBOX(6);
+        CONFIRMED_INBOX(6),
+        /** Peer {@code name} may have unconfirmed receipts from this time or earlier, which expire. */
+        RECEIPTS(7),
+        /** The idempotency key {@code number, upTo} of sender {@code name} and recipient {@code peer} is deleted. */
+        IDEMPOTENCY_KEY(8);
 
         private final byte number;
 

@@ -92,6 +92,10 @@ public final class StoredRun {
         return row.getSpans(spanAt(place)).getContentType();
     }
 
+    public ByteString metadata(int place) {
+        return row.getSpans(spanAt(place)).getMetadata();
+    }
+
     /** The bodies from a place on, of messages that are alike but for them: as far as that goes. At least one. */
     public List<ByteString> bodiesFrom(int place) {
         int index = spanAt(place);

@@ -8,6 +8,7 @@ import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.state.v1.DueRecord;
 import io.peerlink.state.v1.EndingRecord;
 import io.peerlink.state.v1.GroupRecord;
+import io.peerlink.state.v1.IdempotencyRecord;
 import io.peerlink.state.v1.InboxRun;
 import io.peerlink.state.v1.IncarnationRecord;
 import io.peerlink.state.v1.InvitationRecord;
@@ -19,6 +20,7 @@ import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.OutcomeRecord;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.TenureRecord;
+import io.peerlink.state.v1.TokenRecord;
 import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Table;
@@ -51,6 +53,9 @@ public final class Tables {
     public static final Table<BanRecord> BANS = new Table<>(ColumnFamily.BANS, BanRecord.parser());
     public static final Table<Empty> BLOCKS = new Table<>(ColumnFamily.BLOCKS, Empty.parser());
     public static final Table<Empty> FORMER_READERS = new Table<>(ColumnFamily.FORMER_READERS, Empty.parser());
+    public static final Table<TokenRecord> TOKENS = new Table<>(ColumnFamily.TOKENS, TokenRecord.parser());
+    public static final Table<IdempotencyRecord> IDEMPOTENCY_KEYS =
+            new Table<>(ColumnFamily.IDEMPOTENCY_KEYS, IdempotencyRecord.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

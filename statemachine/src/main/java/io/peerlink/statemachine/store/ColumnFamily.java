@@ -51,7 +51,13 @@ public enum ColumnFamily {
     // peer |0| blocked peer -> empty
     BLOCKS(21),
     // group |0| peer -> empty: who left, or was removed, as a reader
-    FORMER_READERS(22);
+    FORMER_READERS(22),
+    // peer |0| SHA-256 of the token -> TokenRecord
+    TOKENS(23),
+    // sender |0| recipient |0| 16 bytes of the key's SHA-256 -> IdempotencyRecord
+    IDEMPOTENCY_KEYS(24);
+
+    private static final int LAST_OF_BASELINE = 22;
 
     private final int number;
 
@@ -62,6 +68,14 @@ public enum ColumnFamily {
     /** The permanent number. */
     public int number() {
         return number;
+    }
+
+    /**
+     * Whether the table is created only with its first row. An older router cannot open a checkpoint that has a table
+     * unknown to it, and no row is written before every router supports the table's log format.
+     */
+    boolean isCreatedOnFirstWrite() {
+        return number > LAST_OF_BASELINE;
     }
 
     /** RocksDB's name for it: the number, so that renaming the constant moves nothing. */

@@ -1,13 +1,16 @@
 package io.peerlink.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,7 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Logger;
+import org.rocksdb.Options;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -36,10 +40,13 @@ public final class RocksStore implements AutoCloseable {
 
     private final ArrayDeque<AbstractNativeReference> handles = new ArrayDeque<>();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
-    private final Map<ColumnFamily, ColumnFamilyHandle> families = new EnumMap<>(ColumnFamily.class);
-    private final List<DeletedRowCompaction> compactions = new ArrayList<>();
+    private final Map<ColumnFamily, ColumnFamilyHandle> families = new ConcurrentHashMap<>();
+    private final List<DeletedRowCompaction> compactions = new CopyOnWriteArrayList<>();
     private final RocksSettings settings;
     private final RocksDB db;
+    /** RocksDB's default family, which has no rows. Reads of a table that does not exist yet go here. */
+    private final ColumnFamilyHandle empty;
+
     private final WriteOptions writeOptions;
     private final ReadOptions readOptions;
     private final RowCache cache = new RowCache();
@@ -53,11 +60,11 @@ public final class RocksStore implements AutoCloseable {
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         // RocksDB insists on its default family; it stays empty.
         descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, settings.unused()));
-        for (ColumnFamily family : ColumnFamily.values()) {
-            descriptors.add(new ColumnFamilyDescriptor(family.storedName(), settings.of(family)));
-        }
         List<ColumnFamilyHandle> opened = new ArrayList<>();
+        List<ColumnFamily> present;
         try {
+            present = tablesToOpen(directory);
+            present.forEach(family -> descriptors.add(descriptor(family)));
             db = RocksDB.open(settings.database(), directory.toString(), descriptors, opened);
         } catch (RocksDBException e) {
             closeHandles();
@@ -67,15 +74,33 @@ public final class RocksStore implements AutoCloseable {
         opened.forEach(this::keep);
         // In the order of the descriptors, behind the default family.
         Iterator<ColumnFamilyHandle> handle = opened.iterator();
-        handle.next();
-        for (ColumnFamily family : ColumnFamily.values()) {
-            ColumnFamilyHandle next = handle.next();
-            families.put(family, next);
-            compactions.add(new DeletedRowCompaction(db, next, COMPACTION_STEP_BYTES));
-        }
+        empty = handle.next();
+        present.forEach(family -> register(family, handle.next()));
         // The Raft log is the write-ahead log.
         writeOptions = keep(new WriteOptions().setDisableWAL(true));
         readOptions = keep(new ReadOptions());
+    }
+
+    private static List<ColumnFamily> tablesToOpen(Path directory) throws RocksDBException {
+        List<byte[]> stored = new ArrayList<>();
+        if (Files.exists(directory.resolve("CURRENT"))) {
+            try (Options options = new Options()) {
+                stored.addAll(RocksDB.listColumnFamilies(options, directory.toString()));
+            }
+        }
+        return Arrays.stream(ColumnFamily.values())
+                .filter(family -> !family.isCreatedOnFirstWrite()
+                        || stored.stream().anyMatch(name -> Arrays.equals(name, family.storedName())))
+                .toList();
+    }
+
+    private ColumnFamilyDescriptor descriptor(ColumnFamily family) {
+        return new ColumnFamilyDescriptor(family.storedName(), settings.of(family));
+    }
+
+    private void register(ColumnFamily family, ColumnFamilyHandle handle) {
+        families.put(family, handle);
+        compactions.add(new DeletedRowCompaction(db, handle, COMPACTION_STEP_BYTES));
     }
 
     /** Opens the database in an existing directory, empty or filled from a checkpoint. */
@@ -254,6 +279,11 @@ public final class RocksStore implements AutoCloseable {
         // Of this thread. Else it counts each comparison of keys, for nobody: a ninth of the time of applying.
         db.setPerfLevel(PerfLevel.DISABLE);
         run("write", () -> {
+            for (ColumnFamily family : changes.keySet()) {
+                if (!families.containsKey(family)) {
+                    register(family, keep(db.createColumnFamily(descriptor(family))));
+                }
+            }
             try (WriteBatch batch = new WriteBatch(
                     EncodedChanges.toBatch(changes, family -> handle(family).getID()))) {
                 db.write(writeOptions, batch);
@@ -270,11 +300,7 @@ public final class RocksStore implements AutoCloseable {
     }
 
     private ColumnFamilyHandle handle(ColumnFamily family) {
-        ColumnFamilyHandle handle = families.get(family);
-        if (handle == null) {
-            throw new IllegalStateException("no table " + family);
-        }
-        return handle;
+        return families.getOrDefault(family, empty);
     }
 
     private <T extends AbstractNativeReference> T keep(T handle) {

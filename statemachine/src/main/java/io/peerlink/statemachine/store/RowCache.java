@@ -23,7 +23,8 @@ final class RowCache {
             ColumnFamily.MEMBERS,
             ColumnFamily.CONVERSATIONS,
             ColumnFamily.INBOX,
-            ColumnFamily.CURSORS);
+            ColumnFamily.CURSORS,
+            ColumnFamily.TOKENS);
 
     private static final int ROWS_PER_TABLE_MAX = 2_048;
     /** Together with the above at most 9 MiB as stored. */

@@ -91,7 +91,7 @@ final class HistoryReader {
         }
 
         private boolean add(MessagesView message) {
-            bodyBytes += message.bodyBytes();
+            bodyBytes += message.bodyBytes() + message.metadata().size();
             // However large a message is, a page must get past it.
             boolean tooLarge = bodyBytes > StateView.HISTORY_BODY_BYTES_MAX && !newestFirst.isEmpty();
             more = tooLarge || newestFirst.size() >= messagesMax;

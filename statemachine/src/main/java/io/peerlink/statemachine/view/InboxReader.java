@@ -150,7 +150,7 @@ final class InboxReader {
                 MessagesView alike = found.view(sequence, messagesMax, bytesMax - bytes);
                 entries.add(new InboxEntry.MessagesEntry(firstInbox + (sequence - first), alike));
                 deliveries += alike.bodies().size();
-                bytes += alike.bodyBytes();
+                bytes += alike.bodyBytes() + alike.metadata().size();
                 sequence += alike.bodies().size();
                 upTo = firstInbox + (sequence - first) - 1;
             }

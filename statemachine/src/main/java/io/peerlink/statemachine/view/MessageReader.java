@@ -61,7 +61,8 @@ final class MessageReader {
                     run.sentAtMs(),
                     run.expiresAtMs(place),
                     run.contentType(place),
-                    alike.subList(0, messages));
+                    alike.subList(0, messages),
+                    run.metadata(place));
         }
 
         long expiresAtMs(long sequence) {

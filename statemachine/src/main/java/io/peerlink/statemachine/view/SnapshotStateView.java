@@ -7,6 +7,7 @@ import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.RunningHash;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.state.Tokens;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
@@ -178,6 +179,16 @@ public final class SnapshotStateView implements StateView {
         return askWritten(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
                 .map(record -> new PeerKeysView(
                         record.getPublicKey(), record.getEncryptionKey(), record.getEncryptionKeySignature())));
+    }
+
+    @Override
+    public Optional<TokenView> token(String peer, ByteString hash) {
+        return askWritten(rows -> Optional.ofNullable(Tokens.find(rows, peer, hash)));
+    }
+
+    @Override
+    public List<TokenView> tokens(String peer) {
+        return askWritten(rows -> Tokens.all(rows, peer));
     }
 
     @Override

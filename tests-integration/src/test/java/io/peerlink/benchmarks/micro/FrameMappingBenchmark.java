@@ -8,6 +8,7 @@ import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,9 @@ public class FrameMappingBenchmark extends MicroBenchmark {
     @Benchmark
     @OperationsPerInvocation(MESSAGES)
     public List<Command> messages() throws InvalidProtocolBufferException {
-        return mapper.requests("alice", 1, ClientFrame.parseFrom(frame).getRequests(), Optional.empty());
+        return mapper.requests(
+                Principal.ofKey("alice").inSession(1),
+                ClientFrame.parseFrom(frame).getRequests(),
+                Optional.empty());
     }
 }

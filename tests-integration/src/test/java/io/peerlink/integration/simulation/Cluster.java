@@ -88,7 +88,7 @@ final class Cluster {
                     limits,
                     connections,
                     new ServerConfig.Access(ServerConfig.Registration.OPEN, List.of(), Optional.empty(), 1, 0),
-                    new ServerConfig.Retention(Duration.ofDays(7), plan.sessionsKept()),
+                    new ServerConfig.Retention(Duration.ofDays(7), plan.sessionsKept(), Duration.ofDays(30)),
                     tick,
                     Optional.empty(),
                     false);
@@ -121,6 +121,7 @@ final class Cluster {
                 0,
                 0,
                 0,
+                100,
                 Duration.ofSeconds(2 + random.nextInt(4)));
     }
 

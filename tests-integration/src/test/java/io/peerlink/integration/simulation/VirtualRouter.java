@@ -5,6 +5,7 @@ import io.peerlink.server.LeaderDuties;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
+import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.grpc.PeerServices;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
@@ -57,6 +58,7 @@ final class VirtualRouter {
                         .map(router -> router.client().toString())
                         .toList(),
                 sessions,
+                new ApiTokens(replica),
                 ClientLimits.of(config, replica),
                 new FreeSpace(Path.of("."), 0),
                 new EdgeMeters(new SimpleMeterRegistry()),

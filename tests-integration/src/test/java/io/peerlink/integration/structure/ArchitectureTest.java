@@ -209,13 +209,13 @@ final class ArchitectureTest {
 
     @Test
     void oneMapperTurnsProtocolRequestsIntoCommands() {
-        // AttachedSession only counts the requests in the commands that the mappers build.
+        // The session and the handlers only count and submit the commands that the mappers build.
         check(noClasses()
                 .that()
                 .resideInAPackage("io.peerlink.server.edge..")
                 .and()
                 .haveNameNotMatching(
-                        ".*\\.edge\\.\\w+\\.(FrameMapper|RequestMapper|GroupChangeMapper|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
+                        ".*\\.edge\\.\\w+\\.(FrameMapper|MetadataMapper|TokenMapper|CommandFuture|TokenHandler|SubmitHandler|RequestMapper|GroupChangeMapper|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.peerlink.log.."));

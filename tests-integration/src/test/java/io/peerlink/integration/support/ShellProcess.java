@@ -61,6 +61,7 @@ public final class ShellProcess implements AutoCloseable {
         // As where no locale is set.
         builder.environment().put("LC_ALL", "C");
         builder.environment().remove("PEERLINK_ID");
+        builder.environment().remove("PEERLINK_TOKEN");
         builder.environment().remove("PEERLINK_CA");
         return builder;
     }

@@ -64,7 +64,7 @@ final class AccessAdministration {
         String peer = name(request.getPeer());
         return changes.lock(new AccessChanges.Invite(hash(request.getCodeHash()), peer, ttlMs, operator))
                 .thenApply(done -> {
-                    context.sessions().end(peer, "", ErrorMapper.error(Rejection.WRONG_KEY));
+                    context.sessions().end(session -> session.peer().equals(peer), Rejection.WRONG_KEY);
                     return LockPeerResponse.newBuilder()
                             .setExpiresAtMs(done.atMs() + ttlMs)
                             .build();

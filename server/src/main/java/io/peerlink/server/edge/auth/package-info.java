@@ -1,4 +1,4 @@
-/** Verifies the signatures with which peers and operators prove their identity. */
+/** Verifies the signatures and tokens with which peers and operators prove their identity. */
 @NullMarked
 package io.peerlink.server.edge.auth;
 

@@ -2,9 +2,12 @@ package io.peerlink.server.edge.grpc;
 
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.query.QueryHandler;
 import io.peerlink.server.edge.session.AccountHandler;
+import io.peerlink.server.edge.session.Authenticator;
 import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.TokenHandler;
 import io.peerlink.server.raft.LinearizableReads;
 import java.util.List;
 
@@ -14,13 +17,17 @@ public final class PeerServices {
 
     /** The session stream, and the calls beside it. */
     public static List<ServerServiceDefinition> of(EdgeContext context, LinearizableReads reads) {
+        FrameMapper mapper = new FrameMapper(context.config(), context.freeSpace()::isLow);
+        PeerCalls calls = new PeerCalls(new Authenticator(context), new QueryHandler(reads, context.queries()));
         return List.of(
                 ServerInterceptors.intercept(
-                        new SessionService(context), new ChannelBindingInterceptor(), new RemoteAddressInterceptor()),
+                        new SessionService(context, mapper, calls),
+                        new ChannelBindingInterceptor(),
+                        new RemoteAddressInterceptor(),
+                        new CredentialsInterceptor()),
+                ServerInterceptors.intercept(new QueryService(calls), new CredentialsInterceptor()),
                 ServerInterceptors.intercept(
-                        new QueryService(context, new QueryHandler(reads, context.queries())),
-                        new SessionTokenInterceptor()),
-                ServerInterceptors.intercept(
-                        new AccountService(new AccountHandler(context)), new SessionTokenInterceptor()));
+                        new AccountService(calls, new AccountHandler(context), new TokenHandler(context, mapper)),
+                        new CredentialsInterceptor()));
     }
 }

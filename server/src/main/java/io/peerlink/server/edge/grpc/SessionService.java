@@ -5,18 +5,30 @@ import io.grpc.stub.StreamObserver;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.RouterGrpc;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.protocol.v1.SubmitResponse;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.PeerStream;
+import io.peerlink.server.edge.session.SubmitHandler;
 
-/** Connects each gRPC session call to a {@link PeerStream}. */
+/** Connects each gRPC session call to a {@link PeerStream}, and each single request to the {@link SubmitHandler}. */
 final class SessionService extends RouterGrpc.RouterImplBase {
     private final EdgeContext context;
     private final FrameMapper mapper;
+    private final PeerCalls calls;
+    private final SubmitHandler submissions;
 
-    SessionService(EdgeContext context) {
+    SessionService(EdgeContext context, FrameMapper mapper, PeerCalls calls) {
         this.context = context;
-        this.mapper = new FrameMapper(context.config(), context.freeSpace()::isLow);
+        this.mapper = mapper;
+        this.calls = calls;
+        this.submissions = new SubmitHandler(context, mapper);
+    }
+
+    @Override
+    public void submit(SubmitRequest request, StreamObserver<SubmitResponse> response) {
+        calls.handle(response, caller -> submissions.submit(caller, request));
     }
 
     @Override

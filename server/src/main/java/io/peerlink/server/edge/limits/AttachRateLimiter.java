@@ -43,14 +43,25 @@ public final class AttachRateLimiter {
      * @param remote the other end of its connection; null: not of the network, never limited
      */
     public Optional<AttachLimit> admit(@Nullable SocketAddress remote, String name, ByteString publicKey) {
-        InetAddress address = NetworkAddress.of(remote);
-        if (address == null || (registrations.isUnlimited() && sessions.isUnlimited())) {
+        if (NetworkAddress.of(remote) == null || (registrations.isUnlimited() && sessions.isUnlimited())) {
             return Optional.empty();
         }
-        if (isRegistered(name, publicKey)) {
-            return sessions.take(name) ? Optional.empty() : Optional.of(AttachLimit.SESSIONS);
-        }
-        return registrations.take(address) ? Optional.empty() : Optional.of(AttachLimit.REGISTRATIONS);
+        return isRegistered(name, publicKey) ? admitPeer(remote, name) : admitAddress(remote);
+    }
+
+    /** Charges a session to a peer that is known to be authentic. */
+    public Optional<AttachLimit> admitPeer(@Nullable SocketAddress remote, String name) {
+        return NetworkAddress.of(remote) == null || sessions.take(name)
+                ? Optional.empty()
+                : Optional.of(AttachLimit.SESSIONS);
+    }
+
+    /** Charges a registration, or an attach with an unknown key, to its address. */
+    public Optional<AttachLimit> admitAddress(@Nullable SocketAddress remote) {
+        InetAddress address = NetworkAddress.of(remote);
+        return address == null || registrations.take(address)
+                ? Optional.empty()
+                : Optional.of(AttachLimit.REGISTRATIONS);
     }
 
     private boolean isRegistered(String name, ByteString publicKey) {

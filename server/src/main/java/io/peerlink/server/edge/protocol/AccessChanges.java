@@ -6,12 +6,9 @@ import io.peerlink.log.v1.CreateInvite;
 import io.peerlink.log.v1.LockPeer;
 import io.peerlink.log.v1.RevokeInvite;
 import io.peerlink.log.v1.RotateKey;
-import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.RotateKeyRequest;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.server.submit.OutcomeListener;
 import io.peerlink.statemachine.Outcome;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -76,29 +73,7 @@ public final class AccessChanges {
     }
 
     private CompletableFuture<Outcome.AccessChanged> submit(String source, Command.Builder command) {
-        Change change = new Change();
-        batcher.submit(source, command.build(), change);
-        return change.done;
-    }
-
-    private static final class Change implements OutcomeListener {
-        private final CompletableFuture<Outcome.AccessChanged> done = new CompletableFuture<>();
-
-        @Override
-        public void onOutcome(Outcome outcome) {
-            if (outcome instanceof Outcome.AccessChanged changed) {
-                done.complete(changed);
-            } else if (outcome instanceof Outcome.Refused refused) {
-                done.completeExceptionally(new RouterException(ErrorMapper.error(refused.rejection())));
-            } else {
-                done.completeExceptionally(new IllegalStateException("an outcome of another command: " + outcome));
-            }
-        }
-
-        @Override
-        public void onUnknown(String reason, Optional<String> leaderAddress) {
-            done.completeExceptionally(
-                    new RouterException(ErrorCode.OUTCOME_UNKNOWN, reason, "the request is safe to repeat"));
-        }
+        return new CommandFuture<>(Outcome.AccessChanged.class, ErrorMapper::error, "the request is safe to repeat")
+                .submit(batcher, source, command.build());
     }
 }

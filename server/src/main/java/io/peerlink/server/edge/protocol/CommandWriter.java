@@ -44,6 +44,7 @@ public final class CommandWriter {
         if (request == null || !alike.equals(common)) {
             request = start(Request.newBuilder().setSendMessage(alike));
             common = alike;
+            bytes += alike.getMetadata().size();
         }
         request.getSendMessageBuilder().addBodies(body);
         count(request, body.size(), checksum);

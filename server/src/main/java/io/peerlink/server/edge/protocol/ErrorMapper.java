@@ -51,6 +51,7 @@ public final class ErrorMapper {
                 " for the group" + limit(limits.membersPerGroup(), "limits.members-per-group") + ", for the recipient"
                         + limit(limits.invitationsPerPeer(), "limits.invitations-per-peer")
                         + ", or for your tenth of the recipient's limit";
+            case TOO_MANY_TOKENS -> limit(limits.tokensPerPeer(), "limits.tokens-per-peer");
             case INBOX_FULL -> limit(limits.inboxMessages(), "limits.inbox-messages");
             case INBOX_BYTES_FULL -> limit(limits.inboxBytes(), "limits.inbox-bytes");
             default -> "";
@@ -101,6 +102,13 @@ public final class ErrorMapper {
             case INBOX_FULL -> "the recipient's inbox is full";
             case INBOX_BYTES_FULL -> "the recipient's inbox holds too many bytes";
             case BAD_ENCRYPTION_KEY -> "the encryption key and its signature must each be 1 to 1,024 bytes";
+            case BAD_TOKEN -> "the token is malformed, unknown, revoked or expired";
+            case NOT_PERMITTED -> "the token lacks a scope that this request needs";
+            case TOO_MANY_TOKENS -> "you have too many tokens";
+            case UNKNOWN_TOKEN -> "you have no token with this id";
+            case IDEMPOTENCY_CONFLICT -> "the idempotency key was already used for a different message";
+            case BAD_HEADERS -> "the headers are invalid (limit 32 headers and 4,096 bytes)";
+            case BAD_ID -> "in_reply_to is not a message id";
         };
     }
 
@@ -141,6 +149,14 @@ public final class ErrorMapper {
             case NOT_YOURSELF -> "name another peer; to leave a group, run: peerlink group leave GROUP";
             case NOT_A_PEER -> "name a peer; messages to groups are not encrypted end to end";
             case PEER_NOT_A_MEMBER -> "list the members with: peerlink group members GROUP";
+            case BAD_TOKEN -> "create a new one with: peerlink token create";
+            case NOT_PERMITTED -> "use a token with that scope";
+            case TOO_MANY_TOKENS -> "revoke a token first";
+            case UNKNOWN_TOKEN -> "list your tokens with: peerlink token ls";
+            case IDEMPOTENCY_CONFLICT -> "use a new key for each message";
+            case BAD_HEADERS ->
+                "use distinct names of 1 to 64 characters from a-z 0-9 . _ -, and values without control characters";
+            case BAD_ID -> "use an id such as alice~bob/17";
             case NOT_A_GROUP,
                     ALREADY_A_MEMBER,
                     SEQUENCE_FORGOTTEN,

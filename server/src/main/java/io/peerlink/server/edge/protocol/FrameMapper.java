@@ -1,10 +1,13 @@
 package io.peerlink.server.edge.protocol;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Admission;
 import io.peerlink.log.v1.AdvanceCursor;
+import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.CloseSession;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.OpenSession;
+import io.peerlink.log.v1.PeerRequest;
 import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.SessionRequests;
 import io.peerlink.protocol.v1.AcceptedSends;
@@ -22,9 +25,12 @@ import io.peerlink.protocol.v1.Receipt;
 import io.peerlink.protocol.v1.ReceiptKind;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.protocol.v1.SubmitResponse;
 import io.peerlink.protocol.v1.Subscribe;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.InboxPump;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Outcome.RequestResult;
@@ -37,6 +43,7 @@ import io.peerlink.statemachine.StateView.InboxRange;
 import io.peerlink.statemachine.StateView.MessagesView;
 import io.peerlink.statemachine.StateView.ReceiptView;
 import io.peerlink.statemachine.StateView.RecipientState;
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -77,21 +84,24 @@ public final class FrameMapper {
     }
 
     public Command registerPeer(String name, Attach attach) {
-        RegisterPeer.Builder command = RegisterPeer.newBuilder()
-                .setName(name)
-                .setPublicKey(attach.getPublicKey())
-                .setAdmission(admission);
-        if (!attach.getInviteCode().isEmpty()) {
-            command.setInvite(Signatures.sha256(attach.getInviteCodeBytes()));
-        }
-        return Command.newBuilder().setRegisterPeer(command).build();
+        return Command.newBuilder()
+                .setRegisterPeer(registration(name, attach.getInviteCodeBytes()).setPublicKey(attach.getPublicKey()))
+                .build();
     }
 
-    public Command openSession(String name, Attach attach) {
+    RegisterPeer.Builder registration(String name, ByteString inviteCode) {
+        return RegisterPeer.newBuilder()
+                .setName(name)
+                .setAdmission(admission)
+                .setInvite(inviteCode.isEmpty() ? ByteString.EMPTY : Signatures.sha256(inviteCode));
+    }
+
+    public Command openSession(Principal caller, Attach attach) {
         return Command.newBuilder()
                 .setOpenSession(OpenSession.newBuilder()
-                        .setPeer(name)
-                        .setPublicKey(attach.getPublicKey())
+                        .setPeer(caller.peer())
+                        .setToken(caller.tokenHash())
+                        .setPublicKey(caller.tokenHash().isEmpty() ? attach.getPublicKey() : ByteString.EMPTY)
                         .setResumeIncarnation(attach.getResumeIncarnation()))
                 .build();
     }
@@ -117,9 +127,15 @@ public final class FrameMapper {
      *
      * @param overdrawn why its sends are refused, if the peer sends too fast
      */
-    public List<Command> requests(String peer, long incarnation, Requests frame, Optional<Rejection> overdrawn) {
-        CommandWriter writer = writer(peer, incarnation, frame);
-        frame.getRequestsList().forEach(request -> form.write(request, writer, overdrawn));
+    public List<Command> requests(Principal session, Requests frame, Optional<Rejection> overdrawn) {
+        CommandWriter writer = writer(session, frame);
+        for (var request : frame.getRequestsList()) {
+            if (session.has(Permissions.scopeOf(request))) {
+                form.write(request, writer, overdrawn);
+            } else {
+                form.refuse(request, writer, Rejection.NOT_PERMITTED);
+            }
+        }
         return writer.finish();
     }
 
@@ -129,9 +145,9 @@ public final class FrameMapper {
      *
      * @param single a frame with one request
      */
-    public Command tooNew(String peer, long incarnation, Requests single) {
-        CommandWriter writer = writer(peer, incarnation, single);
-        writer.refuse(Rejection.RATE_LIMITED, RequestMapper.checksum(single.getRequests(0)));
+    public Command tooNew(Principal session, Requests single) {
+        CommandWriter writer = writer(session, single);
+        form.refuse(single.getRequests(0), writer, Rejection.RATE_LIMITED);
         return writer.finish().get(0);
     }
 
@@ -146,13 +162,54 @@ public final class FrameMapper {
         return frame.build();
     }
 
-    private static CommandWriter writer(String peer, long incarnation, Requests frame) {
+    private static CommandWriter writer(Principal session, Requests frame) {
         return new CommandWriter(SessionRequests.newBuilder()
-                .setPeer(peer)
-                .setIncarnation(incarnation)
+                .setPeer(session.peer())
+                .setIncarnation(session.incarnation())
+                .setToken(session.tokenHash())
                 .setFirstSequence(frame.getFirstSequence())
                 .setLowestUnsettled(frame.getLowestUnsettled())
                 .build());
+    }
+
+    /** The command for a request without a session. A send has at most one body. */
+    public Command peerRequest(Principal caller, SubmitRequest submit) {
+        var request = submit.getRequest();
+        CommandWriter writer = new CommandWriter(SessionRequests.getDefaultInstance());
+        form.write(request, writer, Optional.empty());
+        PeerRequest.Builder command = PeerRequest.newBuilder()
+                .setCaller(caller(caller))
+                .setRequest(writer.finish().get(0).getSessionRequests().getRequests(0));
+        Optional<String> to = Names.canonical(request.getSend().getTo());
+        if (!submit.getIdempotencyKey().isEmpty() && to.isPresent()) {
+            ByteBuffer key = Signatures.sha256(submit.getIdempotencyKeyBytes()).asReadOnlyByteBuffer();
+            command.getIdempotencyBuilder()
+                    .setTo(to.get())
+                    .setKeyHigh(key.getLong())
+                    .setKeyLow(key.getLong())
+                    .setContent(Signatures.sha256(
+                            request.getSend().toBuilder().clearTo().build().toByteString()));
+        }
+        return Command.newBuilder().setPeerRequest(command).build();
+    }
+
+    static Caller caller(Principal principal) {
+        return Caller.newBuilder()
+                .setPeer(principal.peer())
+                .setToken(principal.tokenHash())
+                .setIncarnation(principal.incarnation())
+                .build();
+    }
+
+    /** The response to a request without a session. Throws {@link RouterException} if it was rejected. */
+    public SubmitResponse response(RequestResult result) {
+        OutcomeRun outcome = outcome(new RequestRun(0, 1, result));
+        if (outcome.hasRefused()) {
+            throw new RouterException(outcome.getRefused());
+        }
+        return outcome.hasSent()
+                ? SubmitResponse.newBuilder().setSent(outcome.getSent()).build()
+                : SubmitResponse.newBuilder().setDone(outcome.getDone()).build();
     }
 
     public RouterFrame outcomes(List<RequestRun> runs) {
@@ -235,7 +292,7 @@ public final class FrameMapper {
 
     public static Messages messages(MessagesView view) {
         boolean direct = Conversations.isDirect(view.conversation());
-        return Messages.newBuilder()
+        return MetadataMapper.decode(view.metadata())
                 .setConversation(view.conversation())
                 .setFirstSequence(view.firstSequence())
                 .setSender(view.sender())

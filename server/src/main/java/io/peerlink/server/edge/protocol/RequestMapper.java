@@ -96,8 +96,20 @@ public final class RequestMapper {
         }
     }
 
+    /** Writes a rejection for each sequence of a request. */
+    void refuse(io.peerlink.protocol.v1.Request request, CommandWriter to, Rejection rejection) {
+        if (request.hasSend()) {
+            send(request.getSend(), to, Optional.of(rejection));
+        } else {
+            to.refuse(rejection, checksum(request));
+        }
+    }
+
     /** The lowest log format that can carry a request. */
     public static int formatOf(io.peerlink.protocol.v1.Request request) {
+        if (MetadataMapper.isPresent(request.getSend())) {
+            return Formats.TOKENS_AND_HEADERS;
+        }
         return request.hasExpireDeliveries() ? Formats.SESSION_DELIVERY : Formats.BASELINE;
     }
 
@@ -123,6 +135,7 @@ public final class RequestMapper {
                 .setTtlMs(send.getTtlMs() == 0 ? limits.ttl().toMillis() : send.getTtlMs())
                 .setInboxMax(limits.inboxMessages())
                 .setInboxBytesMax(limits.inboxBytes())
+                .setMetadata(fault.isEmpty() ? MetadataMapper.encode(send) : ByteString.EMPTY)
                 .build();
         byte[] head = send.toBuilder().clearBodies().build().toByteArray();
         List<ByteString> bodies = send.getBodiesCount() == 0 ? List.of(ByteString.EMPTY) : send.getBodiesList();
@@ -153,7 +166,7 @@ public final class RequestMapper {
         if (ttlMs != 0 && (ttlMs < TTL_MIN_MS || ttlMs > limits.ttl().toMillis())) {
             return Optional.of(Rejection.BAD_TTL);
         }
-        return Names.canonical(send.getTo()).isEmpty() ? Optional.of(Rejection.BAD_NAME) : Optional.empty();
+        return Names.canonical(send.getTo()).isEmpty() ? Optional.of(Rejection.BAD_NAME) : MetadataMapper.fault(send);
     }
 
     private static void markRead(io.peerlink.protocol.v1.Request request, CommandWriter to) {

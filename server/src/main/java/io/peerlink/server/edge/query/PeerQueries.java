@@ -19,15 +19,20 @@ import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
 import io.peerlink.protocol.v1.ListPendingResponse;
+import io.peerlink.protocol.v1.ListTokensResponse;
 import io.peerlink.protocol.v1.Member;
 import io.peerlink.protocol.v1.PendingMessage;
 import io.peerlink.protocol.v1.RecipientState;
 import io.peerlink.protocol.v1.RecipientStatus;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.protocol.TokenMapper;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.HistoryPage;
@@ -36,6 +41,7 @@ import io.peerlink.statemachine.StateView.MemberView;
 import io.peerlink.statemachine.StateView.MessageStatus;
 import io.peerlink.statemachine.StateView.PeerKeysView;
 import io.peerlink.statemachine.StateView.PendingPage;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,7 +57,8 @@ public final class PeerQueries {
 
     private PeerQueries() {}
 
-    public static GetStatusResponse getStatus(String caller, StateView view, GetStatusRequest request) {
+    public static GetStatusResponse getStatus(Principal principal, StateView view, GetStatusRequest request) {
+        String caller = principal.has(Scope.SEND) ? principal.peer() : Permissions.require(principal, Scope.RECEIVE);
         String conversation = conversation(request.getConversation());
         MessageStatus status = view.status(
                         caller,
@@ -87,7 +94,8 @@ public final class PeerQueries {
         };
     }
 
-    public static ListPendingResponse listPending(String caller, StateView view, ListPendingRequest request) {
+    public static ListPendingResponse listPending(Principal principal, StateView view, ListPendingRequest request) {
+        String caller = Permissions.require(principal, Scope.RECEIVE);
         String peer = request.getPeer().isEmpty() ? caller : name(request.getPeer());
         if (view.inboxState(peer).isEmpty()) {
             throw refusal(ErrorCode.UNKNOWN_NAME, "no peer has this name", SPELLING);
@@ -104,7 +112,8 @@ public final class PeerQueries {
         return answer.build();
     }
 
-    public static GetHistoryResponse getHistory(String caller, StateView view, GetHistoryRequest request) {
+    public static GetHistoryResponse getHistory(Principal principal, StateView view, GetHistoryRequest request) {
+        String caller = Permissions.require(principal, Scope.RECEIVE);
         HistoryPage page = view.history(
                         caller,
                         conversation(request.getConversation()),
@@ -116,7 +125,8 @@ public final class PeerQueries {
         return answer.build();
     }
 
-    public static ListGroupsResponse listGroups(String caller, StateView view, ListGroupsRequest request) {
+    public static ListGroupsResponse listGroups(Principal principal, StateView view, ListGroupsRequest request) {
+        String caller = principal.peer();
         int size = pageSize(request.getPageSize());
         List<String> groups = view.groupsOf(caller, request.getAfterGroup(), size + 1);
         return ListGroupsResponse.newBuilder()
@@ -125,7 +135,8 @@ public final class PeerQueries {
                 .build();
     }
 
-    public static ListMembersResponse listMembers(String caller, StateView view, ListMembersRequest request) {
+    public static ListMembersResponse listMembers(Principal principal, StateView view, ListMembersRequest request) {
+        String caller = principal.peer();
         String group = name(request.getGroup());
         int size = pageSize(request.getPageSize());
         List<MemberView> members = view.members(group, request.getAfterPeer(), size + 1)
@@ -143,7 +154,8 @@ public final class PeerQueries {
         return answer.build();
     }
 
-    public static GetPeerKeysResponse getPeerKeys(String caller, StateView view, GetPeerKeysRequest request) {
+    public static GetPeerKeysResponse getPeerKeys(Principal principal, StateView view, GetPeerKeysRequest request) {
+        String caller = principal.peer();
         String peer = name(request.getPeer());
         if (view.members(peer, "", 1).isPresent()) {
             throw refusal(
@@ -172,7 +184,8 @@ public final class PeerQueries {
     }
 
     public static ListInvitationsResponse listInvitations(
-            String caller, StateView view, ListInvitationsRequest request) {
+            Principal principal, StateView view, ListInvitationsRequest request) {
+        String caller = Permissions.require(principal, Scope.MANAGE);
         int size = pageSize(request.getPageSize());
         List<InvitationView> invitations = view.invitationsOf(caller, request.getAfterGroup(), size + 1);
         ListInvitationsResponse.Builder answer =
@@ -186,13 +199,23 @@ public final class PeerQueries {
         return answer.build();
     }
 
-    public static ListBlockedResponse listBlocked(String caller, StateView view, ListBlockedRequest request) {
+    public static ListBlockedResponse listBlocked(Principal principal, StateView view, ListBlockedRequest request) {
+        String caller = Permissions.require(principal, Scope.MANAGE);
         int size = pageSize(request.getPageSize());
         List<String> blocked = view.blockedBy(caller, request.getAfterPeer(), size + 1);
         return ListBlockedResponse.newBuilder()
                 .addAllPeers(blocked.subList(0, Math.min(size, blocked.size())))
                 .setMore(blocked.size() > size)
                 .build();
+    }
+
+    public static ListTokensResponse listTokens(Principal principal, StateView view) {
+        ListTokensResponse.Builder response = ListTokensResponse.newBuilder();
+        view.tokens(Permissions.require(principal, Scope.MANAGE)).stream()
+                .filter(token -> !token.hasExpired(view.clockMs()))
+                .sorted(Comparator.comparingLong(StateView.TokenView::createdAtMs))
+                .forEach(token -> response.addTokens(TokenMapper.info(token)));
+        return response.build();
     }
 
     private static String conversation(String text) {

@@ -4,11 +4,10 @@ import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.RotateKeyRequest;
 import io.peerlink.protocol.v1.RotateKeyResponse;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.protocol.AccessChanges;
-import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
 import io.peerlink.statemachine.Rejection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,15 +25,22 @@ public final class AccountHandler {
         this.changes = new AccessChanges(context.batcher());
     }
 
-    /** Replaces the identity key of the peer whose session has this token, and ends the peer's other sessions. */
-    public CompletableFuture<RotateKeyResponse> rotateKey(String token, RotateKeyRequest request) {
-        SessionKey session = context.requireSession(token);
+    /** Replaces the caller's identity key and ends the peer's other sessions. The signatures cover the session token. */
+    public CompletableFuture<RotateKeyResponse> rotateKey(Principal session, String token, RotateKeyRequest request) {
+        if (!session.tokenHash().isEmpty()) {
+            throw new RouterException(
+                    ErrorCode.NOT_PERMITTED, "a token cannot rotate the key", "attach with the current key");
+        }
         String peer = session.peer();
         try {
             return CompletableFuture.runAsync(() -> check(peer, token, request), context.work())
                     .thenCompose(good -> changes.rotate(peer, session.incarnation(), request))
                     .thenApply(changed -> {
-                        context.sessions().end(peer, token, ErrorMapper.error(Rejection.WRONG_KEY));
+                        context.sessions()
+                                .end(
+                                        other -> other.peer().equals(peer)
+                                                && other.incarnation() != session.incarnation(),
+                                        Rejection.WRONG_KEY);
                         return RotateKeyResponse.getDefaultInstance();
                     });
         } catch (RejectedExecutionException e) {

@@ -12,10 +12,13 @@ import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.dispatch.DeliverySink;
 import io.peerlink.server.dispatch.InboxPump;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.CommandWriter;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
 import io.peerlink.server.submit.OutcomeListener;
@@ -50,6 +53,7 @@ final class AttachedSession implements DeliverySink {
     private final EdgeContext context;
     private final FrameMapper mapper;
     private final FrameWriter writer;
+    private final Principal principal;
     private final SessionKey key;
     private final Runnable onEnd;
     private final AtomicInteger unsettled = new AtomicInteger();
@@ -69,16 +73,17 @@ final class AttachedSession implements DeliverySink {
     /**
      * @param onEnd called when the session ends the stream by itself
      */
-    AttachedSession(EdgeContext context, FrameMapper mapper, FrameWriter writer, SessionKey key, Runnable onEnd) {
+    AttachedSession(EdgeContext context, FrameMapper mapper, FrameWriter writer, Principal principal, Runnable onEnd) {
         this.context = context;
         this.mapper = mapper;
         this.writer = writer;
-        this.key = key;
+        this.principal = principal;
+        this.key = new SessionKey(principal.peer(), principal.incarnation());
         this.onEnd = onEnd;
     }
 
-    String peer() {
-        return key.peer();
+    Principal principal() {
+        return principal;
     }
 
     SessionKey key() {
@@ -203,7 +208,7 @@ final class AttachedSession implements DeliverySink {
     }
 
     private void submit(Requests frame, Optional<Rejection> overdrawn) {
-        for (Command command : mapper.requests(key.peer(), key.incarnation(), frame, overdrawn)) {
+        for (Command command : mapper.requests(principal, frame, overdrawn)) {
             int requests = CommandWriter.sequences(command.getSessionRequests());
             context.batcher().submit(key.peer(), command, new RequestsOutcome(requests, mapper::outcomes));
         }
@@ -220,8 +225,9 @@ final class AttachedSession implements DeliverySink {
                     .build();
             if (isTooNew(request)) {
                 Error error = ErrorMapper.upgradePending(RequestMapper.formatOf(request), context.format());
-                RequestsOutcome outcome = new RequestsOutcome(1, runs -> mapper.tooNewOutcome(runs, error));
-                context.batcher().submit(key.peer(), mapper.tooNew(key.peer(), key.incarnation(), single), outcome);
+                RequestsOutcome outcome = new RequestsOutcome(
+                        RequestMapper.sequences(request), runs -> mapper.tooNewOutcome(runs, error));
+                context.batcher().submit(key.peer(), mapper.tooNew(principal, single), outcome);
             } else {
                 submit(single, overdrawn);
             }
@@ -290,6 +296,10 @@ final class AttachedSession implements DeliverySink {
             return;
         }
         receiptsOnly = wanted.filter() == InboxFilter.RECEIPTS;
+        if (!principal.has(Scope.RECEIVE) && !(receiptsOnly && principal.has(Scope.SEND))) {
+            endWith(Permissions.missing(Scope.RECEIVE));
+            return;
+        }
         pages = context.observer().subscribed();
         InboxPump started = context.dispatcher().subscribe(wanted, this);
         pump = started;

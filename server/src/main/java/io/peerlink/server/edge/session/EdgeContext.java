@@ -1,13 +1,11 @@
 package io.peerlink.server.edge.session;
 
-import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.EdgeObserver;
+import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
-import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.submit.CommandBatcher;
 import java.util.List;
@@ -34,23 +32,11 @@ public record EdgeContext(
         ClusterFormat format,
         Supplier<List<String>> members,
         SessionRegistry sessions,
+        ApiTokens tokens,
         ClientLimits limits,
         FreeSpace freeSpace,
         EdgeObserver observer,
         Executor work,
         Executor queries,
         ScheduledExecutorService timer,
-        RandomGenerator random) {
-
-    /**
-     * Authenticates a unary request by the token of an attached session.
-     *
-     * @throws RouterException if this router is not the leader, or no session has the token
-     */
-    public SessionKey requireSession(String token) {
-        leadership.requireServing();
-        return sessions.sessionOf(token)
-                .orElseThrow(
-                        () -> new RouterException(ErrorCode.UNAUTHENTICATED, "no attached session has this token", ""));
-    }
-}
+        RandomGenerator random) {}

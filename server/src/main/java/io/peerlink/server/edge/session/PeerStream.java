@@ -11,13 +11,17 @@ import io.peerlink.protocol.v1.Hello;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.edge.AttachLimit;
 import io.peerlink.server.edge.auth.AttachProof;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
+import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.submit.CommandBatcher.Submission;
 import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +107,7 @@ public final class PeerStream {
         }
         Optional<String> name = Names.canonical(hello.getName());
         if (name.isEmpty()) {
-            end(ErrorMapper.error(io.peerlink.statemachine.Rejection.BAD_NAME));
+            end(ErrorMapper.error(Rejection.BAD_NAME));
             return;
         }
         boolean serving = context.leadership().isServing();
@@ -159,7 +163,8 @@ public final class PeerStream {
     }
 
     private void checkProof(AttachProof proof, Attach attach) {
-        Optional<ErrorCode> fault = proof.verify(attach);
+        // A token is verified later, once this router is known to lead and so has the current state.
+        Optional<ErrorCode> fault = attach.getToken().isEmpty() ? proof.verify(attach) : Optional.empty();
         if (fault.isPresent()) {
             end(ErrorMapper.error(
                     fault.get(),
@@ -179,13 +184,37 @@ public final class PeerStream {
         }
         if (!context.leadership().isServing()) {
             end(ErrorMapper.notLeader(context.leadership().otherLeaderAddress()));
-        } else if (move(waiting, new StreamState.Attaching(waiting.name()))) {
-            open(waiting.name(), waiting.attach());
+            return;
+        }
+        Optional<Principal> caller;
+        try {
+            caller = authenticate(waiting.name(), waiting.attach());
+        } catch (LogUnavailableException e) {
+            goAway("the router is shutting down", Optional.empty());
+            return;
+        }
+        if (caller.isEmpty()) {
+            end(mapper.error(Rejection.BAD_TOKEN));
+        } else if (move(waiting, new StreamState.Attaching(caller.get()))) {
+            open(caller.get(), waiting.attach());
         }
     }
 
-    private void open(String name, Attach attach) {
-        Optional<AttachLimit> beyond = context.limits().attaches().admit(remote, name, attach.getPublicKey());
+    /** A key's signature was verified before, and the state machine checks that the key is the registered one. */
+    private Optional<Principal> authenticate(String name, Attach attach) {
+        return attach.getToken().isEmpty()
+                ? Optional.of(Principal.ofKey(name))
+                : context.tokens()
+                        .verify(attach.getToken(), context.batcher().clockMs())
+                        .filter(holder -> holder.peer().equals(name));
+    }
+
+    private void open(Principal caller, Attach attach) {
+        String name = caller.peer();
+        boolean byKey = caller.tokenHash().isEmpty();
+        Optional<AttachLimit> beyond = byKey
+                ? context.limits().attaches().admit(remote, name, attach.getPublicKey())
+                : context.limits().attaches().admitPeer(remote, name);
         if (beyond.isPresent()) {
             context.observer().attachLimited(beyond.get());
             end(ErrorMapper.error(beyond.get(), context.config().limits()));
@@ -193,12 +222,12 @@ public final class PeerStream {
         }
         // In one entry: nothing is waited for, and no session is refused because a registration before it got lost.
         List<Submission> steps = new ArrayList<>();
-        if (attach.getRegister()) {
+        if (byKey && attach.getRegister()) {
             steps.add(new Submission(mapper.registerPeer(name, attach), new AttachStep(outcome -> {
                 registered = outcome instanceof Outcome.Registered fresh && fresh.created();
             })));
         }
-        steps.add(new Submission(mapper.openSession(name, attach), new AttachStep(outcome -> {
+        steps.add(new Submission(mapper.openSession(caller, attach), new AttachStep(outcome -> {
             if (outcome instanceof Outcome.SessionOpened opened) {
                 attached(opened);
             }
@@ -210,8 +239,9 @@ public final class PeerStream {
         if (!(state() instanceof StreamState.Attaching before)) {
             return;
         }
-        SessionKey key = new SessionKey(before.name(), opened.incarnation());
-        AttachedSession session = new AttachedSession(context, mapper, writer, key, this::onClosed);
+        AttachedSession session = new AttachedSession(
+                context, mapper, writer, before.caller().inSession(opened.incarnation()), this::onClosed);
+        SessionKey key = session.key();
         if (!move(before, new StreamState.Open(session))) {
             return;
         }
@@ -255,6 +285,7 @@ public final class PeerStream {
                 .setUnsettledRequestsMax(limits.unsettledRequests())
                 .setTtlMsMax(limits.ttl().toMillis())
                 .setRegistered(registered)
+                .setSupportedFormat(Formats.NEWEST)
                 .addAllRouterAddresses(context.members().get())
                 .build();
     }
@@ -282,16 +313,11 @@ public final class PeerStream {
         }
     }
 
-    /** The attached session, or empty before and after. */
-    Optional<SessionKey> session() {
+    /** The attached session's peer; empty before and after. */
+    Optional<Principal> principal() {
         return state() instanceof StreamState.Open open
-                ? Optional.of(open.session().key())
+                ? Optional.of(open.session().principal())
                 : Optional.empty();
-    }
-
-    /** Its peer. */
-    Optional<String> peer() {
-        return session().map(SessionKey::peer);
     }
 
     /** Ends the stream because this router cannot serve it any longer. */

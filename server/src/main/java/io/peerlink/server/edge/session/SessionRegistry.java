@@ -5,12 +5,15 @@ import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.server.edge.auth.AttachProof;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.statemachine.Rejection;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -123,19 +126,24 @@ public final class SessionRegistry {
         byKey.remove(key, stream);
     }
 
-    /** The session that holds this token, if it is attached here. */
-    Optional<SessionKey> sessionOf(String token) {
+    /** The peer whose session holds this token, if it is attached here. */
+    Optional<Principal> principalOf(String token) {
         PeerStream stream = byToken.get(token);
-        return stream == null ? Optional.empty() : stream.session();
+        return stream == null ? Optional.empty() : stream.principal();
     }
 
-    /** Ends the sessions of a peer, but for the one with this token. */
-    public void end(String peer, String exceptToken, Error why) {
-        byToken.forEach((token, stream) -> {
-            if (!token.equals(exceptToken) && stream.peer().filter(peer::equals).isPresent()) {
-                stream.end(why);
+    /** Ends the sessions that match. */
+    public void end(Predicate<Principal> matches, Rejection reason) {
+        byToken.values().forEach(stream -> {
+            if (stream.principal().filter(matches).isPresent()) {
+                stream.end(ErrorMapper.error(reason));
             }
         });
+    }
+
+    /** Ends the sessions whose API token has expired. */
+    public void endExpired(long nowMs) {
+        end(session -> session.hasExpired(nowMs), Rejection.BAD_TOKEN);
     }
 
     public int size() {

@@ -2,6 +2,7 @@ package io.peerlink.server.edge.session;
 
 import io.peerlink.protocol.v1.Attach;
 import io.peerlink.server.edge.auth.AttachProof;
+import io.peerlink.server.edge.auth.Principal;
 
 /** Where a stream stands; it only moves down this list. */
 sealed interface StreamState {
@@ -18,7 +19,7 @@ sealed interface StreamState {
     record AwaitingLeader(String name, Attach attach) implements StreamState {}
 
     /** The session is being opened through the log. */
-    record Attaching(String name) implements StreamState {}
+    record Attaching(Principal caller) implements StreamState {}
 
     /** Attached. */
     record Open(AttachedSession session) implements StreamState {}

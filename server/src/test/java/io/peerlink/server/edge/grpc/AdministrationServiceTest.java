@@ -24,6 +24,7 @@ import io.peerlink.server.edge.admin.AdminHandler;
 import io.peerlink.server.edge.admin.ClusterAccess;
 import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.admin.RouterLoad;
+import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.session.EdgeContext;
@@ -227,6 +228,7 @@ final class AdministrationServiceTest {
                 new ClusterFormat(() -> Formats.NEWEST),
                 List::of,
                 new SessionRegistry(config.limits(), new Random(1)),
+                new ApiTokens(proof),
                 ClientLimits.of(config, proof),
                 new FreeSpace(directory, 0),
                 new EdgeMeters(new SimpleMeterRegistry()),

@@ -20,6 +20,7 @@ import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.Rejection;
@@ -174,7 +175,8 @@ final class FrameMapperTest {
             frame.addRequests(send("bob", "x".repeat(100_000), 0));
         }
 
-        List<Command> commands = mapper.requests("alice", 3, frame.build(), Optional.empty());
+        List<Command> commands =
+                mapper.requests(Principal.ofKey("alice").inSession(3), frame.build(), Optional.empty());
 
         assertThat(commands).hasSizeBetween(3, 5);
         long next = 7;
@@ -196,8 +198,9 @@ final class FrameMapperTest {
                 .addRequests(send("c d", "e", 0))
                 .build();
 
-        SessionRequests command =
-                mapper.requests("alice", 3, frame, Optional.empty()).get(0).getSessionRequests();
+        SessionRequests command = mapper.requests(Principal.ofKey("alice").inSession(3), frame, Optional.empty())
+                .get(0)
+                .getSessionRequests();
 
         assertThat(command.getRequestsList())
                 .extracting(io.peerlink.log.v1.Request::getChecksumsCount)
@@ -215,9 +218,10 @@ final class FrameMapperTest {
                 .addRequests(Request.newBuilder().setSend(send))
                 .build();
 
-        List<SessionRequests> commands = mapper.requests("alice", 3, frame, Optional.empty()).stream()
-                .map(Command::getSessionRequests)
-                .toList();
+        List<SessionRequests> commands =
+                mapper.requests(Principal.ofKey("alice").inSession(3), frame, Optional.empty()).stream()
+                        .map(Command::getSessionRequests)
+                        .toList();
 
         assertThat(commands).hasSizeBetween(3, 5).allMatch(command -> command.getSerializedSize() < 400_000);
         assertThat(commands.get(1).getFirstSequence()).isEqualTo(7 + CommandWriter.sequences(commands.get(0)));
@@ -326,7 +330,7 @@ final class FrameMapperTest {
                 .setLowestUnsettled(5)
                 .addRequests(request)
                 .build();
-        List<Command> commands = mapper.requests("alice", 3, frame, Optional.empty());
+        List<Command> commands = mapper.requests(Principal.ofKey("alice").inSession(3), frame, Optional.empty());
         assertThat(commands).hasSize(1);
         return commands.get(0).getSessionRequests();
     }

@@ -16,7 +16,7 @@ import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.Subscribe;
-import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.submit.OutcomeListener;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 final class AttachedSessionTest extends EdgeFixture {
     private static final long BOGUS = 1_000_000;
 
-    private final AttachedSession session =
-            new AttachedSession(context, mapper, new FrameWriter(client), new SessionKey("bob", 1), () -> {});
+    private final AttachedSession session = new AttachedSession(
+            context, mapper, new FrameWriter(client), Principal.ofKey("bob").inSession(1), () -> {});
 
     @BeforeEach
     void subscribe() {

@@ -11,6 +11,7 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.limits.AttachRateLimiter;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
@@ -83,6 +84,7 @@ public abstract class EdgeFixture {
             format,
             () -> List.of("n4:7401"),
             new SessionRegistry(config.limits(), new Random(1)),
+            new ApiTokens(registered),
             new ClientLimits(
                     new PeerQuotas(config.limits(), clock),
                     new ConnectionLimiter(config.connections()),

@@ -10,8 +10,8 @@ import io.peerlink.protocol.v1.JoinGroup;
 import io.peerlink.protocol.v1.Ping;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.Send;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.CommandWriter;
-import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Outcome.RequestRun;
@@ -28,7 +28,11 @@ final class SendRateTest extends EdgeFixture {
 
     private AttachedSession session(long incarnation) {
         return new AttachedSession(
-                context, mapper, new FrameWriter(client), new SessionKey("alice", incarnation), () -> {});
+                context,
+                mapper,
+                new FrameWriter(client),
+                Principal.ofKey("alice").inSession(incarnation),
+                () -> {});
     }
 
     @Test

@@ -2,15 +2,21 @@ package io.peerlink.server.edge.session;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ClientFrame;
+import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.ExpireDeliveries;
 import io.peerlink.protocol.v1.InboxRange;
+import io.peerlink.protocol.v1.RegisterRequest;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
-import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
+import io.peerlink.protocol.v1.RevokeTokenRequest;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.format.FormatRaiser;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -18,16 +24,18 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView.InboxPage;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** A request that needs log format 11, before and after the raise. */
+/** Requests that need a newer log format, before and after the raise. */
 final class UpgradePendingTest extends EdgeFixture {
-    private final AttachedSession session =
-            new AttachedSession(context, mapper, new FrameWriter(client), new SessionKey("bob", 1), () -> {});
+    private final AttachedSession session = new AttachedSession(
+            context, mapper, new FrameWriter(client), Principal.ofKey("bob").inSession(1), () -> {});
 
     @Test
     void beforeTheRaiseItIsRefusedAsRetryableAndNamesTheOldRouters() {
-        new FormatRaiser(format, batcher, () -> Map.of("n2", completedFuture(10), "n3", completedFuture(11)))
+        new FormatRaiser(
+                        format, batcher, () -> Map.of("n2", completedFuture(10), "n3", completedFuture(Formats.NEWEST)))
                 .setLeading(true);
 
         assertThat(logged(1, 1).getRefused().getRejection()).isEqualTo(Rejection.RATE_LIMITED.number());
@@ -57,6 +65,48 @@ final class UpgradePendingTest extends EdgeFixture {
         appliedFormat.set(Formats.SESSION_DELIVERY);
 
         assertThat(logged(1, 1_001).getRefused().getRejection()).isEqualTo(Rejection.BAD_REQUEST.number());
+    }
+
+    @Test
+    void everyMessageOfASendWithHeadersWaitsForFormat12() {
+        appliedFormat.set(Formats.SESSION_DELIVERY);
+        Request.Builder request = Request.newBuilder();
+        request.getSendBuilder()
+                .setTo("alice")
+                .addBodies(ByteString.EMPTY)
+                .addBodies(ByteString.EMPTY)
+                .addHeadersBuilder()
+                .setName("trace");
+
+        session.onFrame(ClientFrame.newBuilder()
+                .setRequests(Requests.newBuilder().setFirstSequence(1).addRequests(request))
+                .build());
+        await().until(batcher::appendNext);
+
+        var logged = log.batch().getCommands(0).getSessionRequests().getRequests(0);
+        assertThat(logged.hasRefused()).isTrue();
+        assertThat(logged.getChecksumsCount()).isEqualTo(2);
+    }
+
+    @Test
+    void noTokenCommandEntersTheLogBeforeFormat12() {
+        leadership.gained(1);
+        appliedFormat.set(Formats.SESSION_DELIVERY);
+        Principal bob = Principal.ofKey("bob").inSession(1);
+        TokenHandler tokens = new TokenHandler(context, mapper);
+
+        assertThat(List.<ThrowingCallable>of(
+                        () -> tokens.register(
+                                RegisterRequest.newBuilder().setName("carol").build(), null),
+                        () -> tokens.create(bob, CreateTokenRequest.getDefaultInstance()),
+                        () -> tokens.revoke(
+                                bob,
+                                RevokeTokenRequest.newBuilder()
+                                        .setId("0".repeat(16))
+                                        .build()),
+                        () -> new SubmitHandler(context, mapper).submit(bob, SubmitRequest.getDefaultInstance())))
+                .allSatisfy(call -> assertThatThrownBy(call).hasMessageStartingWith("UPGRADE_PENDING"));
+        assertThat(batcher.appendNext()).isFalse();
     }
 
     private io.peerlink.log.v1.Request logged(long first, long last) {

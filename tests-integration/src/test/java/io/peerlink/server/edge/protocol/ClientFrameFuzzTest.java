@@ -14,6 +14,7 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.OutcomeRun;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -70,7 +71,8 @@ final class ClientFrameFuzzTest {
         return switch (frame.getKindCase()) {
             case ATTACH -> {
                 Attach attach = frame.getAttach();
-                yield List.of(mapper.registerPeer("alice", attach), mapper.openSession("alice", attach));
+                yield List.of(
+                        mapper.registerPeer("alice", attach), mapper.openSession(Principal.ofKey("alice"), attach));
             }
             case REQUESTS -> requests(frame.getRequests());
             case CURSOR_ACK ->
@@ -82,7 +84,7 @@ final class ClientFrameFuzzTest {
     }
 
     private List<Command> requests(Requests frame) {
-        List<Command> commands = mapper.requests("alice", 1, frame, Optional.empty());
+        List<Command> commands = mapper.requests(Principal.ofKey("alice").inSession(1), frame, Optional.empty());
         long next = frame.getFirstSequence();
         for (Command command : commands) {
             SessionRequests requests = command.getSessionRequests();

@@ -1,0 +1,64 @@
+package io.peerlink.server.edge.auth;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.server.raft.LinearizableReads;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Generates and verifies API tokens.
+ *
+ * <p>A token is {@code plk_NAME_SECRET}, where the secret is 256 random bits in base64url. The name selects the peer's
+ * rows, and the state holds only the SHA-256 of the whole token. Thread-safe.
+ */
+public final class ApiTokens {
+    private static final Pattern TOKEN = Pattern.compile("plk_([a-z0-9][a-z0-9._-]{0,63})_[A-Za-z0-9_-]{43}");
+    private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{16}");
+    private static final int ID_BYTES = 8;
+
+    private final LinearizableReads state;
+
+    public ApiTokens(LinearizableReads state) {
+        this.state = state;
+    }
+
+    /** Returns a new token for a canonical name. {@code random} must be unpredictable. */
+    public static String generate(String peer, RandomGenerator random) {
+        byte[] secret = AttachProof.randomBytes(random).toByteArray();
+        return "plk_" + peer + "_" + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    }
+
+    public static ByteString hash(String token) {
+        return Signatures.sha256(ByteString.copyFromUtf8(token));
+    }
+
+    /** The public id of a token: the start of its hash, in hexadecimal. */
+    public static String id(ByteString hash) {
+        return HexFormat.of().formatHex(hash.substring(0, ID_BYTES).toByteArray());
+    }
+
+    /** The start of the hash that an id names, or empty if the text is not an id. */
+    public static Optional<ByteString> parseId(String id) {
+        return ID.matcher(id).matches() ? Optional.of(ByteString.fromHex(id)) : Optional.empty();
+    }
+
+    /**
+     * Returns the token's holder, or empty if the token is malformed, unknown, revoked or expired. It reads the applied
+     * state, so call it only on the leader, and never on an event loop.
+     */
+    public Optional<Principal> verify(String token, long nowMs) {
+        Matcher parts = TOKEN.matcher(token);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String peer = parts.group(1);
+        ByteString hash = hash(token);
+        return state.read(view -> view.token(peer, hash))
+                .filter(found -> !found.hasExpired(nowMs))
+                .map(found -> new Principal(peer, found.scopes(), hash, found.expiresAtMs(), 0));
+    }
+}

@@ -1,0 +1,30 @@
+package io.peerlink.server.edge.auth;
+
+import com.google.protobuf.ByteString;
+
+/**
+ * An authenticated peer and what its credential permits.
+ *
+ * @param scopes a bit set of {@link Scope}s
+ * @param tokenHash the SHA-256 of the API token; empty if the peer proved its key
+ * @param expiresAtMs when the token expires; 0 for never
+ * @param incarnation of the peer's session; 0 outside a session
+ */
+public record Principal(String peer, int scopes, ByteString tokenHash, long expiresAtMs, long incarnation) {
+    /** A peer that proved its key, which permits everything. */
+    public static Principal ofKey(String peer) {
+        return new Principal(peer, Scope.ALL, ByteString.EMPTY, 0, 0);
+    }
+
+    public Principal inSession(long sessionIncarnation) {
+        return new Principal(peer, scopes, tokenHash, expiresAtMs, sessionIncarnation);
+    }
+
+    public boolean has(Scope scope) {
+        return scope.isIn(scopes);
+    }
+
+    public boolean hasExpired(long nowMs) {
+        return expiresAtMs != 0 && expiresAtMs <= nowMs;
+    }
+}

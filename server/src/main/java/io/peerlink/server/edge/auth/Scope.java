@@ -1,0 +1,43 @@
+package io.peerlink.server.edge.auth;
+
+import io.peerlink.protocol.v1.TokenScope;
+import java.util.Arrays;
+import java.util.List;
+
+/** A permission of an API token. A set of scopes is stored as a bit set, so the bits are permanent. */
+public enum Scope {
+    SEND(1, TokenScope.SCOPE_SEND),
+    RECEIVE(2, TokenScope.SCOPE_RECEIVE),
+    MANAGE(4, TokenScope.SCOPE_MANAGE);
+
+    /** The bit set of all scopes. */
+    public static final int ALL = 7;
+
+    private final int bit;
+    private final TokenScope wire;
+
+    Scope(int bit, TokenScope wire) {
+        this.bit = bit;
+        this.wire = wire;
+    }
+
+    public boolean isIn(int scopes) {
+        return (scopes & bit) != 0;
+    }
+
+    /** The bit of a scope of the public protocol; 0 if it is unknown. */
+    public static int bitOf(TokenScope wire) {
+        return Arrays.stream(values())
+                .filter(scope -> scope.wire == wire)
+                .mapToInt(scope -> scope.bit)
+                .sum();
+    }
+
+    /** A bit set as the public protocol lists it. */
+    public static List<TokenScope> toWire(int scopes) {
+        return Arrays.stream(values())
+                .filter(scope -> scope.isIn(scopes))
+                .map(scope -> scope.wire)
+                .toList();
+    }
+}

@@ -1,0 +1,93 @@
+package io.peerlink.server.edge.protocol;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.peerlink.log.v1.MessageMetadata;
+import io.peerlink.protocol.v1.Header;
+import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.Send;
+import io.peerlink.statemachine.Rejection;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Validates a message's headers and {@code in_reply_to}, and translates them to and from their stored form. */
+final class MetadataMapper {
+    private static final int HEADERS_MAX = 32;
+    private static final int HEADER_BYTES_MAX = 4_096;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+    private static final Pattern MESSAGE_ID = Pattern.compile("([^/]{1,129})/([1-9][0-9]{0,17})");
+
+    private MetadataMapper() {}
+
+    static boolean isPresent(Send send) {
+        return send.getHeadersCount() > 0 || !send.getInReplyTo().isEmpty();
+    }
+
+    static Optional<Rejection> fault(Send send) {
+        if (!isPresent(send)) {
+            return Optional.empty();
+        }
+        if (send.getHeadersCount() > HEADERS_MAX) {
+            return Optional.of(Rejection.BAD_HEADERS);
+        }
+        Set<String> names = new HashSet<>();
+        long bytes = 0;
+        for (Header header : send.getHeadersList()) {
+            bytes += header.getNameBytes().size() + header.getValueBytes().size();
+            if (bytes > HEADER_BYTES_MAX
+                    || !NAME.matcher(header.getName()).matches()
+                    || !names.add(name(header))
+                    || header.getValue().chars().anyMatch(Character::isISOControl)) {
+                return Optional.of(Rejection.BAD_HEADERS);
+            }
+        }
+        return send.getInReplyTo().isEmpty() || messageId(send.getInReplyTo()).isPresent()
+                ? Optional.empty()
+                : Optional.of(Rejection.BAD_ID);
+    }
+
+    /** The stored form of a send that has no {@link #fault}; empty if it has no metadata. */
+    static ByteString encode(Send send) {
+        if (!isPresent(send)) {
+            return ByteString.EMPTY;
+        }
+        MessageMetadata.Builder metadata = MessageMetadata.newBuilder()
+                .setInReplyTo(messageId(send.getInReplyTo()).orElse(""));
+        send.getHeadersList()
+                .forEach(header ->
+                        metadata.addHeadersBuilder().setName(name(header)).setValue(header.getValue()));
+        return metadata.build().toByteString();
+    }
+
+    static Messages.Builder decode(ByteString stored) {
+        Messages.Builder messages = Messages.newBuilder();
+        if (stored.isEmpty()) {
+            return messages;
+        }
+        try {
+            MessageMetadata metadata = MessageMetadata.parseFrom(stored);
+            metadata.getHeadersList()
+                    .forEach(header -> messages.addHeadersBuilder()
+                            .setName(header.getName())
+                            .setValue(header.getValue()));
+            return messages.setInReplyTo(metadata.getInReplyTo());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("a stored message has unreadable metadata", e);
+        }
+    }
+
+    private static String name(Header header) {
+        return header.getName().toLowerCase(Locale.ROOT);
+    }
+
+    private static Optional<String> messageId(String text) {
+        Matcher id = MESSAGE_ID.matcher(text);
+        return id.matches()
+                ? RequestMapper.conversation(id.group(1)).map(conversation -> conversation + "/" + id.group(2))
+                : Optional.empty();
+    }
+}

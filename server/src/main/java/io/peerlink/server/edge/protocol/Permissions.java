@@ -1,0 +1,38 @@
+package io.peerlink.server.edge.protocol;
+
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
+import java.util.Locale;
+
+/** Checks the scopes of API tokens. */
+public final class Permissions {
+    private Permissions() {}
+
+    /** Returns the caller's name, or throws {@code NOT_PERMITTED} if it lacks the scope. */
+    public static String require(Principal caller, Scope scope) {
+        if (!caller.has(scope)) {
+            throw new RouterException(missing(scope));
+        }
+        return caller.peer();
+    }
+
+    public static Error missing(Scope scope) {
+        return ErrorMapper.error(
+                ErrorCode.NOT_PERMITTED,
+                "the token lacks the scope " + scope.name().toLowerCase(Locale.ROOT),
+                "use a token with that scope");
+    }
+
+    /** The scope that a request needs. */
+    public static Scope scopeOf(Request request) {
+        return switch (request.getKindCase()) {
+            // An empty request is rejected in any case.
+            case SEND, KIND_NOT_SET -> Scope.SEND;
+            case MARK_READ, EXPIRE_DELIVERIES -> Scope.RECEIVE;
+            case CREATE_GROUP, JOIN_GROUP, LEAVE_GROUP, CHANGE_GROUP, SET_BLOCKED, PUBLISH_KEYS -> Scope.MANAGE;
+        };
+    }
+}

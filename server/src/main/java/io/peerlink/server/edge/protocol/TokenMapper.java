@@ -1,0 +1,92 @@
+package io.peerlink.server.edge.protocol;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.CreateToken;
+import io.peerlink.log.v1.RevokeToken;
+import io.peerlink.log.v1.TokenGrant;
+import io.peerlink.protocol.v1.CreateTokenRequest;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.TokenInfo;
+import io.peerlink.protocol.v1.TokenScope;
+import io.peerlink.server.edge.auth.ApiTokens;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.statemachine.StateView.TokenView;
+import java.time.Duration;
+
+/** Validates token requests and translates them to commands. Invalid input throws {@link RouterException}. */
+public final class TokenMapper {
+    private static final int LABEL_BYTES_MAX = 100;
+    private static final long TTL_MS_MIN = 1_000;
+    private static final long TTL_MS_MAX = Duration.ofDays(36_500).toMillis();
+
+    private TokenMapper() {}
+
+    /** Registers a canonical name with its first token. */
+    public static Command register(FrameMapper mapper, String name, ByteString inviteCode, String token) {
+        TokenGrant.Builder grant = TokenGrant.newBuilder()
+                .setHash(ApiTokens.hash(token))
+                .setScopes(Scope.ALL)
+                .setLabel("registration");
+        return Command.newBuilder()
+                .setRegisterPeer(mapper.registration(name, inviteCode).setToken(grant))
+                .build();
+    }
+
+    public static Command create(Principal caller, CreateTokenRequest request, String token, int tokensMax) {
+        if (request.getLabelBytes().size() > LABEL_BYTES_MAX
+                || request.getLabel().chars().anyMatch(Character::isISOControl)) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "the label must be at most " + LABEL_BYTES_MAX + " bytes without control characters",
+                    "");
+        }
+        long ttlMs = request.getTtlMs();
+        if (ttlMs != 0 && (ttlMs < TTL_MS_MIN || ttlMs > TTL_MS_MAX)) {
+            throw new RouterException(
+                    ErrorCode.BAD_TTL, "the lifetime of a token must be between 1 second and 100 years", "");
+        }
+        TokenGrant.Builder grant = TokenGrant.newBuilder()
+                .setHash(ApiTokens.hash(token))
+                .setScopes(request.getScopesCount() == 0 ? caller.scopes() : scopes(request))
+                .setTtlMs(ttlMs)
+                .setLabel(request.getLabel());
+        return Command.newBuilder()
+                .setCreateToken(CreateToken.newBuilder()
+                        .setCaller(FrameMapper.caller(caller))
+                        .setToken(grant)
+                        .setTokensMax(tokensMax))
+                .build();
+    }
+
+    private static int scopes(CreateTokenRequest request) {
+        int scopes = 0;
+        for (TokenScope scope : request.getScopesList()) {
+            int bit = Scope.bitOf(scope);
+            if (bit == 0) {
+                throw new RouterException(ErrorCode.BAD_REQUEST, "unknown scope", "use send, receive or manage");
+            }
+            scopes |= bit;
+        }
+        return scopes;
+    }
+
+    public static Command revoke(Principal caller, ByteString id) {
+        return Command.newBuilder()
+                .setRevokeToken(RevokeToken.newBuilder()
+                        .setCaller(FrameMapper.caller(caller))
+                        .setId(id))
+                .build();
+    }
+
+    public static TokenInfo info(TokenView token) {
+        return TokenInfo.newBuilder()
+                .setId(ApiTokens.id(token.hash()))
+                .addAllScopes(Scope.toWire(token.scopes()))
+                .setLabel(token.label())
+                .setCreatedAtMs(token.createdAtMs())
+                .setExpiresAtMs(token.expiresAtMs())
+                .build();
+    }
+}

@@ -1,0 +1,57 @@
+package io.peerlink.server.edge.session;
+
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.statemachine.Rejection;
+import java.net.SocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** Authenticates the unary calls of peers, by the token of an attached session or by an API token. Any thread. */
+public final class Authenticator {
+    private final EdgeContext context;
+
+    /**
+     * What a call presented. A missing token is an empty string.
+     *
+     * @param remote the client's address and port; null if there is no socket
+     */
+    public record Credentials(
+            String sessionToken, String apiToken, @Nullable SocketAddress remote) {
+        @Override
+        public String toString() {
+            return "credentials from " + remote;
+        }
+    }
+
+    public Authenticator(EdgeContext context) {
+        this.context = context;
+    }
+
+    /** Returns the caller. Throws, or fails with, {@link RouterException} on a follower or for a bad credential. */
+    public CompletableFuture<Principal> authenticate(Credentials credentials) {
+        context.leadership().requireServing();
+        if (credentials.apiToken().isEmpty()) {
+            return CompletableFuture.completedFuture(context.sessions()
+                    .principalOf(credentials.sessionToken())
+                    .orElseThrow(() ->
+                            new RouterException(ErrorCode.UNAUTHENTICATED, "no attached session has this token", "")));
+        }
+        try {
+            return CompletableFuture.supplyAsync(() -> verify(credentials), context.work());
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private Principal verify(Credentials credentials) {
+        Principal caller = context.tokens()
+                .verify(credentials.apiToken(), context.batcher().clockMs())
+                .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_TOKEN)));
+        context.limits().connections().attached(credentials.remote(), caller.peer());
+        return caller;
+    }
+}

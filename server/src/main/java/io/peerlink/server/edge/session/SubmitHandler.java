@@ -1,0 +1,87 @@
+package io.peerlink.server.edge.session;
+
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.limits.PeerQuota;
+import io.peerlink.server.edge.protocol.CommandFuture;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.Permissions;
+import io.peerlink.server.edge.protocol.RequestMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.statemachine.Outcome;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Executes single requests for clients that keep no session. Any thread. */
+public final class SubmitHandler {
+    private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[ -~]{0,255}");
+
+    private final EdgeContext context;
+    private final FrameMapper mapper;
+    private final UnaryAdmission admission;
+
+    public SubmitHandler(EdgeContext context, FrameMapper mapper) {
+        this.context = context;
+        this.mapper = mapper;
+        this.admission = new UnaryAdmission(context, mapper);
+    }
+
+    /** Completes once the request is committed. Throws, or fails with, {@link RouterException}. */
+    public CompletableFuture<SubmitResponse> submit(Principal caller, SubmitRequest submit) {
+        Request request = submit.getRequest();
+        String peer = Permissions.require(caller, Permissions.scopeOf(request));
+        validate(submit);
+        long kibTooLarge =
+                RequestMapper.kibTooLarge(request, context.config().limits().bodyBytes());
+        PeerQuota quota = request.hasSend() ? admission.admit(peer, 1 + kibTooLarge, 0) : admission.admit(peer, 0, 1);
+        context.observer().requested(1);
+        String retryHint = submit.getIdempotencyKey().isEmpty()
+                ? "check whether the request took effect before you repeat it"
+                : "repeat the request with the same idempotency key";
+        return new CommandFuture<>(Outcome.Executed.class, mapper::error, retryHint)
+                .submit(context.batcher(), peer, mapper.peerRequest(caller, submit))
+                .thenApply(executed -> {
+                    quota.chargeDeliveries(List.of(new Outcome.RequestRun(0, 1, executed.result())));
+                    return mapper.response(executed.result());
+                })
+                .whenComplete(this::observe);
+    }
+
+    private static void validate(SubmitRequest submit) {
+        if (submit.getRequest().getSend().getBodiesCount() > 1) {
+            throw badRequest("a send without a session can have only one body");
+        }
+        if (!IDEMPOTENCY_KEY.matcher(submit.getIdempotencyKey()).matches()) {
+            throw badRequest("the idempotency key must be at most 255 printable ASCII characters");
+        }
+        if (!submit.getIdempotencyKey().isEmpty() && !submit.getRequest().hasSend()) {
+            throw badRequest("only a send can have an idempotency key");
+        }
+    }
+
+    private static RouterException badRequest(String message) {
+        return new RouterException(ErrorCode.BAD_REQUEST, message, "");
+    }
+
+    private void observe(@Nullable SubmitResponse response, @Nullable Throwable failure) {
+        if (failure != null) {
+            Error error = ErrorMapper.error(failure);
+            if (error.getCode() == ErrorCode.OUTCOME_UNKNOWN) {
+                context.observer().unknown(1);
+            } else {
+                context.observer().refused(error.getCode(), 1);
+            }
+        } else if (response != null && response.hasSent()) {
+            context.observer().sent(1);
+        } else {
+            context.observer().done(1);
+        }
+    }
+}

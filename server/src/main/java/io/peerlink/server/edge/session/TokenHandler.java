@@ -1,0 +1,101 @@
+package io.peerlink.server.edge.session;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.CreateTokenRequest;
+import io.peerlink.protocol.v1.CreateTokenResponse;
+import io.peerlink.protocol.v1.RegisterRequest;
+import io.peerlink.protocol.v1.RevokeTokenRequest;
+import io.peerlink.protocol.v1.RevokeTokenResponse;
+import io.peerlink.server.edge.auth.ApiTokens;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.server.edge.protocol.CommandFuture;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.Permissions;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.protocol.TokenMapper;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
+import java.net.SocketAddress;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates and revokes API tokens, and registers peers that have no key.
+ *
+ * <p>The leader generates a token and returns it once; only its hash enters the log. Every method throws, or fails
+ * with, {@link RouterException}. Any thread.
+ */
+public final class TokenHandler {
+    /** Registrations share one lane of the log's queue, so that many names cannot crowd out peers. No name has a "~". */
+    private static final String REGISTRATIONS = "~registrations";
+
+    private final EdgeContext context;
+    private final FrameMapper mapper;
+    private final UnaryAdmission admission;
+
+    public TokenHandler(EdgeContext context, FrameMapper mapper) {
+        this.context = context;
+        this.mapper = mapper;
+        this.admission = new UnaryAdmission(context, mapper);
+    }
+
+    public CompletableFuture<CreateTokenResponse> register(RegisterRequest request, @Nullable SocketAddress remote) {
+        context.leadership().requireServing();
+        String name = Names.canonical(request.getName())
+                .orElseThrow(() -> new RouterException(mapper.error(Rejection.BAD_NAME)));
+        admission.requireRoom(REGISTRATIONS);
+        context.limits().attaches().admitAddress(remote).ifPresent(exceeded -> {
+            context.observer().attachLimited(exceeded);
+            throw new RouterException(
+                    ErrorMapper.error(exceeded, context.config().limits()));
+        });
+        String token = ApiTokens.generate(name, context.random());
+        return issue(
+                token,
+                REGISTRATIONS,
+                TokenMapper.register(mapper, name, request.getInviteCodeBytes(), token),
+                "retry; if the name is then taken, ask an operator to lock it and give you the code");
+    }
+
+    public CompletableFuture<CreateTokenResponse> create(Principal caller, CreateTokenRequest request) {
+        String peer = Permissions.require(caller, Scope.MANAGE);
+        String token = ApiTokens.generate(peer, context.random());
+        Command command = TokenMapper.create(
+                caller, request, token, context.config().limits().tokensPerPeer());
+        admission.admit(peer, 0, 1);
+        return issue(
+                token, peer, command, "create another token, and revoke any listed token that you did not receive");
+    }
+
+    private CompletableFuture<CreateTokenResponse> issue(
+            String token, String source, Command command, String retryHint) {
+        return new CommandFuture<>(Outcome.TokenCreated.class, mapper::error, retryHint)
+                .submit(context.batcher(), source, command)
+                .thenApply(created -> CreateTokenResponse.newBuilder()
+                        .setToken(token)
+                        .setInfo(TokenMapper.info(created.token()))
+                        .build());
+    }
+
+    /** Revokes a token and ends the sessions that it opened. */
+    public CompletableFuture<RevokeTokenResponse> revoke(Principal caller, RevokeTokenRequest request) {
+        String peer = Permissions.require(caller, Scope.MANAGE);
+        ByteString id = ApiTokens.parseId(request.getId())
+                .orElseThrow(() -> new RouterException(mapper.error(Rejection.UNKNOWN_TOKEN)));
+        admission.admit(peer, 0, 1);
+        return new CommandFuture<>(Outcome.AccessChanged.class, mapper::error, "the request is safe to repeat")
+                .submit(context.batcher(), peer, TokenMapper.revoke(caller, id))
+                .thenApply(revoked -> {
+                    context.sessions()
+                            .end(
+                                    session -> session.peer().equals(peer)
+                                            && session.tokenHash().startsWith(id),
+                                    Rejection.BAD_TOKEN);
+                    return RevokeTokenResponse.getDefaultInstance();
+                });
+    }
+}

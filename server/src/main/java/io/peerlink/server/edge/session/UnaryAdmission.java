@@ -1,0 +1,48 @@
+package io.peerlink.server.edge.session;
+
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.limits.PeerQuota;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.statemachine.Formats;
+
+/**
+ * Decides whether a unary call may submit a command.
+ *
+ * <p>A session is throttled by not reading from its stream. A unary call has already been read, so it is refused
+ * instead, with a retryable {@link RouterException}.
+ */
+final class UnaryAdmission {
+    private final EdgeContext context;
+    private final FrameMapper mapper;
+
+    UnaryAdmission(EdgeContext context, FrameMapper mapper) {
+        this.context = context;
+        this.mapper = mapper;
+    }
+
+    /** Checks the cluster format, and that the log has room for this source. */
+    void requireRoom(String source) {
+        if (context.format().inForce() < Formats.TOKENS_AND_HEADERS) {
+            throw new RouterException(ErrorMapper.upgradePending(Formats.TOKENS_AND_HEADERS, context.format()));
+        }
+        if (!context.batcher().hasRoom(source)) {
+            throw new RouterException(
+                    ErrorCode.OVERLOADED,
+                    "too many commands are waiting for the log (raft.waiting-bytes)",
+                    "retry shortly");
+        }
+    }
+
+    /** Like {@link #requireRoom}, and charges the peer's rate limits. Returns the peer's quota. */
+    PeerQuota admit(String peer, long messages, long otherRequests) {
+        requireRoom(peer);
+        PeerQuota quota = context.limits().sends().of(peer);
+        quota.refusal().ifPresent(rejection -> {
+            throw new RouterException(mapper.error(rejection));
+        });
+        quota.chargeRequests(messages, otherRequests);
+        return quota;
+    }
+}

@@ -1,0 +1,26 @@
+package io.peerlink.statemachine.apply;
+
+import io.peerlink.log.v1.Caller;
+import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.SessionLedger;
+import org.jspecify.annotations.Nullable;
+
+/** Rechecks a caller's credential in log order, so that a command in flight cannot outlive a revocation. */
+final class Callers {
+    private Callers() {}
+
+    /** Returns why the caller may no longer act, or null if it may. */
+    static @Nullable Rejection refusal(EntryState state, Caller caller) {
+        if (!caller.getToken().isEmpty()) {
+            return state.tokens().valid(caller.getPeer(), caller.getToken()) == null ? Rejection.BAD_TOKEN : null;
+        }
+        SessionLedger session = state.sessions().find(caller.getPeer(), caller.getIncarnation());
+        if (session == null) {
+            return Rejection.UNKNOWN_INCARNATION;
+        }
+        PeerRecord peer = state.peers().find(caller.getPeer());
+        return peer == null || peer.getKeyChanges() != session.keyChanges() ? Rejection.WRONG_KEY : null;
+    }
+}

@@ -1,0 +1,64 @@
+package io.peerlink.statemachine.apply;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Request;
+import io.peerlink.log.v1.SendMessage;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.state.EntryState;
+import java.util.List;
+
+/** Executes one request of a peer, with or without a session, by passing it to the applier for its kind. */
+final class RequestApplier {
+    private final SendMessageApplier sendMessage;
+    private final CreateGroupApplier createGroup;
+    private final JoinGroupApplier joinGroup;
+    private final LeaveGroupApplier leaveGroup;
+    private final MarkReadApplier markRead;
+    private final PublishKeysApplier publishKeys;
+    private final ChangeGroupApplier changeGroup;
+    private final SetBlockedApplier setBlocked;
+    private final ExpireDeliveriesApplier expireDeliveries;
+
+    RequestApplier(EntryState state) {
+        sendMessage = new SendMessageApplier(state);
+        createGroup = new CreateGroupApplier(state);
+        joinGroup = new JoinGroupApplier(state);
+        leaveGroup = new LeaveGroupApplier(state);
+        markRead = new MarkReadApplier(state);
+        publishKeys = new PublishKeysApplier(state);
+        changeGroup = new ChangeGroupApplier(state, leaveGroup);
+        setBlocked = new SetBlockedApplier(state);
+        expireDeliveries = new ExpireDeliveriesApplier(state);
+    }
+
+    void beginCommand() {
+        markRead.begin();
+    }
+
+    /** Executes the request. Of a send, it executes the messages from index {@code from} on. */
+    RequestResult apply(String peer, Request request, int from) {
+        return switch (request.getKindCase()) {
+            case SEND_MESSAGE ->
+                sendMessage.apply(peer, request.getSendMessage(), bodies(request.getSendMessage(), from));
+            case CREATE_GROUP -> createGroup.apply(peer, request.getCreateGroup());
+            case JOIN_GROUP -> joinGroup.apply(peer, request.getJoinGroup());
+            case LEAVE_GROUP -> leaveGroup.apply(peer, request.getLeaveGroup());
+            case MARK_READ -> markRead.apply(peer, request.getMarkRead());
+            case PUBLISH_KEYS -> publishKeys.apply(peer, request.getPublishKeys());
+            case CHANGE_GROUP -> changeGroup.apply(peer, request.getChangeGroup());
+            case SET_BLOCKED -> setBlocked.apply(peer, request.getSetBlocked());
+            case EXPIRE_DELIVERIES -> expireDeliveries.apply(peer, request.getExpireDeliveries());
+            // A number from a later version still refuses; which words it had does not matter here.
+            case REFUSED ->
+                new RequestResult.Refused(
+                        Rejection.of(request.getRefused().getRejection()).orElse(Rejection.BAD_REQUEST));
+            case KIND_NOT_SET -> new RequestResult.Refused(Rejection.BAD_REQUEST);
+        };
+    }
+
+    private static List<ByteString> bodies(SendMessage send, int from) {
+        List<ByteString> bodies = send.getBodiesCount() == 0 ? List.of(ByteString.EMPTY) : send.getBodiesList();
+        return from == 0 ? bodies : bodies.subList(from, bodies.size());
+    }
+}

@@ -1,0 +1,93 @@
+package io.peerlink.statemachine.state;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.TokenGrant;
+import io.peerlink.state.v1.TokenRecord;
+import io.peerlink.statemachine.StateView.TokenView;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
+import io.peerlink.statemachine.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The API tokens of all peers, stored by their hashes. An instance belongs to the apply thread. */
+public final class Tokens {
+    private final Transaction transaction;
+    private final long clockMs;
+    private boolean changed;
+
+    Tokens(Transaction transaction, long clockMs) {
+        this.transaction = transaction;
+        this.clockMs = clockMs;
+    }
+
+    /** Reads one token, even if it has expired. */
+    public static @Nullable TokenView find(Rows rows, String peer, ByteString hash) {
+        TokenRecord record = rows.get(Tables.TOKENS, key(peer, hash));
+        return record == null ? null : view(hash, record);
+    }
+
+    /** Reads all tokens of a peer. The per-peer limit bounds their number. */
+    public static List<TokenView> all(Rows rows, String peer) {
+        byte[] prefix = KeyCodec.prefix(peer);
+        List<TokenView> tokens = new ArrayList<>();
+        rows.scan(Tables.TOKENS, prefix, KeyCodec.endOf(prefix), row -> {
+            tokens.add(view(ByteString.copyFrom(row.key()).substring(prefix.length), row.value()));
+            return true;
+        });
+        return tokens;
+    }
+
+    /** Returns the token unless it is unknown or has expired. */
+    public @Nullable TokenView valid(String peer, ByteString hash) {
+        TokenView token = find(transaction, peer, hash);
+        return token == null || token.hasExpired(clockMs) ? null : token;
+    }
+
+    /**
+     * Stores a token.
+     *
+     * @param expiresAtMs 0 if it never expires
+     */
+    public TokenView add(String peer, TokenGrant grant, long expiresAtMs) {
+        TokenRecord record = TokenRecord.newBuilder()
+                .setScopes(grant.getScopes())
+                .setLabel(grant.getLabel())
+                .setCreatedAtMs(clockMs)
+                .setExpiresAtMs(expiresAtMs)
+                .build();
+        transaction.put(Tables.TOKENS, key(peer, grant.getHash()), record);
+        changed = true;
+        return view(grant.getHash(), record);
+    }
+
+    /** Deletes the peer's tokens that match, and returns the others. */
+    public List<TokenView> removeIf(String peer, Predicate<TokenView> matches) {
+        List<TokenView> kept = new ArrayList<>();
+        for (TokenView token : all(transaction, peer)) {
+            if (matches.test(token)) {
+                transaction.delete(Tables.TOKENS, key(peer, token.hash()));
+                changed = true;
+            } else {
+                kept.add(token);
+            }
+        }
+        return kept;
+    }
+
+    /** Whether this entry created or deleted a token. */
+    public boolean hasChanged() {
+        return changed;
+    }
+
+    private static byte[] key(String peer, ByteString hash) {
+        return ByteString.copyFrom(KeyCodec.prefix(peer)).concat(hash).toByteArray();
+    }
+
+    private static TokenView view(ByteString hash, TokenRecord record) {
+        return new TokenView(
+                hash, record.getScopes(), record.getLabel(), record.getCreatedAtMs(), record.getExpiresAtMs());
+    }
+}
