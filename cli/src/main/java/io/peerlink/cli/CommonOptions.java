@@ -12,6 +12,7 @@ import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.home.UserDirectories;
+import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.identity.KnownRouters;
 import io.peerlink.client.session.Endpoint;
@@ -78,7 +79,7 @@ public final class CommonOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
             defaultValue = "${PEERLINK_ID:-}",
-            description = "the peer to act as (env PEERLINK_ID)")
+            description = "the peer to act as (env PEERLINK_ID; see also peerlink token)")
     private String id = "";
 
     @Option(
@@ -353,6 +354,13 @@ public final class CommonOptions {
 
     /** As {@link #sealing}, for a look or a message: the peer's sealed messages go on being readable where it lives. */
     public static ClientBuilder visiting(ClientBuilder peer) {
+        if (token().isPresent()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "USAGE",
+                    "end-to-end encryption needs the peer's key, not a token",
+                    "unset PEERLINK_TOKEN");
+        }
         return peer.endToEndVisiting(Identity.defaultDirectory());
     }
 
@@ -365,26 +373,49 @@ public final class CommonOptions {
         if (Files.isDirectory(directory) && !Files.isWritable(directory)) {
             return peer;
         }
-        return visits ? visiting(peer) : sealing(peer);
+        return visits ? peer.endToEndVisiting(directory) : sealing(peer);
     }
 
     /** A client that acts with this very key. */
     public ClientBuilder peer(Identity identity) {
+        return client().identity(identity);
+    }
+
+    private ClientBuilder peer(ApiToken token) {
+        if (!id.isEmpty() && !id.equalsIgnoreCase(token.name())) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "USAGE",
+                    "PEERLINK_TOKEN belongs to " + token.name() + ", not to " + id,
+                    "unset PEERLINK_TOKEN to use the key of " + id);
+        }
+        return client().token(token);
+    }
+
+    /** The API token for one-shot commands. It has no option, which would show it in {@code ps}. */
+    public static Optional<ApiToken> token() {
+        return Optional.ofNullable(System.getenv("PEERLINK_TOKEN"))
+                .filter(text -> !text.isBlank())
+                .map(ApiToken::of);
+    }
+
+    private ClientBuilder client() {
         return PeerLinkClient.builder()
                 .servers(servers)
                 .trust(trust())
-                .identity(identity)
                 .connectTimeout(timeout)
                 .agent("peerlink-cli");
     }
 
     /**
-     * Attaches as the peer of {@code --id}. The caller closes it.
+     * Attaches as the peer of {@code PEERLINK_TOKEN}, or else of {@code --id}. The caller closes it.
      *
      * @param settings what this client needs beyond what the options say
      */
     public PeerLinkClient connect(UnaryOperator<ClientBuilder> settings) {
-        PeerLinkClient client = settings.apply(existingPeer(requireId()).requestTimeout(timeout))
+        PeerLinkClient client = settings.apply(token().map(this::peer)
+                        .orElseGet(() -> existingPeer(requireId()))
+                        .requestTimeout(timeout))
                 .build();
         try {
             return client.connect();

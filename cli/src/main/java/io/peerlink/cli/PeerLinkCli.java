@@ -19,6 +19,7 @@ import io.peerlink.cli.command.peer.RegisterCommand;
 import io.peerlink.cli.command.peer.RotateKeyCommand;
 import io.peerlink.cli.command.peer.SendCommand;
 import io.peerlink.cli.command.peer.StatusCommand;
+import io.peerlink.cli.command.peer.TokenCommand;
 import io.peerlink.cli.command.peer.TraceCommand;
 import io.peerlink.cli.demo.DemoCommand;
 import io.peerlink.cli.output.OutputEvent;
@@ -80,6 +81,7 @@ public final class PeerLinkCli {
             GroupCommand.class,
             BlockCommand.class,
             RotateKeyCommand.class,
+            TokenCommand.class,
             StatusCommand.class,
             TraceCommand.class,
             PendingCommand.class,

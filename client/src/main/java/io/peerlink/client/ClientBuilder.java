@@ -2,11 +2,13 @@ package io.peerlink.client;
 
 import io.peerlink.client.encryption.EndToEnd;
 import io.peerlink.client.encryption.Opener;
+import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.inbox.Inbox;
 import io.peerlink.client.inbox.InboxSettings;
 import io.peerlink.client.inbox.ReceiptBook;
 import io.peerlink.client.outbox.Outbox;
+import io.peerlink.client.session.Credential;
 import io.peerlink.client.session.Endpoint;
 import io.peerlink.client.session.Platform;
 import io.peerlink.client.session.Session;
@@ -31,7 +33,7 @@ public final class ClientBuilder {
     private static final int CREDIT_MAX = 1_000_000;
 
     private List<String> servers = List.of("localhost:7401", "localhost:7402", "localhost:7403");
-    private @Nullable Identity identity;
+    private @Nullable Credential credential;
     private String inviteCode = "";
     private boolean registerIfUnknown = true;
     private Duration connectTimeout = Duration.ofSeconds(10);
@@ -95,9 +97,19 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Sets the peer name and key with which the client authenticates. Required. */
+    /** Sets the peer name and key with which the client authenticates. This or {@link #token} is required. */
     public ClientBuilder identity(Identity who) {
-        identity = who;
+        credential = new Credential.Key(who);
+        return this;
+    }
+
+    /**
+     * Authenticates with an API token instead of a key. The token's scopes limit the client: a request outside them
+     * fails with NOT_PERMITTED, and a subscription outside them closes the client. So does revoking the token, with
+     * BAD_TOKEN. End-to-end encryption needs the key, so it is not available.
+     */
+    public ClientBuilder token(ApiToken token) {
+        credential = new Credential.Token(token);
         return this;
     }
 
@@ -272,10 +284,13 @@ public final class ClientBuilder {
      * run on the shared threads unless {@link #callbackExecutor} is also set.
      */
     public PeerLinkClient build(Platform platform) {
-        Identity who = identity;
+        Credential who = credential;
         if (who == null) {
             throw new IllegalStateException(
-                    "an identity is required: call identity(Identity.loadOrCreate(directory, name))");
+                    "an identity is required: call identity(Identity.loadOrCreate(directory, name)) or token(...)");
+        }
+        if (endToEndDirectory != null && !(who instanceof Credential.Key)) {
+            throw new IllegalStateException("end-to-end encryption needs an identity, not a token");
         }
         SessionSettings settings = new SessionSettings(
                 who, registerIfUnknown, inviteCode, servers, connectTimeout, ackTimeout, requestTimeout, agent, trust);
@@ -285,8 +300,11 @@ public final class ClientBuilder {
         Outbox outbox = new Outbox(maxInFlight, maxBufferedBytes, patience, callbacks.completions());
         Session session = new Session(settings, outbox, callbacks, callbacks.answers(), platform);
         Optional<SealedSends> sealed = Optional.ofNullable(endToEndDirectory)
-                .map(directory ->
-                        new SealedSends(endToEnd(who, directory, session, platform), session, outbox, callbacks));
+                .map(directory -> new SealedSends(
+                        endToEnd(((Credential.Key) who).identity(), directory, session, platform),
+                        session,
+                        outbox,
+                        callbacks));
         Inbox inbox = new Inbox(
                 new InboxSettings(
                         who.name(),

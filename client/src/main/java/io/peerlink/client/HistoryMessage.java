@@ -4,6 +4,7 @@ import io.peerlink.client.encryption.Opened;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.protocol.v1.Messages;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,6 +69,16 @@ public final class HistoryMessage {
     /** Returns the body as UTF-8 text, or an empty string for a sealed message that cannot be decrypted. */
     public String text() {
         return opened().text();
+    }
+
+    /** Returns the headers in the sender's order. A sealed message that cannot be decrypted has none. */
+    public Map<String, String> headers() {
+        return opened().metadata().headerMap();
+    }
+
+    /** Returns the message that this one answers, as the sender states it. */
+    public Optional<MessageId> inReplyTo() {
+        return opened().metadata().replyTarget();
     }
 
     /** Returns the content type, or {@link OutgoingMessage#TEXT} if the sender set none. */

@@ -1,6 +1,7 @@
 package io.peerlink.client;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,6 +42,16 @@ public interface IncomingMessage {
 
     /** Returns the content type, or {@link OutgoingMessage#TEXT} if the sender set none. */
     String contentType();
+
+    /** Returns the headers in the sender's order. A sealed message that cannot be decrypted has none. */
+    default Map<String, String> headers() {
+        return Map.of();
+    }
+
+    /** Returns the message that this one answers, as the sender states it. */
+    default Optional<MessageId> inReplyTo() {
+        return Optional.empty();
+    }
 
     /**
      * Returns the result of decryption and verification. A message that cannot be decrypted is acknowledged like any

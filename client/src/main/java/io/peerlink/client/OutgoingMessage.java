@@ -1,11 +1,15 @@
 package io.peerlink.client;
 
+import io.peerlink.client.encryption.ContentMetadata;
 import io.peerlink.client.outbox.PendingRequest;
+import io.peerlink.protocol.v1.Header;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A message to send to a peer or a group with {@link PeerLinkClient#send} or {@link PeerLinkClient#sendAsync}.
@@ -23,8 +27,16 @@ public final class OutgoingMessage {
     private final String contentType;
     private final Optional<Duration> ttl;
     private final boolean sealed;
+    private final ContentMetadata metadata;
 
-    private OutgoingMessage(String to, byte[] body, String contentType, Optional<Duration> ttl, boolean sealed) {
+    private OutgoingMessage(
+            String to,
+            byte[] body,
+            String contentType,
+            Optional<Duration> ttl,
+            boolean sealed,
+            ContentMetadata metadata) {
+        this.metadata = metadata;
         this.to = to;
         this.body = body;
         this.contentType = contentType;
@@ -39,7 +51,8 @@ public final class OutgoingMessage {
      * @param text the body
      */
     public static OutgoingMessage text(String to, String text) {
-        return new OutgoingMessage(fold(to), text.getBytes(StandardCharsets.UTF_8), "", Optional.empty(), false);
+        return new OutgoingMessage(
+                fold(to), text.getBytes(StandardCharsets.UTF_8), "", Optional.empty(), false, ContentMetadata.NONE);
     }
 
     /**
@@ -51,7 +64,7 @@ public final class OutgoingMessage {
      */
     public static OutgoingMessage bytes(String to, byte[] body, String contentType) {
         String type = contentType.equals(TEXT) ? "" : contentType;
-        return new OutgoingMessage(fold(to), body.clone(), type, Optional.empty(), false);
+        return new OutgoingMessage(fold(to), body.clone(), type, Optional.empty(), false, ContentMetadata.NONE);
     }
 
     /**
@@ -60,7 +73,31 @@ public final class OutgoingMessage {
      * @param limit from 1 second to the cluster's maximum ({@code limits.ttl}), which is also the default
      */
     public OutgoingMessage withTtl(Duration limit) {
-        return new OutgoingMessage(to, body, contentType, Optional.of(limit), sealed);
+        return new OutgoingMessage(to, body, contentType, Optional.of(limit), sealed, metadata);
+    }
+
+    /**
+     * Returns a copy with a header, which replaces any header of the same name. A message can have 32 headers with 4,096
+     * bytes of names and values (BAD_HEADERS). Routers can read them unless the message is {@link #sealed()}.
+     *
+     * @param name 1 to 64 characters from {@code a-z 0-9 . _ -}; upper case is folded to lower case
+     * @param value any text without control characters
+     */
+    public OutgoingMessage withHeader(String name, String value) {
+        Header added = Header.newBuilder().setName(fold(name)).setValue(value).build();
+        List<Header> headers = Stream.concat(
+                        metadata.headers().stream()
+                                .filter(header -> !header.getName().equals(added.getName())),
+                        Stream.of(added))
+                .toList();
+        return new OutgoingMessage(
+                to, body, contentType, ttl, sealed, new ContentMetadata(headers, metadata.inReplyTo()));
+    }
+
+    /** Returns a copy that names the message which it answers. Routers do not check that this message exists. */
+    public OutgoingMessage inReplyTo(MessageId original) {
+        return new OutgoingMessage(
+                to, body, contentType, ttl, sealed, new ContentMetadata(metadata.headers(), original.toString()));
     }
 
     /**
@@ -68,7 +105,7 @@ public final class OutgoingMessage {
      * content. The recipient must be a peer, and the client must be built with {@link ClientBuilder#endToEnd}.
      */
     public OutgoingMessage sealed() {
-        return new OutgoingMessage(to, body, contentType, ttl, true);
+        return new OutgoingMessage(to, body, contentType, ttl, true, metadata);
     }
 
     /** Returns true if the message will be encrypted end to end. */
@@ -118,7 +155,11 @@ public final class OutgoingMessage {
         }
         return body.length > bodyBytesMax
                 ? Optional.of(PendingRequest.tooLarge(body.length, bodyBytesMax))
-                : Optional.empty();
+                : metadata.fault();
+    }
+
+    ContentMetadata metadata() {
+        return metadata;
     }
 
     /** The body itself; nobody may change it. */
@@ -148,6 +189,7 @@ public final class OutgoingMessage {
                 && contentType.equals(that.contentType)
                 && ttl.equals(that.ttl)
                 && sealed == that.sealed
+                && metadata.equals(that.metadata)
                 && Arrays.equals(body, that.body);
     }
 

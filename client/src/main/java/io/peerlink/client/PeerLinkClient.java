@@ -136,6 +136,11 @@ public interface PeerLinkClient extends AutoCloseable {
      */
     CompletableFuture<Void> rotateKey(Identity next);
 
+    /** Returns the operations on this peer's API tokens. */
+    default Tokens tokens() {
+        throw new UnsupportedOperationException("this implementation has no API tokens");
+    }
+
     /**
      * Marks a conversation as read up to the given message. For a message that was just received, the future completes
      * only after the client has sent its acknowledgement, so a handler must not wait for it. Fails with NOT_DELIVERED.

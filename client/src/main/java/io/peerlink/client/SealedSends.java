@@ -40,14 +40,18 @@ final class SealedSends {
     PendingRequest.Sending sending(OutgoingMessage message, Send.Builder send, boolean direct) {
         return new PendingRequest.Sending(
                 send.setContentType(Opener.SEALED).build(),
-                message.size() + EndToEnd.OVERHEAD_BYTES,
+                message.size() + message.metadata().bytes() + EndToEnd.OVERHEAD_BYTES,
                 session.requestDeadline(),
                 direct);
     }
 
     /** Seals what was put into the outbox. */
     void seal(OutgoingMessage message, PendingRequest.Sending sending) {
-        endToEnd.seal(message.to(), message.givenContentType(), UnsafeByteOperations.unsafeWrap(message.sharedBody()))
+        endToEnd.seal(
+                        message.to(),
+                        message.givenContentType(),
+                        UnsafeByteOperations.unsafeWrap(message.sharedBody()),
+                        message.metadata())
                 .whenComplete((body, failure) -> {
                     if (failure != null) {
                         outbox.drop(sending, unwrapped(failure));

@@ -59,7 +59,7 @@ final class SessionClient implements PeerLinkClient {
     SessionClient(SessionSettings settings, Parts parts) {
         this.settings = settings;
         this.parts = parts;
-        this.names = new ConversationNames(settings.identity().name());
+        this.names = new ConversationNames(settings.credential().name());
         this.reads = new Reads(
                 parts.session().queries(),
                 parts.sealed().map(SealedSends::opener).orElseGet(Opener::none));
@@ -73,7 +73,7 @@ final class SessionClient implements PeerLinkClient {
 
     @Override
     public String name() {
-        return settings.identity().name();
+        return settings.credential().name();
     }
 
     @Override
@@ -152,6 +152,8 @@ final class SessionClient implements PeerLinkClient {
             sealed().seal(message, sealed);
             return sealed.future();
         }
+        send.addAllHeaders(message.metadata().headers())
+                .setInReplyTo(message.metadata().inReplyTo());
         PendingRequest.Sending sending = new PendingRequest.Sending(
                 send.build(),
                 UnsafeByteOperations.unsafeWrap(message.sharedBody()),
@@ -220,6 +222,11 @@ final class SessionClient implements PeerLinkClient {
         Request.Builder request = Request.newBuilder()
                 .setSetBlocked(SetBlocked.newBuilder().setPeer(fold(peer)).setBlocked(blocked));
         return change(request).thenApply(done -> null);
+    }
+
+    @Override
+    public Tokens tokens() {
+        return new SessionTokens(parts.session().queries());
     }
 
     @Override

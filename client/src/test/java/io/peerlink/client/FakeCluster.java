@@ -66,7 +66,9 @@ final class FakeCluster {
                     .build();
         }
         carriedOut.add(request);
-        if (!request.hasSend()) {
+        if (request.getKindCase() == Request.KindCase.KIND_NOT_SET) {
+            run.setRefused(error(io.peerlink.protocol.v1.ErrorCode.BAD_REQUEST, "empty"));
+        } else if (!request.hasSend()) {
             run.setDone(Done.newBuilder().setSubject(subject(request)).setAtMs(7));
         } else if (request.getSend().getTo().equals("nobody")) {
             run.setRefused(error(io.peerlink.protocol.v1.ErrorCode.UNKNOWN_NAME, "no such name"));

@@ -1,11 +1,14 @@
 package io.peerlink.cli.output;
 
+import com.google.gson.JsonObject;
 import io.peerlink.client.Encryption;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.MessageId;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,13 +18,35 @@ import java.util.Optional;
  * @param text for people; of bytes that are no text, their type and number. Empty if it is sealed and cannot be read
  * @param base64 the bytes, if they are no text: it could not be made into them again
  */
-public record Body(String contentType, String text, Optional<String> base64) {
+public record Body(
+        String contentType,
+        String text,
+        Optional<String> base64,
+        Map<String, String> headers,
+        Optional<MessageId> inReplyTo) {
+    Body(String contentType, String text, Optional<String> base64) {
+        this(contentType, text, base64, Map.of(), Optional.empty());
+    }
+
+    /** The headers as a JSON object; empty if there are none. */
+    Optional<JsonObject> headersAsJson() {
+        JsonObject object = new JsonObject();
+        headers.forEach(object::addProperty);
+        return headers.isEmpty() ? Optional.empty() : Optional.of(object);
+    }
+
+    private Body with(Map<String, String> messageHeaders, Optional<MessageId> original) {
+        return new Body(contentType, text, base64, messageHeaders, original);
+    }
+
     static Body of(IncomingMessage message) {
-        return of(message.contentType(), message.encryption(), message.body(), message.text());
+        return of(message.contentType(), message.encryption(), message.body(), message.text())
+                .with(message.headers(), message.inReplyTo());
     }
 
     static Body of(HistoryMessage message) {
-        return of(message.contentType(), message.encryption(), message.body(), message.text());
+        return of(message.contentType(), message.encryption(), message.body(), message.text())
+                .with(message.headers(), message.inReplyTo());
     }
 
     static Body of(String contentType, Encryption encryption, byte[] bytes, String text) {

@@ -163,6 +163,8 @@ public final class Printer {
             if (received.again()) {
                 object.addProperty("again", true);
             }
+            received.body().headersAsJson().ifPresent(headers -> object.add("headers", headers));
+            received.body().inReplyTo().ifPresent(id -> object.addProperty("in_reply_to", id.toString()));
             object.addProperty("content_type", received.body().contentType());
             received.body()
                     .base64()

@@ -80,7 +80,8 @@ public final class ResultTables {
         if (sealed) {
             columns.add("encryption");
         }
-        columns.addAll(json ? List.of("content_type", "text", "body_base64") : List.of("text"));
+        columns.addAll(
+                json ? List.of("content_type", "text", "body_base64", "headers", "in_reply_to") : List.of("text"));
         return new Table(
                 columns,
                 page.messages().stream()
@@ -90,7 +91,11 @@ public final class ResultTables {
                             if (sealed) {
                                 row.add(message.encryption().name());
                             }
-                            row.addAll(values(Body.of(message), json));
+                            Body body = Body.of(message);
+                            row.addAll(values(body, json));
+                            if (json) {
+                                row.addAll(List.of(body.headersAsJson(), body.inReplyTo()));
+                            }
                             return row;
                         })
                         .toList());

@@ -2,6 +2,7 @@ package io.peerlink.cli.output;
 
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.stream.Collectors;
  * Rows under named columns.
  *
  * @param columns names, lower case: also the keys in JSON
- * @param rows values in column order: strings, numbers or booleans; for JSON also optional strings, which are left out if empty
+ * @param rows values in column order: strings, numbers or booleans; for JSON also optional strings and objects, which are left out if empty
  */
 public record Table(List<String> columns, List<List<Object>> rows) {
     /** A value that nobody knows: a dash for people, null in JSON. */
@@ -74,7 +75,9 @@ public record Table(List<String> columns, List<List<Object>> rows) {
                 object.addProperty(columns.get(i), bool);
             } else if (value instanceof Optional<?> optional) {
                 String column = columns.get(i);
-                optional.ifPresent(present -> object.addProperty(column, String.valueOf(present)));
+                optional.ifPresent(present -> object.add(
+                        column,
+                        present instanceof JsonObject nested ? nested : new JsonPrimitive(String.valueOf(present))));
             } else {
                 object.addProperty(columns.get(i), String.valueOf(value));
             }

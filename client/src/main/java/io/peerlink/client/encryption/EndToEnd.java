@@ -95,7 +95,8 @@ public final class EndToEnd {
      * The body of a sealed message. Fails with PEER_KEY_CHANGED, NO_ENCRYPTION_KEY, FORGED_KEY, with UNKNOWN_NAME or NOT_A_PEER,
      * with BAD_CONTENT_TYPE, which routers cannot see here, or as a query does. Completes here and now if the recipient's key is known.
      */
-    public CompletableFuture<ByteString> seal(String to, String contentType, ByteString body) {
+    public CompletableFuture<ByteString> seal(
+            String to, String contentType, ByteString body, ContentMetadata metadata) {
         if (!Sealer.isContentType(contentType)) {
             return CompletableFuture.failedFuture(new PeerLinkException(
                     ErrorCode.BAD_CONTENT_TYPE,
@@ -105,7 +106,7 @@ public final class EndToEnd {
         }
         return recipient(to).thenApply(key -> {
             try {
-                return sealer.seal(surroundings.cluster().get(), to, key, contentType, body);
+                return sealer.seal(surroundings.cluster().get(), to, key, contentType, body, metadata);
             } catch (GeneralSecurityException e) {
                 throw new PeerLinkException(
                         ErrorCode.FORGED_KEY, "the encryption key published by " + to + " is invalid", "", false, e);

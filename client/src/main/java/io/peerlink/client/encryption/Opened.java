@@ -11,7 +11,8 @@ import io.peerlink.client.Encryption;
  * @param body what the sender wrote, or the bytes as they came if it cannot be read
  * @param again whether it was delivered and opened before, at this place; of sealed messages only
  */
-public record Opened(Encryption encryption, String contentType, ByteString body, boolean again) {
+public record Opened(
+        Encryption encryption, String contentType, ByteString body, boolean again, ContentMetadata metadata) {
     /** As text; none if it cannot be read. */
     public String text() {
         return encryption.isReadable() ? body.toStringUtf8() : "";

@@ -29,6 +29,9 @@ public interface Opener {
     static Opened unopened(Messages run, int place, Encryption why) {
         ByteString body = run.getBodies(place);
         boolean sealed = run.getContentType().equals(SEALED);
-        return new Opened(sealed ? why : Encryption.NONE, run.getContentType(), body, false);
+        // The sender did not sign what lies outside the ciphertext.
+        ContentMetadata metadata =
+                sealed ? ContentMetadata.NONE : new ContentMetadata(run.getHeadersList(), run.getInReplyTo());
+        return new Opened(sealed ? why : Encryption.NONE, run.getContentType(), body, false, metadata);
     }
 }

@@ -90,7 +90,8 @@ final class SealedOpener implements Opener {
             return Opener.unopened(run, place, Encryption.FORGED);
         }
         SealedContent plain = SealedContent.parseFrom(content.get());
-        if (!Sealer.isContentType(plain.getContentType())) {
+        ContentMetadata metadata = new ContentMetadata(plain.getHeadersList(), plain.getInReplyTo());
+        if (!Sealer.isContentType(plain.getContentType()) || metadata.fault().isPresent()) {
             return Opener.unopened(run, place, Encryption.UNREADABLE);
         }
         // Somebody else may have met another one under this name meanwhile.
@@ -104,7 +105,7 @@ final class SealedOpener implements Opener {
         }
         Encryption how = standing == Standing.FORMER ? Encryption.FORMER_KEY : Encryption.VERIFIED;
         boolean again = source == Source.DELIVERY && sight == Sight.AGAIN;
-        return new Opened(how, plain.getContentType(), plain.getBody(), again);
+        return new Opened(how, plain.getContentType(), plain.getBody(), again, metadata);
     }
 
     /** Others are believed at first sight; one's own key one has. */

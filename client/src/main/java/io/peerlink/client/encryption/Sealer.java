@@ -48,7 +48,13 @@ final class Sealer {
      * @param contentType as in {@code Send}
      * @throws GeneralSecurityException if that is no key
      */
-    ByteString seal(String cluster, String recipient, byte[] recipientKey, String contentType, ByteString body)
+    ByteString seal(
+            String cluster,
+            String recipient,
+            byte[] recipientKey,
+            String contentType,
+            ByteString body,
+            ContentMetadata metadata)
             throws GeneralSecurityException {
         byte[] header = SealedHeader.newBuilder()
                 .setVersion(VERSION)
@@ -69,7 +75,7 @@ final class Sealer {
             byte[] wrapped = EncryptionKey.encrypt(reader.getValue(), key.bytes(), info(header, reader.getKey()));
             sealed.addKeys(WrappedKey.newBuilder().setReader(reader.getKey()).setWrapped(ByteString.copyFrom(wrapped)));
         }
-        byte[] content = key.encrypt(padded(contentType, body).toByteArray(), associated(header));
+        byte[] content = key.encrypt(padded(contentType, body, metadata).toByteArray(), associated(header));
         byte[] bytes = sealed.setContent(ByteString.copyFrom(content)).build().toByteArray();
         return SealedMessage.newBuilder()
                 .setSealed(ByteString.copyFrom(bytes))
@@ -79,10 +85,12 @@ final class Sealer {
     }
 
     /** Of what length a text is should not be seen to the byte. */
-    private static SealedContent padded(String contentType, ByteString body) {
+    private static SealedContent padded(String contentType, ByteString body, ContentMetadata metadata) {
         SealedContent content = SealedContent.newBuilder()
                 .setContentType(contentType)
                 .setBody(body)
+                .addAllHeaders(metadata.headers())
+                .setInReplyTo(metadata.inReplyTo())
                 .build();
         int size = content.getSerializedSize();
         int padding = 0;

@@ -8,6 +8,7 @@ import io.peerlink.client.ReadMark;
 import io.peerlink.client.encryption.Opened;
 import io.peerlink.protocol.v1.Messages;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -70,6 +71,16 @@ final class InboxMessage implements IncomingMessage {
     @Override
     public String contentType() {
         return opened.contentType().isEmpty() ? OutgoingMessage.TEXT : opened.contentType();
+    }
+
+    @Override
+    public Map<String, String> headers() {
+        return opened.metadata().headerMap();
+    }
+
+    @Override
+    public Optional<MessageId> inReplyTo() {
+        return opened.metadata().replyTarget();
     }
 
     @Override

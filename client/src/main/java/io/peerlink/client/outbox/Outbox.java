@@ -44,6 +44,7 @@ public final class Outbox {
     private long lowest = 1;
     private int onStream;
     private int timedOut;
+    private boolean carriesMetadata;
     private int bodyBytesMax = Integer.MAX_VALUE;
 
     /** {@code patience}: how long {@link #add} waits for room. Futures complete on {@code completions}. */
@@ -173,6 +174,9 @@ public final class Outbox {
         while (onStream < sent.size() && onStream - from < limit && bytes < FRAME_BYTES_MAX) {
             PendingRequest request = sent.get(onStream);
             bytes += request.bytes();
+            if (request instanceof PendingRequest.Sending sending) {
+                sending.routerCarriesMetadata(carriesMetadata);
+            }
             request.addTo(frame, before);
             before = request;
             onStream++;
@@ -208,6 +212,11 @@ public final class Outbox {
     /** The largest body that the routers take; 0: they did not say. Who waits with a larger one fails. Session thread. */
     public void limitBodies(int bytesMax) {
         bodyBytesMax = bytesMax > 0 ? bytesMax : Integer.MAX_VALUE;
+    }
+
+    /** Records whether the router on the current stream knows headers and replies. Session thread. */
+    public void routerCarriesMetadata(boolean carries) {
+        carriesMetadata = carries;
     }
 
     /** A new stream of the same incarnation: everything without an outcome goes out again, from the lowest. */

@@ -137,6 +137,7 @@ public abstract sealed class PendingRequest {
         private final int size;
         private final boolean direct;
         private volatile @Nullable ByteString body;
+        private volatile boolean withheld;
 
         /** {@code send}: without the body. {@code direct}: see {@link #isDirect}. */
         public Sending(Send send, ByteString body, long deadlineNanos, boolean direct) {
@@ -167,8 +168,24 @@ public abstract sealed class PendingRequest {
             return Objects.requireNonNull(body, "not ready").size();
         }
 
+        private boolean hasMetadata() {
+            return send.getHeadersCount() > 0 || !send.getInReplyTo().isEmpty();
+        }
+
+        /**
+         * An old router would accept the message and drop its metadata. It gets an empty request instead, which uses up
+         * the sequence and is refused. While such a router leads, no other can have accepted the message.
+         */
+        void routerCarriesMetadata(boolean carries) {
+            withheld = !carries && hasMetadata();
+        }
+
         @Override
         void addTo(Requests.Builder frame, @Nullable PendingRequest before) {
+            if (withheld) {
+                frame.addRequestsBuilder();
+                return;
+            }
             ByteString bytes = Objects.requireNonNull(body, "not ready");
             if (before instanceof Sending alike && alike.send.equals(send)) {
                 frame.getRequestsBuilder(frame.getRequestsCount() - 1)
@@ -181,7 +198,7 @@ public abstract sealed class PendingRequest {
 
         @Override
         public int bytes() {
-            return super.bytes() + size;
+            return super.bytes() + size + (hasMetadata() ? send.getSerializedSize() : 0);
         }
 
         /** Tells the outcome. */
@@ -213,7 +230,16 @@ public abstract sealed class PendingRequest {
 
         @Override
         public void fail(PeerLinkException error) {
-            future.completeExceptionally(naming(send.getTo(), error));
+            boolean tooOld =
+                    withheld && (error.code() == ErrorCode.BAD_REQUEST || error.code() == ErrorCode.SEQUENCE_CONFLICT);
+            future.completeExceptionally(
+                    tooOld
+                            ? new PeerLinkException(
+                                    ErrorCode.UPGRADE_PENDING,
+                                    "the leader is too old for headers and replies",
+                                    "Retry when every router runs the new version.",
+                                    true)
+                            : naming(send.getTo(), error));
         }
     }
 

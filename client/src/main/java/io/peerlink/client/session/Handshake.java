@@ -39,6 +39,7 @@ final class Handshake {
             ErrorCode.INVITE_NEEDED,
             ErrorCode.INVITE_INVALID,
             ErrorCode.BAD_KEY,
+            ErrorCode.BAD_TOKEN,
             ErrorCode.BAD_NAME);
 
     private final SessionSettings settings;
@@ -57,7 +58,7 @@ final class Handshake {
         return ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder()
                         .setProtocolVersion(PROTOCOL_VERSION)
-                        .setName(settings.identity().name())
+                        .setName(settings.credential().name())
                         .setAgent(settings.agent())
                         .setLostLeader(lostLeader))
                 .build();
@@ -65,16 +66,18 @@ final class Handshake {
 
     /** {@code router}: what it showed on this connection. */
     ClientFrame attach(Challenge challenge, Fingerprint router, long resumeIncarnation) {
-        byte[] publicKey = settings.identity().publicKey();
-        byte[] signed = signedBytes(challenge, settings.identity().name(), publicKey, router);
-        return ClientFrame.newBuilder()
-                .setAttach(Attach.newBuilder()
-                        .setPublicKey(ByteString.copyFrom(publicKey))
-                        .setSignature(ByteString.copyFrom(settings.identity().sign(signed)))
-                        .setRegister(settings.register())
-                        .setResumeIncarnation(resumeIncarnation)
-                        .setInviteCode(settings.inviteCode()))
-                .build();
+        Attach.Builder attach = Attach.newBuilder().setResumeIncarnation(resumeIncarnation);
+        if (settings.credential() instanceof Credential.Key key) {
+            byte[] publicKey = key.identity().publicKey();
+            byte[] signed = signedBytes(challenge, key.name(), publicKey, router);
+            attach.setPublicKey(ByteString.copyFrom(publicKey))
+                    .setSignature(ByteString.copyFrom(key.identity().sign(signed)))
+                    .setRegister(settings.register())
+                    .setInviteCode(settings.inviteCode());
+        } else if (settings.credential() instanceof Credential.Token token) {
+            attach.setToken(token.token().secret());
+        }
+        return ClientFrame.newBuilder().setAttach(attach).build();
     }
 
     /** What the router's answer says, as programs see it. */

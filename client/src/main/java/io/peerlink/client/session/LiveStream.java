@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * session makes a new one. Session thread only.
  */
 final class LiveStream implements Connection.Events {
+    /** The log format that added headers and replies. */
+    private static final int METADATA_FORMAT = 12;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(LiveStream.class);
     /** After so many frames other tasks of the session thread get their turn. */
     private static final int FRAMES_PER_TURN = 16;
@@ -78,6 +81,7 @@ final class LiveStream implements Connection.Events {
         this.liveness = new LivenessMonitor(ackTimeoutNanos, now);
         this.unsettledMax = Math.max(1, attached.getUnsettledRequestsMax());
         outbox.limitBodies(attached.getBodyBytesMax());
+        outbox.routerCarriesMetadata(attached.getSupportedFormat() >= METADATA_FORMAT);
     }
 
     /**

@@ -12,6 +12,8 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.protocol.v1.AccountsGrpc;
+import io.peerlink.protocol.v1.CreateTokenRequest;
+import io.peerlink.protocol.v1.CreateTokenResponse;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
 import io.peerlink.protocol.v1.GetPeerKeysRequest;
@@ -28,7 +30,10 @@ import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
 import io.peerlink.protocol.v1.ListPendingResponse;
+import io.peerlink.protocol.v1.ListTokensRequest;
+import io.peerlink.protocol.v1.ListTokensResponse;
 import io.peerlink.protocol.v1.QueriesGrpc;
+import io.peerlink.protocol.v1.RevokeTokenRequest;
 import io.peerlink.protocol.v1.RotateKeyRequest;
 import io.peerlink.protocol.v1.RotateKeyResponse;
 import java.util.ArrayDeque;
@@ -66,6 +71,8 @@ public final class Queries {
             ErrorCode.UNAVAILABLE,
             ErrorCode.UNAUTHENTICATED,
             ErrorCode.OVERLOADED,
+            // A new cluster raises its format within a second or two.
+            ErrorCode.UPGRADE_PENDING,
             ErrorCode.SHUTTING_DOWN);
 
     private final SessionSettings settings;
@@ -140,10 +147,32 @@ public final class Queries {
 
     /** {@code Accounts.RotateKey}: a compare-and-set, so it too may be asked again. */
     public CompletableFuture<Void> rotateKey(Identity next) {
+        if (!(settings.credential() instanceof Credential.Key key)) {
+            return CompletableFuture.failedFuture(new PeerLinkException(
+                    ErrorCode.NOT_PERMITTED, "a token cannot rotate the key", "Connect with the current key.", false));
+        }
         return this.<RotateKeyRequest, RotateKeyResponse>ask(
                         AccountsGrpc.getRotateKeyMethod(),
-                        live -> Handshake.rotation(settings.identity(), next, live),
+                        live -> Handshake.rotation(key.identity(), next, live),
                         answers)
+                .thenApply(done -> null);
+    }
+
+    /** {@code Accounts.CreateToken}. A repeat creates another token, whose secret replaces the lost one. */
+    public CompletableFuture<CreateTokenResponse> createToken(CreateTokenRequest request) {
+        return ask(AccountsGrpc.getCreateTokenMethod(), request);
+    }
+
+    /** {@code Accounts.ListTokens}. */
+    public CompletableFuture<ListTokensResponse> listTokens() {
+        return ask(AccountsGrpc.getListTokensMethod(), ListTokensRequest.getDefaultInstance());
+    }
+
+    /** {@code Accounts.RevokeToken}. */
+    public CompletableFuture<Void> revokeToken(String id) {
+        return ask(
+                        AccountsGrpc.getRevokeTokenMethod(),
+                        RevokeTokenRequest.newBuilder().setId(id).build())
                 .thenApply(done -> null);
     }
 
@@ -265,16 +294,19 @@ public final class Queries {
 
         /** Gives up. */
         private void end(PeerLinkException error) {
-            boolean changes = AccountsGrpc.SERVICE_NAME.equals(method.getServiceName());
-            fail(
-                    sent && changes
-                            ? new PeerLinkException(
-                                    ErrorCode.OUTCOME_UNKNOWN,
-                                    "no response to the key rotation: " + error.getMessage(),
-                                    "Keep both keys and use the one that attaches.",
-                                    false,
-                                    error)
-                            : error);
+            boolean changes = AccountsGrpc.SERVICE_NAME.equals(method.getServiceName())
+                    && !method.equals(AccountsGrpc.getListTokensMethod());
+            if (!sent || !changes || error.code() == ErrorCode.UPGRADE_PENDING) {
+                fail(error);
+                return;
+            }
+            boolean rotates = method.equals(AccountsGrpc.getRotateKeyMethod());
+            fail(new PeerLinkException(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    "no response to the " + (rotates ? "key rotation: " : "token change: ") + error.getMessage(),
+                    rotates ? "Keep both keys and use the one that attaches." : "List the tokens to check.",
+                    false,
+                    error));
         }
 
         private void fail(PeerLinkException error) {

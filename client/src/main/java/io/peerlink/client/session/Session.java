@@ -69,7 +69,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         this.listener = listener;
         this.platform = platform;
         this.thread =
-                new SessionThread(platform.threads().apply(settings.identity().name()));
+                new SessionThread(platform.threads().apply(settings.credential().name()));
         this.search = new LeaderSearch(settings, thread, this, platform);
         this.queries = new Queries(settings, thread, this::liveStream, answers, platform.nanoTime());
     }
@@ -284,7 +284,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     public void onIncarnationForgotten() {
         LOGGER.warn(
                 "{}: the routers no longer know incarnation {}; starting a new one",
-                settings.identity().name(),
+                settings.credential().name(),
                 incarnation);
         incarnation = 0;
     }
@@ -308,7 +308,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
                 new LiveStream.Parts(outbox, deliveries, this, platform.nanoTime()),
                 settings.ackTimeout().toNanos());
         connection.handTo(stream);
-        Attachment now = Handshake.attachment(settings.identity().name(), connection.address(), clusterId, reply);
+        Attachment now = Handshake.attachment(settings.credential().name(), connection.address(), clusterId, reply);
         attachment = now;
         attachedNanos = now();
         state = new SessionState.Live(stream);
@@ -329,7 +329,9 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
             finishClose();
             return;
         }
-        if (why.code() == ErrorCode.SESSION_REPLACED || why.code() == ErrorCode.CLUSTER_CHANGED) {
+        if (why.code() == ErrorCode.SESSION_REPLACED
+                || why.code() == ErrorCode.CLUSTER_CHANGED
+                || why.code() == ErrorCode.NOT_PERMITTED) {
             onRefused(why);
             return;
         }
@@ -359,7 +361,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     }
 
     private void lost(PeerLinkException why) {
-        LOGGER.info("{} lost its leader: {}", settings.identity().name(), why.getMessage());
+        LOGGER.info("{} lost its leader: {}", settings.credential().name(), why.getMessage());
         state = new SessionState.Searching();
         attached = new CompletableFuture<>();
         listener.onEvent(new ConnectionEvent.Lost(why.getMessage() == null ? "" : why.getMessage()));

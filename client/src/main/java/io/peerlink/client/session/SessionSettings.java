@@ -1,14 +1,13 @@
 package io.peerlink.client.session;
 
 import io.peerlink.client.RouterTrust;
-import io.peerlink.client.identity.Identity;
 import java.time.Duration;
 import java.util.List;
 
 /**
  * What a session needs to know; see {@link io.peerlink.client.ClientBuilder} for the meanings.
  *
- * @param identity who attaches
+ * @param credential who attaches
  * @param register whether an unknown name is registered
  * @param inviteCode for registering; empty: none
  * @param servers where to begin the search
@@ -19,7 +18,7 @@ import java.util.List;
  * @param trust where a redirect may lead; channels see to the rest
  */
 public record SessionSettings(
-        Identity identity,
+        Credential credential,
         boolean register,
         String inviteCode,
         List<String> servers,

@@ -53,7 +53,13 @@ final class SealingTest {
         }
 
         ByteString seal(Party to, String text) throws GeneralSecurityException {
-            return sealer.seal(CLUSTER, to.identity.name(), to.key.publicKey(), "", ByteString.copyFromUtf8(text));
+            return sealer.seal(
+                    CLUSTER,
+                    to.identity.name(),
+                    to.key.publicKey(),
+                    "",
+                    ByteString.copyFromUtf8(text),
+                    ContentMetadata.NONE);
         }
 
         /** A process of its own each time: what it remembers is in files. */
@@ -112,6 +118,16 @@ final class SealingTest {
                 .isEqualTo(Encryption.FORGED);
     }
 
+    @Test
+    void metadataOutsideTheCiphertextIsIgnored() throws Exception {
+        Messages.Builder forged = fromAlice(1, alice.seal(bob, "x")).toBuilder().setInReplyTo("team/1");
+        forged.addHeadersBuilder().setName("approved").setValue("yes");
+
+        assertThat(bob.open(forged.build(), Source.DELIVERY).metadata()).isEqualTo(ContentMetadata.NONE);
+        assertThat(Opener.none().open(forged.build(), 0, Source.DELIVERY).metadata())
+                .isEqualTo(ContentMetadata.NONE);
+    }
+
     /** As by the shutdownNow of the program's executor: what is not opened now is confirmed all the same. */
     @Test
     void anInterruptedThreadOpensWhatCameIn() throws Exception {
@@ -142,7 +158,7 @@ final class SealingTest {
                 .setContentType("")
                 .build();
         assertThat(bob.open(plain, Source.DELIVERY))
-                .isEqualTo(new Opened(Encryption.NONE, "", plain.getBodies(0), false));
+                .isEqualTo(new Opened(Encryption.NONE, "", plain.getBodies(0), false, ContentMetadata.NONE));
         assertThat(Opener.none().open(plain, 0, Source.DELIVERY).text()).isEqualTo("hi");
         Opened unopened = Opener.none().open(fromAlice(1, alice.seal(bob, "x")), 0, Source.DELIVERY);
         assertThat(unopened.encryption()).isEqualTo(Encryption.NOT_OPENED);
@@ -301,7 +317,8 @@ final class SealingTest {
     }
 
     private Opened delivered(String contentType) throws GeneralSecurityException {
-        ByteString sealed = alice.sealer.seal(CLUSTER, "bob", bob.key.publicKey(), contentType, ByteString.EMPTY);
+        ByteString sealed = alice.sealer.seal(
+                CLUSTER, "bob", bob.key.publicKey(), contentType, ByteString.EMPTY, ContentMetadata.NONE);
         return bob.open(fromAlice(1, sealed), Source.DELIVERY);
     }
 

@@ -50,8 +50,8 @@ final class SealedOpenerFuzzTest {
         KnownPeers peers = new KnownPeers(directory.resolve("known_peers"));
         peers.accept("alice", ALICE.publicKey());
         bob = new SealedOpener(identity, bobKey, peers, new SeenMessages(directory, "bob"), () -> CLUSTER);
-        genuine =
-                new Sealer(ALICE, aliceKey).seal(CLUSTER, "bob", bobKey.publicKey(), "", ByteString.copyFromUtf8(TEXT));
+        genuine = new Sealer(ALICE, aliceKey)
+                .seal(CLUSTER, "bob", bobKey.publicKey(), "", ByteString.copyFromUtf8(TEXT), ContentMetadata.NONE);
     }
 
     @FuzzTest

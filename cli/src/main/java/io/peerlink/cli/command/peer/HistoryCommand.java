@@ -1,6 +1,5 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ConversationName;
 import io.peerlink.cli.output.ResultTables;
 import java.util.Objects;
@@ -33,7 +32,7 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return PeerTask.run(Objects.requireNonNull(spec), peer -> CommonOptions.opening(peer, true), task -> {
+        return PeerTask.run(Objects.requireNonNull(spec), PeerTask.opening(true), task -> {
             String conversation = task.await(ConversationName.resolve(task.client(), name));
             var page = task.await(task.client().history(conversation, before, limit));
             task.printer().print(ResultTables.history(page, task.printer().format()));

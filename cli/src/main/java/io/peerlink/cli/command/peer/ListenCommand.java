@@ -63,7 +63,7 @@ public final class ListenCommand implements Callable<Integer> {
         if (count < 1) {
             throw new IllegalArgumentException("--count must be at least 1");
         }
-        return PeerTask.run(Objects.requireNonNull(spec), builder -> CommonOptions.opening(builder, peek), task -> {
+        return PeerTask.run(Objects.requireNonNull(spec), PeerTask.opening(peek), task -> {
             Printer printer = task.printer();
             PendingMessages now = waiting ? task.await(task.client().pending(Optional.empty())) : ENDLESS;
             if (now.count() == 0 && !now.more()) {

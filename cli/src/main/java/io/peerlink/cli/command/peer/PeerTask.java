@@ -54,6 +54,11 @@ final class PeerTask {
         return ExitCode.OK.number();
     }
 
+    /** Lets the client open sealed messages, unless it uses a token and so has no key. */
+    static UnaryOperator<ClientBuilder> opening(boolean visits) {
+        return builder -> CommonOptions.token().isPresent() ? builder : CommonOptions.opening(builder, visits);
+    }
+
     private static void noteRefusal(ConnectionEvent event, CompletableFuture<Void> refusal) {
         if (event instanceof ConnectionEvent.Refused refused) {
             refusal.completeExceptionally(refused.error());

@@ -2,6 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.CliException;
 import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.ConversationName;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.client.ClientBuilder;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,6 +80,12 @@ public final class SendCommand implements Callable<Integer> {
     @Option(names = "--ttl", paramLabel = "TIME", description = "time to live of the message, for example 1h")
     private @Nullable Duration ttl;
 
+    @Option(names = "--header", paramLabel = "NAME=VALUE", description = "add a header; may be repeated")
+    private Map<String, String> headers = new LinkedHashMap<>();
+
+    @Option(names = "--reply-to", paramLabel = "ID", description = "the message that this one answers, such as bob/17")
+    private @Nullable String replyTo;
+
     @Option(names = "--encrypt", description = "encrypt end to end (direct messages only)")
     private boolean encrypt;
 
@@ -90,10 +98,16 @@ public final class SendCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         OutgoingMessage bare = message();
+        for (Map.Entry<String, String> header : headers.entrySet()) {
+            bare = bare.withHeader(header.getKey(), header.getValue());
+        }
         OutgoingMessage plain = ttl == null ? bare : bare.withTtl(ttl);
         OutgoingMessage message = encrypt ? plain.sealed() : plain;
         return PeerTask.run(Objects.requireNonNull(spec), this::withKeys, task -> {
-            SendReceipt receipt = task.await(task.client().sendAsync(message));
+            OutgoingMessage complete = replyTo == null
+                    ? message
+                    : message.inReplyTo(task.await(ConversationName.resolveMessage(task.client(), replyTo)));
+            SendReceipt receipt = task.await(task.client().sendAsync(complete));
             task.printer().print(new OutputEvent.Sent(receipt.id(), to, receipt.recipients()));
             if (waitFor != WaitFor.SENT) {
                 awaitRecipients(task, receipt);

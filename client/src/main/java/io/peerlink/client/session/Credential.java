@@ -1,0 +1,25 @@
+package io.peerlink.client.session;
+
+import io.peerlink.client.identity.ApiToken;
+import io.peerlink.client.identity.Identity;
+
+/** How a session proves its peer's name. */
+public sealed interface Credential {
+    String name();
+
+    /** By signing the router's challenge. */
+    record Key(Identity identity) implements Credential {
+        @Override
+        public String name() {
+            return identity.name();
+        }
+    }
+
+    /** By presenting an API token. */
+    record Token(ApiToken token) implements Credential {
+        @Override
+        public String name() {
+            return token.name();
+        }
+    }
+}
