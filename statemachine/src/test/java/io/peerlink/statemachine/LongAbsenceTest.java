@@ -106,7 +106,9 @@ final class LongAbsenceTest {
         scenario.ask("bob", leaveGroup("team"));
 
         assertThat(scenario.receipts("alice")).containsExactly("LEFT bob team 1..1");
-        assertThat(scenario.rows()).containsEntry(ColumnFamily.DUE, work);
+        assertThat(scenario.rows())
+                .as("only the expiry of that receipt is new")
+                .containsEntry(ColumnFamily.DUE, work + 1);
     }
 
     @Test

@@ -44,8 +44,8 @@ final class TrimmingTest {
             assertThat(rows.get(ColumnFamily.READ_MARKS)).isLessThanOrEqualTo(3);
             assertThat(rows).containsEntry(ColumnFamily.ENDINGS, 0);
             assertThat(rows).as("carol came and went").containsEntry(ColumnFamily.TENURES, 0);
-            // Three incarnations.
-            assertThat(rows).containsEntry(ColumnFamily.DUE, 3);
+            // Three incarnations, and one task that expires receipts.
+            assertThat(rows).containsEntry(ColumnFamily.DUE, 4);
         }
     }
 
@@ -76,7 +76,9 @@ final class TrimmingTest {
             }
             assertThat(rows).containsEntry(ColumnFamily.MESSAGES, 0);
             assertThat(rows).as("the watermark").containsEntry(ColumnFamily.DELIVERED_MARKS, 1);
-            assertThat(rows).as("two incarnations").containsEntry(ColumnFamily.DUE, 2);
+            assertThat(rows)
+                    .as("an incarnation and a receipt expiry for each peer")
+                    .containsEntry(ColumnFamily.DUE, 4);
         }
     }
 
