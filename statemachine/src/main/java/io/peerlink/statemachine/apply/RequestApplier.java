@@ -36,7 +36,7 @@ final class RequestApplier {
         markRead.begin();
     }
 
-    /** Executes the request. Of a send, it executes the messages from index {@code from} on. */
+    /** Executes the request. For a send, it skips the messages before index {@code from}. */
     RequestResult apply(String peer, Request request, int from) {
         return switch (request.getKindCase()) {
             case SEND_MESSAGE ->

@@ -45,7 +45,7 @@ public final class RaftSettings {
      * Ratis registers its gRPC services for clients and administration on the same port; only routers may use it.
      *
      * @param syncedIndex of the last entry that this router's disk has; any thread
-     * @param leaderContact is told of answers to the leader
+     * @param leaderContact records replies to the leader
      * @param proof asks the followers when this router leads
      * @param positions where the appenders report what their followers need
      */
