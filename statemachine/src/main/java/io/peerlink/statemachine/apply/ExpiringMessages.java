@@ -31,7 +31,13 @@ final class ExpiringMessages {
             boolean expires = due.timeMs() <= alike.expiresAtMs() && alike.expiresAtMs() <= upToMs;
             if (expires || !found.isEmpty()) {
                 long first = due.number() + alike.place();
-                add(found, new Part(alike.sender(), new Interval(first, first + alike.count() - 1), expires));
+                add(
+                        found,
+                        new Part(
+                                alike.sender(),
+                                new Interval(first, first + alike.count() - 1),
+                                expires,
+                                alike.noReceipts()));
             }
             expiring = expires ? found.size() : expiring;
         }
@@ -39,13 +45,16 @@ final class ExpiringMessages {
     }
 
     /** Consecutive messages of one sender. */
-    private record Part(String sender, Interval range, boolean expires) {}
+    private record Part(String sender, Interval range, boolean expires, boolean noReceipts) {}
 
     private static void add(List<Part> parts, Part next) {
         Part last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
-        if (last != null && last.expires() == next.expires() && last.sender().equals(next.sender())) {
+        if (last != null
+                && last.expires() == next.expires()
+                && last.noReceipts() == next.noReceipts()
+                && last.sender().equals(next.sender())) {
             Interval both = new Interval(last.range().first(), next.range().last());
-            parts.set(parts.size() - 1, new Part(last.sender(), both, last.expires()));
+            parts.set(parts.size() - 1, new Part(last.sender(), both, last.expires(), last.noReceipts()));
         } else {
             parts.add(next);
         }
@@ -56,6 +65,7 @@ final class ExpiringMessages {
      *
      * @param ranges ascending
      * @param told the same by sender, so that a receipt's range never spans another message of the sender that goes on waiting
+     *     or that was sent without receipts
      * @param rows what it takes
      */
     record Ended(List<Interval> ranges, Map<String, Told> told, long rows) {}
@@ -107,7 +117,7 @@ final class ExpiringMessages {
                         interval,
                         !ended.isEmpty() && ended.get(ended.size() - 1).last() == interval.first() - 1);
             }
-            told.computeIfAbsent(part.sender(), any -> new Told()).add(range, open);
+            told.computeIfAbsent(part.sender(), any -> new Told()).add(range, part.noReceipts() ? List.of() : open);
         }
         long receipts = told.values().stream()
                 .mapToLong(sender -> sender.ranges().size())

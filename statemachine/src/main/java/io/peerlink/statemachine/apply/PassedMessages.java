@@ -39,19 +39,19 @@ final class PassedMessages {
     private record Ended(List<UndeliveredRanges.Ending> endings, long last) {}
 
     /** A part of the inbox: messages of one sender. */
-    private record Span(String sender, Interval range) {}
+    private record Span(String sender, Interval range, boolean noReceipts) {}
 
     /**
      * What one conversation has in it: merged ranges, and per sender from the lowest to the highest, for each membership apart: a
      * receipt that spans two would speak of what was sent between them. Nor does a receipt span an
-     * ended message of its sender, who may have forgotten that it ended.
+     * ended message of its sender, who may have forgotten that it ended, or a message that was sent without receipts.
      */
     private final class Passed {
         private final String conversation;
         private final List<Span> spans = new ArrayList<>();
         private final List<Interval> ranges = new ArrayList<>();
         private final List<Map<String, List<Interval>>> senders = new ArrayList<>();
-        /** Senders of whom a message that has ended came last. */
+        /** Senders whose latest message gets no receipt, so that their next receipt starts a new range. */
         private final Set<String> divided = new TreeSet<>();
 
         private @Nullable Interval membership;
@@ -60,7 +60,7 @@ final class PassedMessages {
             this.conversation = conversation;
         }
 
-        private void add(String sender, Interval range) {
+        private void add(Span span, Interval range) {
             Interval last = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
             if (last != null && last.last() + 1 == range.first()) {
                 ranges.set(ranges.size() - 1, new Interval(last.first(), range.last()));
@@ -69,6 +69,11 @@ final class PassedMessages {
                 if (last == null || isOfTwoMemberships(last.last(), range.first())) {
                     senders.add(new TreeMap<>());
                 }
+            }
+            String sender = span.sender();
+            if (span.noReceipts()) {
+                divided.add(sender);
+                return;
             }
             List<Interval> told = senders.get(senders.size() - 1).computeIfAbsent(sender, any -> new ArrayList<>());
             if (divided.remove(sender) || told.isEmpty()) {
@@ -83,7 +88,7 @@ final class PassedMessages {
             long next = span.range().first();
             for (Interval range : left) {
                 divideIf(next < range.first(), span.sender());
-                add(span.sender(), range);
+                add(span, range);
                 next = range.last() + 1;
             }
             divideIf(next <= span.range().last(), span.sender());
@@ -113,7 +118,8 @@ final class PassedMessages {
         conversations
                 .computeIfAbsent(span.getConversation(), Passed::new)
                 .spans
-                .add(new Span(span.getSender(), new Interval(first, first + span.getCount() - 1)));
+                .add(new Span(
+                        span.getSender(), new Interval(first, first + span.getCount() - 1), span.getNoReceipts()));
     }
 
     /** Leaves out what has ended before. One look per conversation, however many rows its messages came in. */

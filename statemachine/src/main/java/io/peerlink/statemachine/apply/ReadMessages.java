@@ -10,7 +10,9 @@ import io.peerlink.statemachine.state.UndeliveredRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Whose messages a peer has read in a part of a conversation, as far as one look goes: rows come with their bodies, which may
@@ -21,6 +23,9 @@ final class ReadMessages {
     private final String reader;
     private final int costMax;
     private final Map<String, List<Interval>> senders = new TreeMap<>();
+    /** Senders whose latest message gets no receipt, so that their next receipt starts a new range. */
+    private final Set<String> divided = new TreeSet<>();
+
     private long cost;
     private long last;
 
@@ -49,9 +54,12 @@ final class ReadMessages {
         StoredRun run = new StoredRun(row);
         Interval part = range.clip(first, first + run.length() - 1);
         for (long sequence = part.first(); sequence <= part.last(); sequence++) {
-            String sender = run.sender((int) (sequence - first));
-            if (Entitlements.isOwed(conversation, sender, reader)) {
-                tell(senders.computeIfAbsent(sender, any -> new ArrayList<>()), range, sequence);
+            int place = (int) (sequence - first);
+            String sender = run.sender(place);
+            if (run.noReceipts(place)) {
+                divided.add(sender);
+            } else if (Entitlements.isOwed(conversation, sender, reader)) {
+                tell(sender, range, sequence);
             }
         }
         cost += run.length() + row.getSerializedSize() / 1_024;
@@ -62,9 +70,10 @@ final class ReadMessages {
         return false;
     }
 
-    private void tell(List<Interval> told, Interval range, long sequence) {
+    private void tell(String sender, Interval range, long sequence) {
+        List<Interval> told = senders.computeIfAbsent(sender, any -> new ArrayList<>());
         Interval latest = told.isEmpty() ? null : told.get(told.size() - 1);
-        if (latest == null || latest.last() < range.first()) {
+        if (divided.remove(sender) || latest == null || latest.last() < range.first()) {
             told.add(new Interval(sequence, sequence));
         } else {
             told.set(told.size() - 1, new Interval(latest.first(), sequence));

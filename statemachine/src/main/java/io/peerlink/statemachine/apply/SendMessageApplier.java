@@ -74,13 +74,18 @@ final class SendMessageApplier {
             return new RequestResult.Refused(full);
         }
         OpenConversation conversation = route.conversation();
-        long sequence = conversation.append(
-                sender, request.getTtlMs(), request.getContentType(), bodies, request.getMetadata());
+        long sequence = conversation.append(sender, request, bodies);
         long bytes = bytes(bodies) + request.getMetadata().size();
         for (OpenInbox recipient : route.inboxes()) {
             boolean isAddressed = direct || !recipient.peer().equals(sender);
             if (isAddressed
-                    && !recipient.appendMessages(conversation.conversation(), sender, sequence, bodies.size(), bytes)) {
+                    && !recipient.appendMessages(
+                            conversation.conversation(),
+                            sender,
+                            sequence,
+                            bodies.size(),
+                            bytes,
+                            request.getNoReceipts())) {
                 pointers++;
             }
         }

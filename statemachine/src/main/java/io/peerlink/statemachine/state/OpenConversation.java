@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.StoredSpan;
@@ -77,7 +78,7 @@ public final class OpenConversation {
     }
 
     /** Appends messages and gives the sequence of the first. */
-    public long append(String sender, long ttlMs, String contentType, List<ByteString> bodies, ByteString metadata) {
+    public long append(String sender, SendMessage request, List<ByteString> bodies) {
         MessageRun.Builder open = run;
         long first = lastSequence + 1;
         lastSequence += bodies.size();
@@ -89,20 +90,22 @@ public final class OpenConversation {
             runFirst = first;
         }
         // The edge resolves and bounds it; no value may break the order of due work.
-        long expiresAtMs = clockMs + Math.max(1, Math.min(ttlMs, TTL_MS_MAX));
+        long expiresAtMs = clockMs + Math.max(1, Math.min(request.getTtlMs(), TTL_MS_MAX));
         int senderIndex = senderIndex(open, sender);
         StoredSpan.Builder last = span;
         if (last == null
                 || last.getSender() != senderIndex
                 || last.getExpiresAtMs() != expiresAtMs
-                || !last.getContentType().equals(contentType)
-                || !last.getMetadata().equals(metadata)) {
+                || !last.getContentType().equals(request.getContentType())
+                || !last.getMetadata().equals(request.getMetadata())
+                || last.getNoReceipts() != request.getNoReceipts()) {
             expiries.add(expiresAtMs);
             last = open.addSpansBuilder()
                     .setSender(senderIndex)
                     .setExpiresAtMs(expiresAtMs)
-                    .setContentType(contentType)
-                    .setMetadata(metadata);
+                    .setContentType(request.getContentType())
+                    .setMetadata(request.getMetadata())
+                    .setNoReceipts(request.getNoReceipts());
             span = last;
         }
         last.addAllBodies(bodies);

@@ -36,6 +36,7 @@ public final class OpenInbox {
     private long first;
     private int count;
     private long bytes;
+    private boolean noReceipts;
 
     OpenInbox(String peer, CursorRecord stored, boolean countsReceipts) {
         this.countsReceipts = countsReceipts;
@@ -91,11 +92,17 @@ public final class OpenInbox {
      * @return whether they go on where the last ones ended, and so cost nothing
      */
     public boolean appendMessages(
-            String inConversation, String bySender, long firstSequence, int messages, long bodyBytes) {
+            String inConversation,
+            String bySender,
+            long firstSequence,
+            int messages,
+            long bodyBytes,
+            boolean withoutReceipts) {
         boolean goesOn = count > 0
                 && firstSequence == first + count
                 && inConversation.equals(conversation)
-                && bySender.equals(sender);
+                && bySender.equals(sender)
+                && withoutReceipts == noReceipts;
         if (goesOn) {
             count += messages;
             bytes += bodyBytes;
@@ -107,6 +114,7 @@ public final class OpenInbox {
             first = firstSequence;
             count = messages;
             bytes = bodyBytes;
+            noReceipts = withoutReceipts;
         }
         head += messages;
         waitingBytes += bodyBytes;
@@ -195,7 +203,8 @@ public final class OpenInbox {
                             .setSender(sender)
                             .setFirstSequence(first)
                             .setCount(count)
-                            .setBytes(bytes)));
+                            .setBytes(bytes)
+                            .setNoReceipts(noReceipts)));
             count = 0;
         }
     }

@@ -58,7 +58,7 @@ public final class StoredRun {
      *
      * @param place of the first, from 0
      */
-    public record Alike(int place, int count, String sender, long expiresAtMs) {}
+    public record Alike(int place, int count, String sender, long expiresAtMs, boolean noReceipts) {}
 
     /** All messages, in order. */
     public List<Alike> alike() {
@@ -66,7 +66,12 @@ public final class StoredRun {
         for (int i = 0; i < ends.length; i++) {
             StoredSpan span = row.getSpans(i);
             int count = span.getBodiesCount();
-            all.add(new Alike(ends[i] - count, count, row.getSenders(span.getSender()), span.getExpiresAtMs()));
+            all.add(new Alike(
+                    ends[i] - count,
+                    count,
+                    row.getSenders(span.getSender()),
+                    span.getExpiresAtMs(),
+                    span.getNoReceipts()));
         }
         return all;
     }
@@ -90,6 +95,10 @@ public final class StoredRun {
 
     public String contentType(int place) {
         return row.getSpans(spanAt(place)).getContentType();
+    }
+
+    public boolean noReceipts(int place) {
+        return row.getSpans(spanAt(place)).getNoReceipts();
     }
 
     public ByteString metadata(int place) {

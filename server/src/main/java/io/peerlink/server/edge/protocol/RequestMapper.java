@@ -107,7 +107,7 @@ public final class RequestMapper {
 
     /** The lowest log format that can carry a request. */
     public static int formatOf(io.peerlink.protocol.v1.Request request) {
-        if (MetadataMapper.isPresent(request.getSend())) {
+        if (MetadataMapper.isPresent(request.getSend()) || request.getSend().getNoReceipts()) {
             return Formats.TOKENS_AND_HEADERS;
         }
         return request.hasExpireDeliveries() ? Formats.SESSION_DELIVERY : Formats.BASELINE;
@@ -135,6 +135,7 @@ public final class RequestMapper {
                 .setTtlMs(send.getTtlMs() == 0 ? limits.ttl().toMillis() : send.getTtlMs())
                 .setInboxMax(limits.inboxMessages())
                 .setInboxBytesMax(limits.inboxBytes())
+                .setNoReceipts(send.getNoReceipts())
                 .setMetadata(fault.isEmpty() ? MetadataMapper.encode(send) : ByteString.EMPTY)
                 .build();
         byte[] head = send.toBuilder().clearBodies().build().toByteArray();

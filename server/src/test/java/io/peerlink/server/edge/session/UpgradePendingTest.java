@@ -17,6 +17,7 @@ import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RevokeTokenRequest;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.format.FormatRaiser;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -86,6 +87,22 @@ final class UpgradePendingTest extends EdgeFixture {
         var logged = log.batch().getCommands(0).getSessionRequests().getRequests(0);
         assertThat(logged.hasRefused()).isTrue();
         assertThat(logged.getChecksumsCount()).isEqualTo(2);
+    }
+
+    @Test
+    void aSendWithoutReceiptsWaitsForFormat12() {
+        Request.Builder request = Request.newBuilder();
+        request.getSendBuilder().setTo("alice").setNoReceipts(true);
+        assertThat(RequestMapper.formatOf(request.build())).isEqualTo(Formats.TOKENS_AND_HEADERS);
+        appliedFormat.set(Formats.TOKENS_AND_HEADERS);
+
+        session.onFrame(ClientFrame.newBuilder()
+                .setRequests(Requests.newBuilder().setFirstSequence(1).addRequests(request))
+                .build());
+
+        await().until(batcher::appendNext);
+        var logged = log.batch().getCommands(0).getSessionRequests().getRequests(0);
+        assertThat(logged.getSendMessage().getNoReceipts()).isTrue();
     }
 
     @Test

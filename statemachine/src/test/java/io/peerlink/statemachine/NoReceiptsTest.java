@@ -1,0 +1,103 @@
+package io.peerlink.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.log.v1.Request;
+import io.peerlink.statemachine.StateView.RecipientState;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A message sent without receipts has a status, but no receipt covers it. */
+final class NoReceiptsTest {
+    private static final long TTL_MS = 60_000;
+
+    private final Scenario scenario;
+
+    NoReceiptsTest(@TempDir Path directory) {
+        scenario = new Scenario(directory).peers("alice", "bob", "carol");
+        scenario.ask("alice", Commands.createGroup("team"));
+        scenario.ask("bob", Commands.joinGroup("team"));
+        scenario.ask("carol", Commands.joinGroup("team"));
+    }
+
+    @AfterEach
+    void close() {
+        scenario.close();
+    }
+
+    @Test
+    void deliveredAndReadReceiptsAreSplitAroundIt() {
+        scenario.ask("alice", send("bob"), send("bob"), quiet("bob"), send("bob"), quiet("bob"));
+
+        scenario.confirmAll("bob");
+        assertThat(scenario.state("alice", "alice~bob", 5, "bob")).isEqualTo(RecipientState.DELIVERED);
+        scenario.ask("bob", Commands.markRead("alice~bob", 0));
+
+        assertThat(scenario.state("alice", "alice~bob", 3, "bob")).isEqualTo(RecipientState.READ);
+        assertThat(scenario.receipts("alice"))
+                .containsExactly(
+                        "DELIVERED bob alice~bob 1..2",
+                        "DELIVERED bob alice~bob 4..4",
+                        "READ bob alice~bob 1..2",
+                        "READ bob alice~bob 4..4");
+    }
+
+    @Test
+    void expiryByATickReportsOnlyTheOthers() {
+        scenario.ask("alice", send("bob"), quiet("bob"), send("bob"));
+
+        scenario.tickAfter(TTL_MS);
+
+        assertThat(scenario.state("alice", "alice~bob", 2, "bob")).isEqualTo(RecipientState.EXPIRED);
+        assertThat(scenario.receipts("alice"))
+                .containsExactly("EXPIRED bob alice~bob 1..1", "EXPIRED bob alice~bob 3..3");
+    }
+
+    @Test
+    void expiryByTheRecipientReportsOnlyTheOthers() {
+        scenario.ask("alice", quiet("bob"), send("bob"));
+
+        scenario.ask("bob", Commands.expire(1, 2));
+
+        assertThat(scenario.state("alice", "alice~bob", 1, "bob")).isEqualTo(RecipientState.EXPIRED);
+        assertThat(scenario.receipts("alice")).containsExactly("EXPIRED bob alice~bob 2..2");
+    }
+
+    @Test
+    void leavingReportsOnlyTheOthers() {
+        scenario.ask("alice", send("team"), quiet("team"), send("team"));
+
+        scenario.ask("bob", Commands.leaveGroup("team"));
+
+        assertThat(scenario.state("alice", "team", 2, "bob")).isEqualTo(RecipientState.LEFT);
+        assertThat(scenario.receipts("alice")).containsExactly("LEFT bob team 1..1", "LEFT bob team 3..3");
+    }
+
+    @Test
+    void otherSendersAreUnaffected() {
+        scenario.ask("carol", send("team"));
+        scenario.ask("alice", quiet("team"), quiet("team"));
+        scenario.ask("carol", send("team"));
+
+        // The cursor stops inside alice's span first.
+        scenario.one(Commands.advance("bob", 2));
+        scenario.confirmAll("bob");
+        scenario.ask("bob", Commands.markRead("team", 0));
+
+        assertThat(scenario.receipts("alice")).isEmpty();
+        assertThat(scenario.receipts("carol"))
+                .containsExactly("DELIVERED bob team 1..1", "DELIVERED bob team 4..4", "READ bob team 1..4");
+    }
+
+    private static Request send(String to) {
+        return Commands.send(to, "hello", TTL_MS);
+    }
+
+    private static Request quiet(String to) {
+        Request.Builder request = send(to).toBuilder();
+        request.getSendMessageBuilder().setNoReceipts(true);
+        return request.build();
+    }
+}
