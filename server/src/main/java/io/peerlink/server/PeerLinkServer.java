@@ -11,6 +11,8 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
 import io.peerlink.server.edge.admin.ClusterAccess;
+import io.peerlink.server.edge.api.ClientApi;
+import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.grpc.EdgeServer;
 import io.peerlink.server.edge.limits.ClientLimits;
@@ -157,7 +159,9 @@ public final class PeerLinkServer implements AutoCloseable {
                 timer,
                 random);
         OperatorList operators = OperatorList.of(config);
-        EdgeServer edge = part("edge", new EdgeServer(context, access(config, meters, operators), tls));
+        LocalApi local = new LocalApi(context, access(config, meters, operators));
+        ClientApi api = local;
+        EdgeServer edge = part("edge", new EdgeServer(context, api, local, tls));
         Readiness readiness = new Readiness(
                 config.routerId(), raft::status, () -> servingTerm(clock).isPresent(), freeSpace);
         meters.watch(new RouterMeters.Sources(batcher, dispatcher, sessions, readiness, clock, tls, operators));

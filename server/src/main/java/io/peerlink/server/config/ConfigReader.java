@@ -186,7 +186,20 @@ final class ConfigReader {
                 (int) bytes("connections.header-bytes", KIB, MIB),
                 duration("connections.handshake-timeout", Duration.ofMillis(100), Duration.ofMinutes(5)),
                 duration("connections.idle", Duration.ofSeconds(1), Duration.ofDays(365)),
-                duration("connections.age", Duration.ofSeconds(1), Duration.ofDays(365)));
+                duration("connections.age", Duration.ofSeconds(1), Duration.ofDays(365)),
+                addressRanges("connections.trusted-proxies"));
+    }
+
+    private List<AddressRange> addressRanges(String key) {
+        List<AddressRange> ranges = new ArrayList<>();
+        for (String text : value(key, config::getStringList, List.<String>of(), "a list of strings")) {
+            AddressRange.parse(text)
+                    .ifPresentOrElse(
+                            ranges::add,
+                            () -> problem(
+                                    key, "\"" + text + "\" is not an IP address or a CIDR range such as 10.0.0.0/24"));
+        }
+        return List.copyOf(ranges);
     }
 
     private Access access() {

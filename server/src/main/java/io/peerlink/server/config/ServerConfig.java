@@ -245,6 +245,7 @@ public record ServerConfig(
      * @param handshakeTimeout for TLS and HTTP/2 to begin
      * @param idle without a call
      * @param age after which a client must connect anew
+     * @param trustedProxies load balancers that may report a client's real address
      */
     public record Connections(
             int perAddress,
@@ -259,7 +260,8 @@ public record ServerConfig(
             int headerBytes,
             Duration handshakeTimeout,
             Duration idle,
-            Duration age) {}
+            Duration age,
+            List<AddressRange> trustedProxies) {}
 
     /** How long finished things are remembered. */
     public record Retention(Duration history, Duration incarnations, Duration receipts) {}

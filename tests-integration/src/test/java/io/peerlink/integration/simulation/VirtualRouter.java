@@ -5,8 +5,9 @@ import io.peerlink.server.LeaderDuties;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
+import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
-import io.peerlink.server.edge.grpc.PeerServices;
+import io.peerlink.server.edge.grpc.GrpcServices;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.session.EdgeContext;
@@ -72,7 +73,11 @@ final class VirtualRouter {
                 leadership, dispatcher, compared -> {}, List.of(ticker::setLeading), sessions, replica::servingTerm));
         replica.listen(duties);
         timer.scheduleWithFixedDelay(duties::check, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS);
-        network.listen(replica.address(), process, PeerServices.of(context, replica));
+        LocalApi api = LocalApi.forPeers(context, replica);
+        network.listen(
+                replica.address(),
+                process,
+                new GrpcServices(api, api, context.limits().connections()).definitions());
     }
 
     /** Stops as {@code PeerLinkServer} does, after it handed over: nobody comes in, who is in is sent on, the parts close. */

@@ -1,10 +1,8 @@
 package io.peerlink.server.edge.grpc;
 
-import io.grpc.BindableService;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Metadata;
 import io.grpc.Server;
-import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -14,10 +12,8 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.peerlink.protocol.v1.RouterGrpc;
 import io.peerlink.server.config.ServerConfig.Connections;
 import io.peerlink.server.config.ServerConfig.HostPort;
-import io.peerlink.server.edge.admin.AdminHandler;
-import io.peerlink.server.edge.admin.ClusterAccess;
-import io.peerlink.server.edge.admin.ClusterHandler;
-import io.peerlink.server.edge.admin.OperatorGate;
+import io.peerlink.server.edge.api.BackupApi;
+import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.grpc.http2.ConnectionGate;
 import io.peerlink.server.edge.session.EdgeContext;
@@ -71,13 +67,11 @@ public final class EdgeServer implements AutoCloseable {
      *
      * @param tls empty: plain text
      */
-    public EdgeServer(EdgeContext context, ClusterAccess cluster, Optional<RouterTls> tls) {
+    public EdgeServer(EdgeContext context, ClientApi api, BackupApi backups, Optional<RouterTls> tls) {
         this.context = context;
-        OperatorGate gate = new OperatorGate(
-                context.config(), cluster.operators(), cluster.audit(), context.random(), context.observer());
         HostPort address = context.config().self().client();
         Connections limits = context.config().connections();
-        this.connections = new ConnectionGate(context.limits().connections(), limits, context.observer());
+        this.connections = new ConnectionGate(context.limits(), limits, context.observer());
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(context.config().bindHost(address), address.port()),
                         tls.map(credentials -> TlsContexts.forClients(credentials, handshakes))
@@ -102,7 +96,7 @@ public final class EdgeServer implements AutoCloseable {
                 .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_MIN_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .addServices(services(cluster, gate).stream()
+                .addServices(services(api, backups).stream()
                         .map(MalformedRequestHandler::wrap)
                         .toList());
         this.server = builder.build();
@@ -123,22 +117,12 @@ public final class EdgeServer implements AutoCloseable {
         return threads;
     }
 
-    private List<ServerServiceDefinition> services(ClusterAccess cluster, OperatorGate gate) {
-        List<ServerServiceDefinition> services = new ArrayList<>(PeerServices.of(context, cluster.reads()));
-        services.add(guarded(new ClusterService(new ClusterHandler(context, cluster, gate))));
-        services.add(guarded(new AdministrationService(new AdminHandler(context, cluster, gate))));
+    private List<ServerServiceDefinition> services(ClientApi api, BackupApi backups) {
+        List<ServerServiceDefinition> services =
+                new ArrayList<>(new GrpcServices(api, backups, context.limits().connections()).definitions());
         services.add(health.getHealthService().bindService());
         services.add(ProtoReflectionServiceV1.newInstance().bindService());
         return services;
-    }
-
-    /** What operators alone may do, or parts of it. */
-    private static ServerServiceDefinition guarded(BindableService service) {
-        return ServerInterceptors.intercept(
-                service,
-                new ChannelBindingInterceptor(),
-                new OperatorProofInterceptor(),
-                new RemoteAddressInterceptor());
     }
 
     public void start() throws IOException {

@@ -5,6 +5,7 @@ import io.peerlink.protocol.v1.BackupPart;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.admin.BackupStream;
 import io.peerlink.server.edge.protocol.RouterException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -17,10 +18,12 @@ final class GrpcBackupSink implements BackupStream.Sink {
     private final Semaphore wakeUps = new Semaphore(0);
 
     /** Must be created while the call starts, because gRPC accepts handlers only then. */
-    GrpcBackupSink(ServerCallStreamObserver<BackupPart> call) {
+    GrpcBackupSink(ServerCallStreamObserver<BackupPart> call, CompletableFuture<Void> closed) {
         this.call = call;
         call.setOnReadyHandler(wakeUps::release);
-        call.setOnCancelHandler(wakeUps::release);
+        call.setOnCloseHandler(() -> closed.complete(null));
+        call.setOnCancelHandler(() -> closed.complete(null));
+        closed.thenRun(wakeUps::release);
     }
 
     @Override

@@ -23,12 +23,13 @@ record GrpcSessionTransport(
      * Wraps the call that the current thread is starting. gRPC starts a call on the event loop of its connection. The
      * simulation has no event loop, so its outcomes run directly.
      */
-    static GrpcSessionTransport current(ServerCallStreamObserver<RouterFrame> call) {
+    static GrpcSessionTransport current(
+            ServerCallStreamObserver<RouterFrame> call, @Nullable SocketAddress remote, ByteString channelBinding) {
         return new GrpcSessionTransport(
                 call,
                 Objects.requireNonNullElse(ThreadExecutorMap.currentExecutor(), OutcomeListener.DIRECT),
-                RemoteAddressInterceptor.current(),
-                ChannelBindingInterceptor.current());
+                remote,
+                channelBinding);
     }
 
     @Override

@@ -4,7 +4,12 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.LinearizableReads;
 
 /** What clients have used up of what they may: how fast they send, connect and attach. Any thread. */
-public record ClientLimits(PeerQuotas sends, ConnectionLimiter connections, AttachRateLimiter attaches) {
+public record ClientLimits(
+        PeerQuotas sends,
+        ConnectionLimiter connections,
+        AttachRateLimiter attaches,
+        InboundBufferLimiter buffers,
+        TrustedProxies proxies) {
     /**
      * @param state who is registered
      */
@@ -12,6 +17,8 @@ public record ClientLimits(PeerQuotas sends, ConnectionLimiter connections, Atta
         return new ClientLimits(
                 new PeerQuotas(config.limits()),
                 new ConnectionLimiter(config.connections()),
-                new AttachRateLimiter(config.limits(), state));
+                new AttachRateLimiter(config.limits(), state),
+                new InboundBufferLimiter(config.connections().halfRequestBytes()),
+                new TrustedProxies(config.connections().trustedProxies()));
     }
 }

@@ -31,6 +31,7 @@ public final class ConnectionLimiter {
     private static final long GRACE_NANOS = Duration.ofSeconds(4).toNanos();
 
     private final Connections limits;
+    private final TrustedProxies proxies;
     private final TimeMeter clock;
     private final KeyedRateLimiter<InetAddress> rates;
     /** Of all addresses; one that attaches was no stranger, and gives back what it took. */
@@ -55,6 +56,7 @@ public final class ConnectionLimiter {
      */
     ConnectionLimiter(Connections limits, TimeMeter clock) {
         this.limits = limits;
+        this.proxies = new TrustedProxies(limits.trustedProxies());
         this.clock = clock;
         this.rates = new KeyedRateLimiter<>(limits.newPerSecond(), clock);
         int perMinute = limits.unattachedPerMinute() == 0 ? Integer.MAX_VALUE : limits.unattachedPerMinute();
@@ -78,17 +80,19 @@ public final class ConnectionLimiter {
         }
         int total = open.getOrDefault(address, Set.of()).size();
         int known = attached.getOrDefault(address, Map.of()).size();
-        if (total >= limits.perAddress()) {
+        // A trusted proxy carries many clients, so only the router-wide limits apply to it.
+        boolean perAddress = !proxies.isSourceOf(remote);
+        if (perAddress && total >= limits.perAddress()) {
             return Optional.of(ConnectionCloseReason.TOO_MANY);
         }
-        if (total - known >= limits.unattachedPerAddress()) {
+        if (perAddress && total - known >= limits.unattachedPerAddress()) {
             return Optional.of(ConnectionCloseReason.TOO_MANY_UNATTACHED);
         }
         boolean full = unattached.size() >= limits.unattached();
         if (full && now() - unattached.values().iterator().next().sinceNanos() < GRACE_NANOS) {
             return Optional.of(ConnectionCloseReason.UNATTACHED);
         }
-        if (!rates.take(address)) {
+        if (perAddress && !rates.take(address)) {
             return Optional.of(ConnectionCloseReason.TOO_FAST);
         }
         if (!unattachedRate.tryConsume(1) && !reservePerAddress.take(address)) {

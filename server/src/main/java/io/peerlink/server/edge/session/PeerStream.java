@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * on the transport's executor, and none of them blocks. The attach continues on a work thread and on the replies
  * thread. Any thread may call {@link #goAway} and {@link #end}. This object's lock guards {@link #state}.
  */
-public final class PeerStream {
+public final class PeerStream implements SessionListener {
     private static final int PROTOCOL_VERSION = 1;
     /** The pings answered before the attach, which takes seconds at most. */
     private static final int UNATTACHED_PINGS_MAX = 100;
@@ -73,7 +73,7 @@ public final class PeerStream {
         writer.requestNext();
     }
 
-    /** Handles the frame that {@link SessionTransport#requestNext} asked for. */
+    @Override
     public void onFrame(ClientFrame frame) {
         StreamState now = state();
         switch (frame.getKindCase()) {
@@ -339,7 +339,7 @@ public final class PeerStream {
         end(ErrorMapper.error(ErrorCode.PROTOCOL_VIOLATION, message, "see session.proto"));
     }
 
-    /** The transport accepts frames again. */
+    @Override
     public void onWritable() {
         writer.onWritable();
         if (state() instanceof StreamState.Open open) {
@@ -359,7 +359,7 @@ public final class PeerStream {
         }
     }
 
-    /** The client will send no more frames. This acts like a Detach that keeps the incarnation. */
+    @Override
     public void onHalfClose() {
         if (state() instanceof StreamState.Open open) {
             open.session().detach(false);
@@ -370,6 +370,7 @@ public final class PeerStream {
     }
 
     /** The stream has ended for any reason. Releases the session. Idempotent, any thread. */
+    @Override
     public void onClosed() {
         StreamState before;
         synchronized (this) {

@@ -22,7 +22,7 @@ public interface SessionTransport {
     /** Whether a frame would be sent without buffering. Any thread. */
     boolean isWritable();
 
-    /** Lets the adapter deliver one more frame to {@link PeerStream#onFrame}. This is the inbound back-pressure. */
+    /** Lets the adapter deliver one more frame to {@link SessionListener#onFrame}. This is the inbound back-pressure. */
     void requestNext();
 
     /** The serial executor on which the adapter delivers frames. The core handles outcomes on it too. */

@@ -20,10 +20,11 @@ import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
-import io.peerlink.server.edge.admin.AdminHandler;
 import io.peerlink.server.edge.admin.ClusterAccess;
-import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.admin.RouterLoad;
+import io.peerlink.server.edge.api.CallContext;
+import io.peerlink.server.edge.api.LocalApi;
+import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
@@ -56,6 +57,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +78,10 @@ final class AdministrationServiceTest {
 
     private final Proof proof = new Proof();
     private final AtomicInteger checkpoints = new AtomicInteger();
-    private final RecordedCall<BackupPart> operator = new RecordedCall<>();
+    private final List<BackupPart> sent = new CopyOnWriteArrayList<>();
+    private final CallContext operator =
+            new CallContext("", "", ByteString.EMPTY, null, ByteString.EMPTY, peer -> {}, new CompletableFuture<>());
+    private CompletableFuture<Void> ended = new CompletableFuture<>();
     private final LeaderGate leadership = new LeaderGate(() -> Optional.of("10.0.0.2:7401"), () -> 0L);
     private final ScheduledExecutorService threads = Executors.newSingleThreadScheduledExecutor();
 
@@ -98,11 +103,11 @@ final class AdministrationServiceTest {
         assertThat(checkpoints)
                 .as("an older checkpoint may lack what was acknowledged since")
                 .hasValue(0);
-        assertThat(operator.sent).isEmpty();
+        assertThat(sent).isEmpty();
         proof.answer.complete(null);
         assertThat(checkpoints).hasValue(1);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(operator.ended).isCompleted());
-        assertThat(operator.sent.get(0).getHeader().getIndex()).isEqualTo(POSITION.index());
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(ended).isCompleted());
+        assertThat(sent.get(0).getHeader().getIndex()).isEqualTo(POSITION.index());
     }
 
     @Test
@@ -139,44 +144,51 @@ final class AdministrationServiceTest {
         backup(true);
 
         assertThat(checkpoints).hasValue(1);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(operator.ended).isCompleted());
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(ended).isCompleted());
         assertThat(proof.asked).hasValue(0);
     }
 
     private void assertRefused(Status.Code status, String code, String hint) throws Exception {
         assertThat(checkpoints).hasValue(0);
-        assertThat(operator.sent).isEmpty();
-        assertThat(Status.fromThrowable(operator.failure()).getCode()).isEqualTo(status);
+        assertThat(sent).isEmpty();
+        assertThat(Status.fromThrowable(failure(ended)).getCode()).isEqualTo(status);
         assertThat(info().getReason()).isEqualTo(code);
         assertThat(info().getMetadataMap()).containsEntry("hint", hint).containsEntry("retryable", "true");
     }
 
     private ErrorInfo info() throws InvalidProtocolBufferException {
-        com.google.rpc.Status told = StatusProto.fromThrowable(operator.failure());
+        com.google.rpc.Status told = StatusProto.fromThrowable(failure(ended));
         assertThat(told).isNotNull();
         return told.getDetails(0).unpack(ErrorInfo.class);
     }
 
     @Test
     void noCodeIsMadeWhereNobodyMayRegister() throws Exception {
-        RecordedCall<CreateInviteResponse> call = new RecordedCall<>();
         CreateInviteRequest request = CreateInviteRequest.newBuilder()
                 .setCodeHash(ByteString.copyFrom(new byte[32]))
                 .setTtlMs(Duration.ofDays(1).toMillis())
                 .build();
 
-        administration("access.registration = closed").createInvite(request, call);
+        CompletableFuture<CreateInviteResponse> call =
+                administration("access.registration = closed").call(Operations.CREATE_INVITE, request, operator);
 
-        com.google.rpc.Status told = StatusProto.fromThrowable(call.failure());
+        com.google.rpc.Status told = StatusProto.fromThrowable(failure(call));
         assertThat(told).isNotNull();
         assertThat(told.getDetails(0).unpack(ErrorInfo.class).getReason()).isEqualTo("REGISTRATION_CLOSED");
     }
 
     private void backup(boolean mayLag) throws IOException {
-        administration("").backup(BackupRequest.newBuilder().setMayLag(mayLag).build(), operator);
+        ended = administration("")
+                .backup(BackupRequest.newBuilder().setMayLag(mayLag).build(), operator, sent::add);
     }
 
-    private AdministrationService administration(String more) throws IOException {
+    /** The status with which the gRPC adapter ends the failed call. */
+    private static Throwable failure(CompletableFuture<?> call) {
+        assertThat(call).isCompletedExceptionally();
+        return call.handle((result, failure) -> GrpcErrors.status(failure)).join();
+    }
+
+    private LocalApi administration(String more) throws IOException {
         Path file = Files.writeString(directory.resolve("n1.conf"), """
                 peerlink {
                   cluster-id = acme
@@ -207,15 +219,7 @@ final class AdministrationServiceTest {
                 new RouterClient(Optional.empty()),
                 OperatorList.of(config),
                 audit);
-        return new AdministrationService(new AdminHandler(
-                context(config),
-                cluster,
-                new OperatorGate(
-                        config,
-                        OperatorList.of(config),
-                        audit,
-                        new Random(1),
-                        new EdgeMeters(new SimpleMeterRegistry()))));
+        return new LocalApi(context(config), cluster);
     }
 
     private EdgeContext context(ServerConfig config) {

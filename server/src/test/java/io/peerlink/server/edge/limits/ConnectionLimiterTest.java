@@ -2,6 +2,7 @@ package io.peerlink.server.edge.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.server.config.AddressRange;
 import io.peerlink.server.config.ServerConfig.Connections;
 import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.session.EdgeFixture.HandClock;
@@ -9,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Four connections of an address, two of them strangers'. */
@@ -16,7 +18,7 @@ final class ConnectionLimiterTest {
     private final HandClock clock = new HandClock();
     private final ConnectionLimiter counts = new ConnectionLimiter(limits(4, 2, 0), clock);
 
-    private static Connections limits(int perAddress, int strangers, int newPerSecond) {
+    private static Connections limits(int perAddress, int strangers, int newPerSecond, String... proxies) {
         Duration second = Duration.ofSeconds(1);
         return new Connections(
                 perAddress,
@@ -31,11 +33,26 @@ final class ConnectionLimiterTest {
                 1_024,
                 second,
                 second,
-                second);
+                second,
+                Stream.of(proxies)
+                        .map(text -> AddressRange.parse(text).orElseThrow())
+                        .toList());
     }
 
     private static boolean admits(ConnectionLimiter by, InetSocketAddress remote) {
         return by.admit(remote, () -> {}).isEmpty();
+    }
+
+    @Test
+    void aTrustedProxyIsSubjectOnlyToTheRouterWideLimits() {
+        ConnectionLimiter limiter = new ConnectionLimiter(limits(2, 1, 1, "10.0.0.0/30"), clock);
+        assertThat(admits(limiter, from("10.0.0.4", 1))).isTrue();
+        assertThat(admits(limiter, from("10.0.0.4", 2))).as("outside the range").isFalse();
+
+        for (int port = 1; port <= 4; port++) {
+            assertThat(admits(limiter, from("10.0.0.3", port))).isTrue();
+        }
+        assertThat(limiter.admit(from("10.0.0.3", 5), () -> {})).contains(ConnectionCloseReason.UNATTACHED);
     }
 
     @Test

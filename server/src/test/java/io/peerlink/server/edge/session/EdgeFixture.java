@@ -16,11 +16,14 @@ import io.peerlink.server.edge.limits.AttachRateLimiter;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.limits.PeerQuotas;
+import io.peerlink.server.edge.limits.TrustedProxies;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.metrics.EdgeMeters;
 import io.peerlink.server.raft.CommandLog;
+import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
@@ -88,7 +91,9 @@ public abstract class EdgeFixture {
             new ClientLimits(
                     new PeerQuotas(config.limits(), clock),
                     new ConnectionLimiter(config.connections()),
-                    new AttachRateLimiter(config.limits(), registered, clock)),
+                    new AttachRateLimiter(config.limits(), registered, clock),
+                    new InboundBufferLimiter(0),
+                    new TrustedProxies(List.of())),
             new FreeSpace(Path.of("."), 0),
             new EdgeMeters(meters),
             Runnable::run,

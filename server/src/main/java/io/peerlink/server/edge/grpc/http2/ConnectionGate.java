@@ -20,7 +20,9 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import io.peerlink.server.config.ServerConfig.Connections;
 import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.EdgeObserver;
+import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
+import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.limits.KeyedRateLimiter;
 import java.net.SocketAddress;
 import java.util.Optional;
@@ -43,9 +45,9 @@ public final class ConnectionGate implements AutoCloseable {
     private final EventLoopGroup boss;
     private final EventLoopGroup worker;
 
-    public ConnectionGate(ConnectionLimiter limiter, Connections limits, EdgeObserver observer) {
+    public ConnectionGate(ClientLimits clients, Connections limits, EdgeObserver observer) {
         boss = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("edge-accept", true), loops());
-        worker = new Worker(limiter, limits, observer);
+        worker = new Worker(clients, limits, observer);
     }
 
     public EventLoopGroup boss() {
@@ -78,15 +80,15 @@ public final class ConnectionGate implements AutoCloseable {
         private final InboundBufferLimiter inboundBuffers;
         private final EdgeObserver observer;
 
-        private Worker(ConnectionLimiter limiter, Connections limits, EdgeObserver observer) {
+        private Worker(ClientLimits clients, Connections limits, EdgeObserver observer) {
             // Netty's own number of threads. Half of it is quicker for many senders, but less fair beside one that
             // floods.
             super(0, new DefaultThreadFactory("edge", true), loops());
-            this.limiter = limiter;
+            this.limiter = clients.connections();
             this.controlFramesPerSecond = limits.controlFramesPerSecond();
             this.callsMax = Math.max(CALLS_MAX, 2 * limits.calls());
             this.handshakeNanos = limits.handshakeTimeout().toNanos();
-            this.inboundBuffers = new InboundBufferLimiter(limits.halfRequestBytes());
+            this.inboundBuffers = clients.buffers();
             this.observer = observer;
         }
 

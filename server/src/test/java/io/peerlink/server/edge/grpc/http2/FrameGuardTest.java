@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.limits.KeyedRateLimiter;
 import io.peerlink.server.edge.session.EdgeFixture.HandClock;
 import java.time.Duration;

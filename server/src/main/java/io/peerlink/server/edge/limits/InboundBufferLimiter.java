@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.grpc.http2;
+package io.peerlink.server.edge.limits;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Unattached connections send nothing large and may use one eighth of the budget. Over that share, the one with the
  * oldest request is closed, because a legitimate request completes quickly. Thread-safe.
  */
-final class InboundBufferLimiter {
+public final class InboundBufferLimiter {
     private static final int UNATTACHED_DIVISOR = 8;
 
     private final long bytesMax;
@@ -34,7 +34,7 @@ final class InboundBufferLimiter {
     /**
      * @param bytesMax 0: no limit
      */
-    InboundBufferLimiter(long bytesMax) {
+    public InboundBufferLimiter(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
@@ -44,14 +44,14 @@ final class InboundBufferLimiter {
      * @param peer whose session is attached on it; once there, there for good
      * @param disconnect closes it, and hears what it held, with its peer's others that are cut off after it; any thread
      */
-    Connection open(Supplier<Optional<String>> peer, LongConsumer disconnect) {
+    public Connection open(Supplier<Optional<String>> peer, LongConsumer disconnect) {
         Connection connection = new Connection(peer, disconnect);
         connections.add(connection);
         return connection;
     }
 
     /** Bytes that are held now. */
-    long held() {
+    public long held() {
         return held.get();
     }
 
@@ -106,7 +106,7 @@ final class InboundBufferLimiter {
     }
 
     /** One connection's part. Guarded by itself. */
-    final class Connection {
+    public final class Connection {
         private final Supplier<Optional<String>> attached;
         private final LongConsumer disconnect;
         /** Null: a stranger's. */
@@ -126,7 +126,7 @@ final class InboundBufferLimiter {
          *
          * @param since when the oldest of it began, as {@link System#nanoTime}
          */
-        void holds(long now, long since) {
+        public void holds(long now, long since) {
             // A stranger may have become a peer, and is judged by since when.
             if (now == bytes && (now == 0 || peer != null)) {
                 return;
@@ -166,7 +166,7 @@ final class InboundBufferLimiter {
         }
 
         /** It is gone. */
-        void close() {
+        public void close() {
             connections.remove(this);
             forget();
         }

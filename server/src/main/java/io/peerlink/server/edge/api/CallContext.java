@@ -1,0 +1,35 @@
+package io.peerlink.server.edge.api;
+
+import com.google.protobuf.ByteString;
+import java.net.SocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The credentials and the connection of one unary call. Absent credentials are empty.
+ *
+ * @param sessionToken the token of an attached session
+ * @param bearerToken the token from the {@code Authorization} header
+ * @param operatorProof a serialized {@code OperatorProof}, not yet verified
+ * @param remote the client's address and port; null if there is no socket
+ * @param channelBinding the SHA-256 hash of the router's certificate on the client's connection; empty without TLS
+ * @param onAuthenticated gets the peer's name, on any thread, once its credential is verified and before the result
+ *     completes, even if the call then fails
+ * @param closed the adapter completes it when the client has read the response or has gone. Until then the call holds
+ *     its query permit and, on a follower, its stream to the leader.
+ */
+public record CallContext(
+        String sessionToken,
+        String bearerToken,
+        ByteString operatorProof,
+        @Nullable SocketAddress remote,
+        ByteString channelBinding,
+        Consumer<String> onAuthenticated,
+        CompletableFuture<Void> closed) {
+    /** Omits the credentials. */
+    @Override
+    public String toString() {
+        return "call from " + remote;
+    }
+}

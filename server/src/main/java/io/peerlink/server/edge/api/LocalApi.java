@@ -1,0 +1,189 @@
+package io.peerlink.server.edge.api;
+
+import com.google.protobuf.Message;
+import io.peerlink.protocol.v1.BackupRequest;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.admin.AdminHandler;
+import io.peerlink.server.edge.admin.BackupStream;
+import io.peerlink.server.edge.admin.ClusterAccess;
+import io.peerlink.server.edge.admin.ClusterHandler;
+import io.peerlink.server.edge.admin.OperatorCall;
+import io.peerlink.server.edge.admin.OperatorGate;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.PeerQueries;
+import io.peerlink.server.edge.query.QueryHandler;
+import io.peerlink.server.edge.session.AccountHandler;
+import io.peerlink.server.edge.session.Authenticator;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.PeerStream;
+import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionTransport;
+import io.peerlink.server.edge.session.SubmitHandler;
+import io.peerlink.server.edge.session.TokenHandler;
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.StateView;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Executes calls and sessions on this router, by binding each {@link Operation} to its handler. */
+public final class LocalApi implements ClientApi, BackupApi {
+    private final EdgeContext context;
+    private final FrameMapper mapper;
+    private final Authenticator authenticator;
+    private final QueryHandler queries;
+    private final Map<String, Handler<Message, ? extends Message>> handlers = new HashMap<>();
+    private final @Nullable AdminHandler admin;
+
+    private interface Handler<Q, R> {
+        CompletableFuture<R> handle(Q request, CallContext call);
+    }
+
+    private interface PeerHandler<Q, R> {
+        CompletableFuture<R> handle(Principal caller, Q request, CallContext call);
+    }
+
+    private interface Query<Q, R> {
+        R read(Principal caller, StateView view, Q request);
+    }
+
+    /** Serves peers and operators. Resolves host names, so it must not run on an event loop. */
+    public LocalApi(EdgeContext context, ClusterAccess cluster) {
+        this(context, cluster.reads(), cluster);
+    }
+
+    /** Serves only peers, for the simulation, which has no cluster to administer. */
+    public static LocalApi forPeers(EdgeContext context, LinearizableReads reads) {
+        return new LocalApi(context, reads, null);
+    }
+
+    private LocalApi(EdgeContext context, LinearizableReads reads, @Nullable ClusterAccess cluster) {
+        this.context = context;
+        this.mapper = new FrameMapper(context.config(), context.freeSpace()::isLow);
+        this.authenticator = new Authenticator(context);
+        this.queries = new QueryHandler(reads, context.queries());
+        bindPeerOperations();
+        if (cluster == null) {
+            this.admin = null;
+        } else {
+            OperatorGate gate = new OperatorGate(
+                    context.config(), cluster.operators(), cluster.audit(), context.random(), context.observer());
+            this.admin = new AdminHandler(context, cluster, gate);
+            bindClusterOperations(new ClusterHandler(context, cluster, gate), admin);
+        }
+    }
+
+    private void bindPeerOperations() {
+        SubmitHandler submissions = new SubmitHandler(context, mapper);
+        AccountHandler accounts = new AccountHandler(context);
+        TokenHandler tokens = new TokenHandler(context, mapper);
+
+        peer(Operations.SUBMIT, (caller, request, call) -> submissions.submit(caller, request));
+
+        query(Operations.GET_STATUS, PeerQueries::getStatus);
+        query(Operations.LIST_PENDING, PeerQueries::listPending);
+        query(Operations.GET_HISTORY, PeerQueries::getHistory);
+        query(Operations.LIST_GROUPS, PeerQueries::listGroups);
+        query(Operations.LIST_MEMBERS, PeerQueries::listMembers);
+        query(Operations.LIST_INVITATIONS, PeerQueries::listInvitations);
+        query(Operations.LIST_BLOCKED, PeerQueries::listBlocked);
+        query(Operations.GET_PEER_KEYS, PeerQueries::getPeerKeys);
+
+        peer(
+                Operations.ROTATE_KEY,
+                (caller, request, call) -> accounts.rotateKey(caller, call.sessionToken(), request));
+        bind(Operations.REGISTER, (request, call) -> tokens.register(request, call.remote()));
+        peer(Operations.CREATE_TOKEN, (caller, request, call) -> tokens.create(caller, request));
+        query(Operations.LIST_TOKENS, (caller, view, request) -> PeerQueries.listTokens(caller, view));
+        peer(Operations.REVOKE_TOKEN, (caller, request, call) -> tokens.revoke(caller, request));
+    }
+
+    private void bindClusterOperations(ClusterHandler cluster, AdminHandler admin) {
+        bind(Operations.GET_LEADER, (request, call) -> cluster.getLeader());
+        operator(Operations.GET_ROUTER, cluster::getRouter);
+        bind(Operations.INTRODUCE, (request, call) -> cluster.introduce(request));
+        bind(Operations.GET_STATE_HASH, (request, call) -> cluster.getStateHash(request));
+
+        bind(Operations.GET_CHALLENGE, (request, call) -> CompletableFuture.completedFuture(admin.challenge()));
+        operator(Operations.CHANGE_MEMBERS, admin::changeMembers);
+        operator(Operations.TRANSFER_LEADERSHIP, admin::transferLeadership);
+        operator(Operations.CREATE_CHECKPOINT, admin::createCheckpoint);
+        operator(Operations.CREATE_INVITE, admin::createInvite);
+        operator(Operations.LIST_INVITES, admin::listInvites);
+        operator(Operations.REVOKE_INVITE, admin::revokeInvite);
+        operator(Operations.LOCK_PEER, admin::lockPeer);
+    }
+
+    /** Binds an operation that needs no credential. */
+    private <Q extends Message, R extends Message> void bind(Operation<Q, R> operation, Handler<Q, R> handler) {
+        Handler<Message, R> untyped = (request, call) -> handler.handle(operation.asRequest(request), call);
+        handlers.put(operation.method(), untyped);
+    }
+
+    /** Binds an operation for authenticated peers. */
+    private <Q extends Message, R extends Message> void peer(Operation<Q, R> operation, PeerHandler<Q, R> handler) {
+        bind(
+                operation,
+                (request, call) -> authenticator
+                        .authenticate(
+                                new Authenticator.Credentials(call.sessionToken(), call.bearerToken(), call.remote()))
+                        .thenCompose(caller -> {
+                            call.onAuthenticated().accept(caller.peer());
+                            return handler.handle(caller, request, call);
+                        }));
+    }
+
+    /** Binds a linearizable read for authenticated peers. */
+    private <Q extends Message, R extends Message> void query(Operation<Q, R> operation, Query<Q, R> query) {
+        peer(
+                operation,
+                (caller, request, call) ->
+                        queries.run(caller.peer(), view -> query.read(caller, view, request), call.closed()::thenRun));
+    }
+
+    /** Binds an operation whose handler passes the {@link OperatorGate}. */
+    private <Q extends Message, R extends Message> void operator(
+            Operation<Q, R> operation, Function<OperatorCall<Q>, CompletableFuture<R>> handler) {
+        bind(operation, (request, call) -> handler.apply(operatorCall(operation.method(), request, call)));
+    }
+
+    private static <Q extends Message> OperatorCall<Q> operatorCall(String method, Q request, CallContext call) {
+        return new OperatorCall<>(
+                method, request, call.operatorProof(), call.channelBinding(), String.valueOf(call.remote()));
+    }
+
+    @Override
+    public <Q extends Message, R extends Message> CompletableFuture<R> call(
+            Operation<Q, R> operation, Q request, CallContext caller) {
+        Handler<Message, ? extends Message> handler = handlers.get(operation.method());
+        if (handler == null) {
+            return unbound(operation.method());
+        }
+        try {
+            return handler.handle(request, caller).thenApply(operation::asResponse);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public SessionListener openSession(SessionTransport transport) {
+        return new PeerStream(context, mapper, transport);
+    }
+
+    @Override
+    public CompletableFuture<Void> backup(BackupRequest request, CallContext caller, BackupStream.Sink sink) {
+        return admin == null
+                ? unbound(BackupApi.METHOD)
+                : admin.backup(operatorCall(BackupApi.METHOD, request, caller), sink);
+    }
+
+    private static <R> CompletableFuture<R> unbound(String method) {
+        return CompletableFuture.failedFuture(
+                new RouterException(ErrorCode.INTERNAL, "this router has no handler for " + method, ""));
+    }
+}

@@ -1,0 +1,43 @@
+package io.peerlink.server.edge.api;
+
+import com.google.protobuf.Message;
+import java.util.Set;
+
+/**
+ * One unary RPC of the public protocol.
+ *
+ * @param method the full gRPC method name, such as {@code peerlink.v1.Router/Submit}
+ * @param request the default instance of the request type
+ * @param response the default instance of the response type
+ */
+public record Operation<Q extends Message, R extends Message>(String method, Q request, R response, Set<Trait> traits) {
+    /** What the relay must know about an operation. */
+    public enum Trait {
+        /** Only the leader executes it. */
+        LEADER_ONLY,
+        /** It changes nothing, so an interrupted call has no unknown outcome. */
+        READ_ONLY,
+        /** The caller must be an operator. */
+        OPERATOR
+    }
+
+    public Operation {
+        traits = Set.copyOf(traits);
+    }
+
+    public boolean is(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    /** Returns the message as this operation's request type. */
+    @SuppressWarnings("unchecked") // Checked by Class.cast.
+    public Q asRequest(Object message) {
+        return (Q) request.getClass().cast(message);
+    }
+
+    /** Returns the message as this operation's response type. */
+    @SuppressWarnings("unchecked") // Checked by Class.cast.
+    public R asResponse(Object message) {
+        return (R) response.getClass().cast(message);
+    }
+}

@@ -1,0 +1,231 @@
+package io.peerlink.server.edge.api;
+
+import static io.peerlink.server.edge.api.Operation.Trait.LEADER_ONLY;
+import static io.peerlink.server.edge.api.Operation.Trait.OPERATOR;
+import static io.peerlink.server.edge.api.Operation.Trait.READ_ONLY;
+
+import com.google.protobuf.Message;
+import io.peerlink.protocol.v1.ChangeMembersRequest;
+import io.peerlink.protocol.v1.ChangeMembersResponse;
+import io.peerlink.protocol.v1.CreateCheckpointRequest;
+import io.peerlink.protocol.v1.CreateCheckpointResponse;
+import io.peerlink.protocol.v1.CreateInviteRequest;
+import io.peerlink.protocol.v1.CreateInviteResponse;
+import io.peerlink.protocol.v1.CreateTokenRequest;
+import io.peerlink.protocol.v1.CreateTokenResponse;
+import io.peerlink.protocol.v1.GetChallengeRequest;
+import io.peerlink.protocol.v1.GetChallengeResponse;
+import io.peerlink.protocol.v1.GetHistoryRequest;
+import io.peerlink.protocol.v1.GetHistoryResponse;
+import io.peerlink.protocol.v1.GetLeaderRequest;
+import io.peerlink.protocol.v1.GetLeaderResponse;
+import io.peerlink.protocol.v1.GetPeerKeysRequest;
+import io.peerlink.protocol.v1.GetPeerKeysResponse;
+import io.peerlink.protocol.v1.GetRouterRequest;
+import io.peerlink.protocol.v1.GetRouterResponse;
+import io.peerlink.protocol.v1.GetStateHashRequest;
+import io.peerlink.protocol.v1.GetStateHashResponse;
+import io.peerlink.protocol.v1.GetStatusRequest;
+import io.peerlink.protocol.v1.GetStatusResponse;
+import io.peerlink.protocol.v1.IntroduceRequest;
+import io.peerlink.protocol.v1.IntroduceResponse;
+import io.peerlink.protocol.v1.ListBlockedRequest;
+import io.peerlink.protocol.v1.ListBlockedResponse;
+import io.peerlink.protocol.v1.ListGroupsRequest;
+import io.peerlink.protocol.v1.ListGroupsResponse;
+import io.peerlink.protocol.v1.ListInvitationsRequest;
+import io.peerlink.protocol.v1.ListInvitationsResponse;
+import io.peerlink.protocol.v1.ListInvitesRequest;
+import io.peerlink.protocol.v1.ListInvitesResponse;
+import io.peerlink.protocol.v1.ListMembersRequest;
+import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListPendingRequest;
+import io.peerlink.protocol.v1.ListPendingResponse;
+import io.peerlink.protocol.v1.ListTokensRequest;
+import io.peerlink.protocol.v1.ListTokensResponse;
+import io.peerlink.protocol.v1.LockPeerRequest;
+import io.peerlink.protocol.v1.LockPeerResponse;
+import io.peerlink.protocol.v1.RegisterRequest;
+import io.peerlink.protocol.v1.RevokeInviteRequest;
+import io.peerlink.protocol.v1.RevokeInviteResponse;
+import io.peerlink.protocol.v1.RevokeTokenRequest;
+import io.peerlink.protocol.v1.RevokeTokenResponse;
+import io.peerlink.protocol.v1.RotateKeyRequest;
+import io.peerlink.protocol.v1.RotateKeyResponse;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.protocol.v1.TransferLeadershipRequest;
+import io.peerlink.protocol.v1.TransferLeadershipResponse;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Every unary RPC of the public protocol. To add one, declare it here and bind it in {@link LocalApi}. */
+public final class Operations {
+    private static final Map<String, Operation<?, ?>> BY_METHOD = new LinkedHashMap<>();
+
+    public static final Operation<SubmitRequest, SubmitResponse> SUBMIT = define(
+            "Router/Submit", SubmitRequest.getDefaultInstance(), SubmitResponse.getDefaultInstance(), LEADER_ONLY);
+    public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS = define(
+            "Queries/GetStatus",
+            GetStatusRequest.getDefaultInstance(),
+            GetStatusResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<ListPendingRequest, ListPendingResponse> LIST_PENDING = define(
+            "Queries/ListPending",
+            ListPendingRequest.getDefaultInstance(),
+            ListPendingResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<GetHistoryRequest, GetHistoryResponse> GET_HISTORY = define(
+            "Queries/GetHistory",
+            GetHistoryRequest.getDefaultInstance(),
+            GetHistoryResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<ListGroupsRequest, ListGroupsResponse> LIST_GROUPS = define(
+            "Queries/ListGroups",
+            ListGroupsRequest.getDefaultInstance(),
+            ListGroupsResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<ListMembersRequest, ListMembersResponse> LIST_MEMBERS = define(
+            "Queries/ListMembers",
+            ListMembersRequest.getDefaultInstance(),
+            ListMembersResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<ListInvitationsRequest, ListInvitationsResponse> LIST_INVITATIONS = define(
+            "Queries/ListInvitations",
+            ListInvitationsRequest.getDefaultInstance(),
+            ListInvitationsResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<ListBlockedRequest, ListBlockedResponse> LIST_BLOCKED = define(
+            "Queries/ListBlocked",
+            ListBlockedRequest.getDefaultInstance(),
+            ListBlockedResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<GetPeerKeysRequest, GetPeerKeysResponse> GET_PEER_KEYS = define(
+            "Queries/GetPeerKeys",
+            GetPeerKeysRequest.getDefaultInstance(),
+            GetPeerKeysResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY = define(
+            "Accounts/RotateKey",
+            RotateKeyRequest.getDefaultInstance(),
+            RotateKeyResponse.getDefaultInstance(),
+            LEADER_ONLY);
+    public static final Operation<RegisterRequest, CreateTokenResponse> REGISTER = define(
+            "Accounts/Register",
+            RegisterRequest.getDefaultInstance(),
+            CreateTokenResponse.getDefaultInstance(),
+            LEADER_ONLY);
+    public static final Operation<CreateTokenRequest, CreateTokenResponse> CREATE_TOKEN = define(
+            "Accounts/CreateToken",
+            CreateTokenRequest.getDefaultInstance(),
+            CreateTokenResponse.getDefaultInstance(),
+            LEADER_ONLY);
+    public static final Operation<ListTokensRequest, ListTokensResponse> LIST_TOKENS = define(
+            "Accounts/ListTokens",
+            ListTokensRequest.getDefaultInstance(),
+            ListTokensResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<RevokeTokenRequest, RevokeTokenResponse> REVOKE_TOKEN = define(
+            "Accounts/RevokeToken",
+            RevokeTokenRequest.getDefaultInstance(),
+            RevokeTokenResponse.getDefaultInstance(),
+            LEADER_ONLY);
+    public static final Operation<GetLeaderRequest, GetLeaderResponse> GET_LEADER = define(
+            "Cluster/GetLeader",
+            GetLeaderRequest.getDefaultInstance(),
+            GetLeaderResponse.getDefaultInstance(),
+            READ_ONLY);
+    public static final Operation<GetRouterRequest, GetRouterResponse> GET_ROUTER = define(
+            "Cluster/GetRouter",
+            GetRouterRequest.getDefaultInstance(),
+            GetRouterResponse.getDefaultInstance(),
+            READ_ONLY,
+            OPERATOR);
+    public static final Operation<IntroduceRequest, IntroduceResponse> INTRODUCE = define(
+            "Cluster/Introduce",
+            IntroduceRequest.getDefaultInstance(),
+            IntroduceResponse.getDefaultInstance(),
+            READ_ONLY);
+    public static final Operation<GetStateHashRequest, GetStateHashResponse> GET_STATE_HASH = define(
+            "Cluster/GetStateHash",
+            GetStateHashRequest.getDefaultInstance(),
+            GetStateHashResponse.getDefaultInstance(),
+            READ_ONLY);
+    public static final Operation<GetChallengeRequest, GetChallengeResponse> GET_CHALLENGE = define(
+            "Administration/GetChallenge",
+            GetChallengeRequest.getDefaultInstance(),
+            GetChallengeResponse.getDefaultInstance(),
+            READ_ONLY);
+    public static final Operation<ChangeMembersRequest, ChangeMembersResponse> CHANGE_MEMBERS = define(
+            "Administration/ChangeMembers",
+            ChangeMembersRequest.getDefaultInstance(),
+            ChangeMembersResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
+    public static final Operation<TransferLeadershipRequest, TransferLeadershipResponse> TRANSFER_LEADERSHIP = define(
+            "Administration/TransferLeadership",
+            TransferLeadershipRequest.getDefaultInstance(),
+            TransferLeadershipResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
+    public static final Operation<CreateCheckpointRequest, CreateCheckpointResponse> CREATE_CHECKPOINT = define(
+            "Administration/CreateCheckpoint",
+            CreateCheckpointRequest.getDefaultInstance(),
+            CreateCheckpointResponse.getDefaultInstance(),
+            OPERATOR);
+    public static final Operation<CreateInviteRequest, CreateInviteResponse> CREATE_INVITE = define(
+            "Administration/CreateInvite",
+            CreateInviteRequest.getDefaultInstance(),
+            CreateInviteResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
+    public static final Operation<ListInvitesRequest, ListInvitesResponse> LIST_INVITES = define(
+            "Administration/ListInvites",
+            ListInvitesRequest.getDefaultInstance(),
+            ListInvitesResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY,
+            OPERATOR);
+    public static final Operation<RevokeInviteRequest, RevokeInviteResponse> REVOKE_INVITE = define(
+            "Administration/RevokeInvite",
+            RevokeInviteRequest.getDefaultInstance(),
+            RevokeInviteResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
+    public static final Operation<LockPeerRequest, LockPeerResponse> LOCK_PEER = define(
+            "Administration/LockPeer",
+            LockPeerRequest.getDefaultInstance(),
+            LockPeerResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
+
+    private Operations() {}
+
+    public static List<Operation<?, ?>> all() {
+        return List.copyOf(BY_METHOD.values());
+    }
+
+    /** Finds an operation by its full gRPC method name. */
+    public static Optional<Operation<?, ?>> named(String method) {
+        return Optional.ofNullable(BY_METHOD.get(method));
+    }
+
+    private static <Q extends Message, R extends Message> Operation<Q, R> define(
+            String name, Q request, R response, Operation.Trait... traits) {
+        Operation<Q, R> operation = new Operation<>("peerlink.v1." + name, request, response, Set.of(traits));
+        BY_METHOD.put(operation.method(), operation);
+        return operation;
+    }
+}

@@ -1,0 +1,21 @@
+package io.peerlink.server.edge.session;
+
+import io.peerlink.protocol.v1.ClientFrame;
+
+/**
+ * Receives the events of one {@link SessionTransport}. The adapter calls these methods one at a time on the
+ * transport's executor. None of them blocks.
+ */
+public interface SessionListener {
+    /** Handles the frame that {@link SessionTransport#requestNext} asked for. */
+    void onFrame(ClientFrame frame);
+
+    /** The transport accepts frames again. */
+    void onWritable();
+
+    /** The client will send no more frames. This acts like a Detach that keeps the incarnation. */
+    void onHalfClose();
+
+    /** The stream has ended for any reason. Idempotent. */
+    void onClosed();
+}
