@@ -40,5 +40,8 @@
         <targetPath>io/peerlink/server/config</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId></plugin>
+    </plugins>
   </build>
 </project>

@@ -17,6 +17,8 @@ import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.grpc.EdgeServer;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.relay.RelayApi;
+import io.peerlink.server.edge.relay.RelayEndpoint;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionRegistry;
@@ -160,8 +162,10 @@ public final class PeerLinkServer implements AutoCloseable {
                 random);
         OperatorList operators = OperatorList.of(config);
         LocalApi local = new LocalApi(context, access(config, meters, operators));
-        ClientApi api = local;
-        EdgeServer edge = part("edge", new EdgeServer(context, api, local, tls));
+        raft.tunnelService().accept(part("relay endpoint", new RelayEndpoint(context, local))::accept);
+        RelayApi relay = new RelayApi(context, local, raft, raft.dialer(), meters.relay());
+        ClientApi api = relay;
+        EdgeServer edge = part("edge", new EdgeServer(context, api, relay, tls));
         Readiness readiness = new Readiness(
                 config.routerId(), raft::status, () -> servingTerm(clock).isPresent(), freeSpace);
         meters.watch(new RouterMeters.Sources(batcher, dispatcher, sessions, readiness, clock, tls, operators));
@@ -178,6 +182,8 @@ public final class PeerLinkServer implements AutoCloseable {
         batcher.start();
         edge.start();
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
+        // Closes before the adapters, so that relayed sessions get GoingAway.
+        each(timer, RelayApi.CHECK_MS, part("relay", relay)::checkLeader);
         each(timer, CLOCK_MS, clock::look);
         each(timer, CHECK_MS, freeSpace::look);
         each(timer, CHECK_MS, () -> edge.setReady(readiness.look().ready()));

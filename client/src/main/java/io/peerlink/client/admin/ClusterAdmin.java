@@ -16,6 +16,7 @@ import io.peerlink.protocol.v1.AdministrationGrpc.AdministrationBlockingStub;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
+import io.peerlink.protocol.v1.CreateCheckpointResponse;
 import io.peerlink.protocol.v1.CreateInviteRequest;
 import io.peerlink.protocol.v1.ListInvitesRequest;
 import io.peerlink.protocol.v1.ListInvitesResponse;
@@ -223,12 +224,17 @@ public final class ClusterAdmin {
     /**
      * Takes a checkpoint of one router's state now.
      *
-     * @param hostPort the router's client address
+     * @param hostPort the router's client address, or {@code host:port/ID} as in {@link ClusterClient}
      * @return the log index that the checkpoint covers
      */
     public long checkpoint(String hostPort) {
-        return call(hostPort, timeout, router -> router.createCheckpoint(CreateCheckpointRequest.getDefaultInstance()))
-                .getIndex();
+        Route route = Route.parse(hostPort);
+        CreateCheckpointRequest request = CreateCheckpointRequest.newBuilder()
+                .setTargetRouterId(route.routerId())
+                .build();
+        CreateCheckpointResponse response = call(route.address(), timeout, router -> router.createCheckpoint(request));
+        route.requireResponder(response.getRouterId());
+        return response.getIndex();
     }
 
     /**
@@ -246,11 +252,18 @@ public final class ClusterAdmin {
      * Downloads a backup like {@link #backup}, but from a specific router, which need not be the leader. The backup may
      * lack acknowledged changes; {@link BackupInfo#index} is the last log index that it contains.
      *
-     * @param hostPort the router's client address
+     * @param hostPort the router's client address, or {@code host:port/ID} as in {@link ClusterClient}
      * @param directory a local directory that is empty or does not exist yet
      */
     public BackupInfo backupOf(String hostPort, Path directory) {
-        return backup(hostPort, BackupRequest.newBuilder().setMayLag(true).build(), directory);
+        Route route = Route.parse(hostPort);
+        return backup(
+                route.address(),
+                BackupRequest.newBuilder()
+                        .setMayLag(true)
+                        .setTargetRouterId(route.routerId())
+                        .build(),
+                directory);
     }
 
     private BackupInfo backup(String hostPort, BackupRequest request, Path directory) {
@@ -271,9 +284,24 @@ public final class ClusterAdmin {
      * @throws PeerLinkException UNAVAILABLE if no leader is found in time
      */
     public String leaderAddress() {
+        return awaitLeader().address();
+    }
+
+    /**
+     * Like {@link #leaderAddress}, but returns an address for {@link ClusterClient} that also reaches the leader through
+     * a load balancer or a follower.
+     */
+    public String leaderRoute() {
+        return awaitLeader().route().toString();
+    }
+
+    /** The leader's own address, and the preferred way to reach it. */
+    private record Found(String address, Route route) {}
+
+    private Found awaitLeader() {
         long deadline = System.nanoTime() + timeout.toNanos();
         do {
-            Optional<String> leader = findLeader();
+            Optional<Found> leader = findLeader();
             if (leader.isPresent()) {
                 return leader.get();
             }
@@ -286,17 +314,20 @@ public final class ClusterAdmin {
                 true);
     }
 
-    private Optional<String> findLeader() {
+    private Optional<Found> findLeader() {
         Set<String> answered = new HashSet<>();
-        List<Leadership.Leader> named = new ArrayList<>();
+        List<Found> named = new ArrayList<>();
         for (String server : servers) {
             try {
                 Leadership router = (named.isEmpty() ? routers : alternatives).leadership(server);
                 if (router.ready()) {
-                    return Optional.of(server);
+                    return Optional.of(new Found(server, new Route(server, router.routerId())));
                 }
                 answered.add(router.routerId());
-                router.leader().filter(leader -> !leader.address().isEmpty()).ifPresent(named::add);
+                router.leader()
+                        .filter(leader -> !leader.address().isEmpty())
+                        .ifPresent(
+                                leader -> named.add(new Found(leader.address(), new Route(server, leader.routerId()))));
             } catch (PeerLinkException e) {
                 // Another server may answer.
                 if (e.code().isDistrust() && named.isEmpty()) {
@@ -305,10 +336,23 @@ public final class ClusterAdmin {
             }
         }
         // A leader that answered at a given address is not ready yet. The next round asks it again.
-        return named.stream()
-                .filter(leader -> !answered.contains(leader.routerId()))
-                .map(Leadership.Leader::address)
-                .findFirst();
+        List<Found> elsewhere = named.stream()
+                .filter(leader -> !answered.contains(leader.route().routerId()))
+                .toList();
+        return elsewhere.stream()
+                .filter(leader -> leads(leader.route()))
+                .findFirst()
+                .or(() -> elsewhere.stream()
+                        .findFirst()
+                        .map(leader -> new Found(leader.address(), new Route(leader.address(), ""))));
+    }
+
+    private boolean leads(Route route) {
+        try {
+            return alternatives.leadership(route.toString()).ready();
+        } catch (PeerLinkException e) {
+            return false;
+        }
     }
 
     /** Runs a task with the leader's address, again with another one as long as those asked say that they do not lead. */
@@ -316,7 +360,7 @@ public final class ClusterAdmin {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
-                return task.apply(leaderAddress());
+                return task.apply(awaitLeader().route().address());
             } catch (PeerLinkException e) {
                 if (e.code() != ErrorCode.NOT_LEADER || System.nanoTime() >= deadline) {
                     throw e;

@@ -25,6 +25,9 @@ import java.util.function.Function;
 /**
  * Reads the status of individual routers, for monitoring. Every router, leader or not, reports its own state. Each call
  * opens its own connection and blocks. Thread-safe.
+ *
+ * <p>Every method also accepts {@code host:port/ID} as the address. The router at {@code host:port} then relays the call
+ * to the router with that id, so one load balancer's address reaches all routers.
  */
 public final class ClusterClient implements AutoCloseable {
     /** The log format of a router that reports none. */
@@ -74,8 +77,12 @@ public final class ClusterClient implements AutoCloseable {
      *     error
      */
     public Leadership leadership(String hostPort) {
-        GetLeaderResponse answer =
-                ask(hostPort, channel -> stub(channel).getLeader(GetLeaderRequest.getDefaultInstance()));
+        Route route = Route.parse(hostPort);
+        GetLeaderRequest request = GetLeaderRequest.newBuilder()
+                .setTargetRouterId(route.routerId())
+                .build();
+        GetLeaderResponse answer = ask(route.address(), channel -> stub(channel).getLeader(request));
+        route.requireResponder(answer.getRouterId());
         return new Leadership(
                 answer.getRouterId(), answer.getReady(), leader(answer.getLeaderId(), answer.getLeaderAddress()));
     }
@@ -114,13 +121,18 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private GetRouterResponse getRouter(String hostPort, GetRouterRequest request) {
-        return ask(hostPort, channel -> {
+        Route route = Route.parse(hostPort);
+        GetRouterResponse answer = ask(route.address(), channel -> {
             ClusterBlockingStub stub = stub(channel);
             return (operator.isPresent()
                             ? stub.withInterceptors(OperatorProofs.challenged(operator.get(), channel, timeout))
                             : stub)
-                    .getRouter(request);
+                    .getRouter(request.toBuilder()
+                            .setTargetRouterId(route.routerId())
+                            .build());
         });
+        route.requireResponder(answer.getRouterId());
+        return answer;
     }
 
     private <T> T ask(String hostPort, Function<ManagedChannel, T> question) {

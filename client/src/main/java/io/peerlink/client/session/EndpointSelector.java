@@ -49,6 +49,15 @@ final class EndpointSelector {
         return configured.contains(address);
     }
 
+    /** Whether the user gave no other address, as for a load balancer. */
+    boolean isOnlyConfigured(String address) {
+        return configured.size() == 1 && configured.contains(address);
+    }
+
+    boolean allConfigured(Predicate<String> condition) {
+        return configured.stream().allMatch(condition);
+    }
+
     Optional<String> hint() {
         return Optional.ofNullable(hint);
     }

@@ -54,13 +54,14 @@ final class Handshake {
     }
 
     /** {@code lostLeader}: the address of the one that is gone; empty if none is. */
-    ClientFrame hello(String lostLeader) {
+    ClientFrame hello(String lostLeader, boolean relayAtOnce) {
         return ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder()
                         .setProtocolVersion(PROTOCOL_VERSION)
                         .setName(settings.credential().name())
                         .setAgent(settings.agent())
-                        .setLostLeader(lostLeader))
+                        .setLostLeader(lostLeader)
+                        .setRelayAtOnce(relayAtOnce))
                 .build();
     }
 

@@ -33,6 +33,8 @@ final class LeaderSearch implements Connection.Events {
     private static final int CANDIDATES_MAX = 8;
     /** RFC 8305 (Happy Eyeballs) recommends as much. */
     private static final long HEAD_START_NANOS = 250_000_000;
+    /** How long the configured addresses have to work before advertised ones are tried, too. */
+    private static final long CONFIGURED_FIRST_NANOS = 1_000_000_000;
 
     /** Whom the search works for. */
     interface Owner {
@@ -65,6 +67,9 @@ final class LeaderSearch implements Connection.Events {
     /** Who dropped out since the last round: two that point at each other must not send us to and fro at full speed. */
     private final Set<String> refusedThisRound = new HashSet<>();
 
+    /** The configured addresses that have failed at least once in this search. */
+    private final Set<String> failedConfigured = new HashSet<>();
+
     private final UntrustedEndpoints untrusted = new UntrustedEndpoints();
     private final EndpointBackoff endpointBackoff;
     private final EndpointErrors errors;
@@ -74,6 +79,7 @@ final class LeaderSearch implements Connection.Events {
     private String exceptRouter = "";
     private boolean active;
     private boolean headStart;
+    private boolean redirected;
     private boolean heardThisRound;
     private long startedNanos;
     private String clusterId = "";
@@ -108,10 +114,14 @@ final class LeaderSearch implements Connection.Events {
         active = true;
         heardThisRound = false;
         refusedThisRound.clear();
+        failedConfigured.clear();
+        redirected = false;
         untrusted.clear();
         endpointBackoff.clear();
         endpoints.hint(leaderAddress);
-        List<String> first = endpoints.first(lostLeader, platform.chance().getAsDouble());
+        List<String> first = endpoints.first(lostLeader, platform.chance().getAsDouble()).stream()
+                .filter(this::mayTry)
+                .toList();
         if (first.isEmpty()) {
             round();
         } else {
@@ -225,8 +235,20 @@ final class LeaderSearch implements Connection.Events {
                                 candidate -> !endpoints.hint().equals(Optional.of(candidate.connection.address()))));
     }
 
+    /**
+     * Any router can serve the session, so an advertised address is only a fallback. Behind a load balancer or a port
+     * mapping it may be unreachable, or belong to an unrelated server.
+     */
+    private boolean mayTry(String address) {
+        return endpoints.isConfigured(address)
+                || redirected
+                || endpoints.allConfigured(given -> given.equals(except) || failedConfigured.contains(given))
+                || platform.nanoTime().getAsLong() - startedNanos > CONFIGURED_FIRST_NANOS;
+    }
+
     private void openIfAbsent(String address) {
         if (active
+                && mayTry(address)
                 && !candidates.containsKey(address)
                 && !untrusted.contains(address)
                 && endpointBackoff.isOver(address)
@@ -236,7 +258,7 @@ final class LeaderSearch implements Connection.Events {
                     new Connection(address, thread, this, platform),
                     platform.nanoTime().getAsLong());
             candidates.put(address, candidate);
-            candidate.connection.open(handshake.hello(lostLeader));
+            candidate.connection.open(handshake.hello(lostLeader, endpoints.isOnlyConfigured(address)));
         }
     }
 
@@ -245,6 +267,9 @@ final class LeaderSearch implements Connection.Events {
             candidate.connection.close();
             candidates.remove(candidate.connection.address(), candidate);
             refusedThisRound.add(candidate.connection.address());
+            if (endpoints.isConfigured(candidate.connection.address())) {
+                failedConfigured.add(candidate.connection.address());
+            }
             if (attaching == candidate) {
                 attaching = null;
             }
@@ -352,6 +377,7 @@ final class LeaderSearch implements Connection.Events {
             endpointBackoff.add(candidate.connection.address());
         }
         if (failure.code() == ErrorCode.UNKNOWN_INCARNATION && owner.incarnation() != 0) {
+            failedConfigured.remove(candidate.connection.address());
             owner.onIncarnationForgotten();
             openIfAbsent(candidate.connection.address());
         } else if (Handshake.isFinal(failure.code())) {
@@ -363,6 +389,7 @@ final class LeaderSearch implements Connection.Events {
 
     private void followHint(String leaderAddress) {
         endpoints.hint(leaderAddress);
+        redirected |= endpoints.hint().isPresent();
         endpoints.hint().filter(address -> !refusedThisRound.contains(address)).ifPresent(this::openIfAbsent);
         tryOthers();
     }

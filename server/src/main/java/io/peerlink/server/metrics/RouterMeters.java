@@ -10,6 +10,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.admin.RouterLoad;
+import io.peerlink.server.edge.relay.RelayObserver;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.monitoring.Readiness;
 import io.peerlink.server.raft.CommandLog;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
 public final class RouterMeters implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final EdgeMeters edge = new EdgeMeters(registry);
+    private final RelayMeters relay = new RelayMeters(registry);
     private final MeteredLog log;
     private final ProcessMeters process;
     private final BacklogWatch backlog;
@@ -55,6 +57,10 @@ public final class RouterMeters implements AutoCloseable {
         RatisMetrics measures = new RatisMetrics(() ->
                 raft.status().members().stream().map(RouterStatus.Member::id).toList());
         registry.getPrometheusRegistry().register(new RatisCollector(measures));
+    }
+
+    public RelayObserver relay() {
+        return relay;
     }
 
     /** Registers what these tell when they are asked. */

@@ -5,13 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.RouterInfo;
-import io.peerlink.integration.support.Frames;
-import io.peerlink.integration.support.RawSession;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
-import io.peerlink.protocol.v1.Error;
-import io.peerlink.protocol.v1.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,18 +109,6 @@ final class FailoverIT {
                     .findFirst()
                     .orElseThrow()
                     .resolveSibling("raft-meta.tmp");
-        }
-    }
-
-    @Test
-    void aFollowerNamesTheLeader() {
-        try (RawSession session = RawSession.open(CLUSTER.follower().clientAddress())) {
-            session.send(Frames.hello("anybody"));
-            Error error = session.error();
-            assertThat(error.getCode()).isEqualTo(ErrorCode.NOT_LEADER);
-            assertThat(error.getRetryable()).isTrue();
-            assertThat(error.getLeaderAddress()).isEqualTo(CLUSTER.leader().clientAddress());
-            session.awaitEnd();
         }
     }
 }

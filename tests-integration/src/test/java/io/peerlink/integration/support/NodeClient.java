@@ -88,7 +88,7 @@ public final class NodeClient {
                     duke.sendAsync(OutgoingMessage.text(message.from(), "hello Node"));
                 }
             });
-            // By way of a follower, so that the redirect is followed, too.
+            // By way of a follower, which relays the session.
             List<String> words = new ArrayList<>(List.of(
                     "node",
                     // Of TLS to an address without a name.
@@ -108,7 +108,6 @@ public final class NodeClient {
                     .hasSize(ANSWERS);
             assertThat(output.lines().distinct())
                     .containsExactlyInAnyOrder(
-                            "redirected",
                             "attached Node, registered",
                             "sent duke~node",
                             "receipt DELIVERED duke",

@@ -51,7 +51,7 @@ final class ClusterBackupCommand implements Callable<Integer> {
         BackupInfo info = router == null
                 ? admin.backup(directory)
                 : admin.backupOf(
-                        ClusterCheckpointCommand.choose(options, router).get(0).address(), directory);
+                        ClusterCheckpointCommand.choose(options, router).get(0).route(), directory);
         options.printer()
                 .print(new Table(
                         List.of("router", "cluster", "term", "index", "files", "bytes", "digest", "holds"),

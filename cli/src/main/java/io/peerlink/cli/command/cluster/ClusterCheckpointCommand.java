@@ -50,7 +50,7 @@ final class ClusterCheckpointCommand implements Callable<Integer> {
         for (ScanResult result : chosen) {
             String name = result.routerId().isEmpty() ? result.address() : result.routerId();
             try {
-                rows.add(List.of(name, admin.checkpoint(result.address()), "OK"));
+                rows.add(List.of(name, admin.checkpoint(result.route()), "OK"));
             } catch (PeerLinkException e) {
                 Failure failure = Failure.of(e);
                 worst = failure.exitCode();

@@ -11,8 +11,9 @@ import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.Leadership;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -67,10 +68,10 @@ final class ClusterLeaderCommand implements Callable<Integer> {
         }
     }
 
-    /** The id of the router that takes sessions. Advertised addresses are tried only if no given server leads. */
+    /** The id of the router that takes sessions. Advertised addresses are tried only if no given server leads or relays. */
     private static Optional<String> leading(ClusterClient cluster, List<String> servers) {
         Set<String> answered = new HashSet<>();
-        Set<Leadership.Leader> named = new LinkedHashSet<>();
+        Map<Leadership.Leader, String> named = new LinkedHashMap<>();
         for (String server : servers) {
             Leadership router = ask(cluster, server, named.isEmpty()).orElse(null);
             if (router != null) {
@@ -78,12 +79,14 @@ final class ClusterLeaderCommand implements Callable<Integer> {
                     return Optional.of(router.routerId());
                 }
                 answered.add(router.routerId());
-                router.leader().ifPresent(named::add);
+                router.leader().ifPresent(leader -> named.putIfAbsent(leader, server + "/" + leader.routerId()));
             }
         }
-        return named.stream()
+        return named.keySet().stream()
                 .filter(leader -> !answered.contains(leader.routerId()))
-                .flatMap(leader -> ask(cluster, leader.address(), true).stream())
+                .flatMap(leader -> ask(cluster, Objects.requireNonNull(named.get(leader)), false)
+                        .or(() -> ask(cluster, leader.address(), true))
+                        .stream())
                 .filter(Leadership::ready)
                 .map(Leadership::routerId)
                 .findFirst();

@@ -23,7 +23,7 @@ final class ClusterMembersCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        String leader = options.admin().leaderAddress();
+        String leader = options.admin().leaderRoute();
         try (ClusterClient cluster = options.cluster()) {
             RouterInfo info = cluster.router(leader);
             options.printer().print(table(info.routers(), info.routerId()));

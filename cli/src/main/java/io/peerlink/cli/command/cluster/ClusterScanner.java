@@ -6,6 +6,7 @@ import io.peerlink.client.admin.RouterInfo;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,17 +18,19 @@ import org.jspecify.annotations.Nullable;
  * Discovers the routers of a cluster and queries their status.
  *
  * <p>It queries the given addresses in parallel, then the members that those routers report, until no new address
- * appears.
+ * appears. It reaches such a member through the router that reported it, and only then at its advertised address.
  */
 final class ClusterScanner {
     /**
      * The result of querying one router.
      *
+     * @param address the address to show
+     * @param route the address for further calls; unlike a load balancer's, it always leads to this router
      * @param routerId the router's id; empty if unknown
      * @param info its status; empty if the query failed
      * @param failure the error code; empty on success
      */
-    record ScanResult(String address, String routerId, Optional<RouterInfo> info, String failure) {
+    record ScanResult(String address, String route, String routerId, Optional<RouterInfo> info, String failure) {
         /** Whether the router is running but requires an operator key. */
         boolean requiresOperator() {
             return failure.equals(ErrorCode.OPERATOR_NEEDED.name());
@@ -65,34 +68,43 @@ final class ClusterScanner {
         Set<String> routerIds = new HashSet<>();
         List<ScanResult> results = new ArrayList<>();
         Optional<PeerLinkException> refusal = Optional.empty();
-        List<String> next = servers;
+        List<Target> next = servers.stream()
+                .map(address -> new Target(address, Optional.empty()))
+                .toList();
         while (!next.isEmpty()) {
             // At once: one that is switched off keeps its caller waiting.
             List<CompletableFuture<Response>> responses = next.stream()
-                    .filter(seen::add)
-                    .map(address -> CompletableFuture.supplyAsync(() -> fetch(address), THREADS))
+                    .filter(target -> seen.add(target.address()))
+                    .map(target -> CompletableFuture.supplyAsync(() -> fetch(target), THREADS))
                     .toList();
-            List<RouterInfo.RouterAddress> advertised = new ArrayList<>();
+            List<Response> answered = new ArrayList<>();
             for (CompletableFuture<Response> pending : responses) {
                 Response response = pending.join();
                 if (response.failure != null) {
                     PeerLinkException e = response.failure;
                     results.add(new ScanResult(
-                            response.address, "", Optional.empty(), e.code().name()));
+                            response.address,
+                            response.address,
+                            "",
+                            Optional.empty(),
+                            e.code().name()));
                     refusal = e.code() == ErrorCode.OPERATOR_NEEDED ? Optional.of(e) : refusal;
                 } else if (response.info != null) {
+                    String id = response.info.routerId();
                     // One router may be known by several names.
-                    if (routerIds.add(response.info.routerId())) {
+                    if (routerIds.add(id)) {
                         results.add(new ScanResult(
-                                response.address, response.info.routerId(), Optional.of(response.info), ""));
+                                response.address, response.entry + "/" + id, id, Optional.of(response.info), ""));
                     }
-                    advertised.addAll(response.info.routers());
+                    answered.add(response);
                 }
             }
             // A router that answered at a given address may be unreachable at the address that it advertises.
-            next = advertised.stream()
-                    .filter(router -> !routerIds.contains(router.routerId()))
-                    .map(RouterInfo.RouterAddress::clientAddress)
+            next = answered.stream()
+                    .flatMap(response -> Objects.requireNonNull(response.info).routers().stream()
+                            .filter(router -> !routerIds.contains(router.routerId()))
+                            .map(router -> new Target(
+                                    router.clientAddress(), Optional.of(new Relay(response.entry, router.routerId())))))
                     .toList();
         }
         if (refusal.isPresent() && routerIds.isEmpty()) {
@@ -101,16 +113,29 @@ final class ClusterScanner {
         return named(results, routerIds);
     }
 
+    private record Target(String address, Optional<Relay> relay) {}
+
+    private record Relay(String entry, String routerId) {}
+
+    /** @param entry the address that was called */
     private record Response(
             String address,
+            String entry,
             @Nullable RouterInfo info,
             @Nullable PeerLinkException failure) {}
 
-    private Response fetch(String address) {
+    private Response fetch(Target target) {
+        return target.relay()
+                .map(relay -> fetch(target.address(), relay.entry(), relay.entry() + "/" + relay.routerId()))
+                .filter(relayed -> relayed.info != null)
+                .orElseGet(() -> fetch(target.address(), target.address(), target.address()));
+    }
+
+    private Response fetch(String address, String entry, String route) {
         try {
-            return new Response(address, query.apply(address), null);
+            return new Response(address, entry, query.apply(route), null);
         } catch (PeerLinkException e) {
-            return new Response(address, null, e);
+            return new Response(address, entry, null, e);
         }
     }
 
@@ -120,7 +145,7 @@ final class ClusterScanner {
         for (ScanResult result : results) {
             String id = result.routerId().isEmpty() ? idOf(result.address(), results) : result.routerId();
             if (result.info().isPresent() || !met.contains(id)) {
-                named.add(new ScanResult(result.address(), id, result.info(), result.failure()));
+                named.add(new ScanResult(result.address(), result.route(), id, result.info(), result.failure()));
             }
         }
         return named;

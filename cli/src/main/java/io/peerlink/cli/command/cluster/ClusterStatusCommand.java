@@ -115,7 +115,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
             return unknown;
         }
         try {
-            LogFormats formats = cluster.logFormats(result.address());
+            LogFormats formats = cluster.logFormats(result.route());
             return List.of(formats.inForce(), formats.supported());
         } catch (PeerLinkException stoppedMeanwhile) {
             return unknown;

@@ -130,7 +130,7 @@ public final class DoctorCommand implements Callable<Integer> {
             add(OK, "up", router.routerId(), "for " + router.uptime().toSeconds() + " s", "");
             leader.ifPresent(leading -> lag(router, leading));
             disk(router);
-            clock(cluster, result.address(), router.routerId());
+            clock(cluster, result.route(), router.routerId());
         }
         same("cluster", clusters, FAIL, "--servers must name routers of one cluster");
         same("version", versions, WARN, "expected during an upgrade; upgrade the remaining routers");

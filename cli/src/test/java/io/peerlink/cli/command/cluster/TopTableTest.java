@@ -32,7 +32,7 @@ final class TopTableTest {
                 List.of(),
                 Optional.empty(),
                 Optional.of(new RouterInfo.Load(requests, deliveries, 3, Duration.ofMillis(8), 250_000_000)));
-        return new ScanResult("h:1", "n1", Optional.of(info), "");
+        return new ScanResult("h:1", "h:1", "n1", Optional.of(info), "");
     }
 
     private static Object cell(Table table, String column) {
@@ -64,7 +64,7 @@ final class TopTableTest {
 
     @Test
     void aDeadRouterIsARowOfItsOwn() {
-        Table shown = table.next(List.of(new ScanResult("h:2", "n2", Optional.empty(), "UNAVAILABLE")));
+        Table shown = table.next(List.of(new ScanResult("h:2", "h:2", "n2", Optional.empty(), "UNAVAILABLE")));
         assertThat(cell(shown, "role")).isEqualTo("DOWN");
         assertThat(shown.rows().get(0)).hasSameSizeAs(shown.columns());
     }

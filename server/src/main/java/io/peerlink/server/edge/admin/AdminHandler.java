@@ -63,6 +63,15 @@ public final class AdminHandler {
         return gate.challenge();
     }
 
+    /** See {@link OperatorGate#admitForRelay}. */
+    public CompletableFuture<Boolean> admitForRelay(OperatorCall<?> call) {
+        try {
+            return CompletableFuture.supplyAsync(() -> gate.admitForRelay(call), context.work());
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
     public CompletableFuture<CreateInviteResponse> createInvite(OperatorCall<CreateInviteRequest> call) {
         return onLeader(call, operator -> access.createInvite(call.request(), operator));
     }

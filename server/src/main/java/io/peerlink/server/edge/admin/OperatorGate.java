@@ -104,6 +104,17 @@ public final class OperatorGate {
                 : CompletableFuture.completedFuture(require(call)).thenComposeAsync(task, work);
     }
 
+    /**
+     * Authenticates a call that another router will execute and audit. Only this router can redeem the challenge that it
+     * issued. The other router verifies the signature again, against its own list of operators.
+     *
+     * @return false if this router needs no proof, and so has not redeemed the challenge
+     */
+    boolean admitForRelay(OperatorCall<?> call) {
+        String unused = requireWritten(call);
+        return proofNeeded;
+    }
+
     private static RouterException unwritable(OperatorCall<?> call, @Nullable Throwable failure) {
         LOGGER.error("refused {} because the audit log cannot be written", call.name(), failure);
         return new RouterException(
@@ -174,13 +185,14 @@ public final class OperatorGate {
         if (operator.isEmpty()) {
             throw refusal("the key is not among this router's operators");
         }
-        if (!challenges.isValid(proof.getNonce())) {
+        boolean relayed = !call.relayedBy().isEmpty();
+        if (!relayed && !challenges.isValid(proof.getNonce())) {
             throw refusal(STALE);
         }
         byte[] signed = Signatures.fields(
                 PURPOSE,
                 ByteString.copyFromUtf8(config.clusterId()),
-                ByteString.copyFromUtf8(config.routerId()),
+                ByteString.copyFromUtf8(relayed ? call.relayedBy() : config.routerId()),
                 ByteString.copyFromUtf8(call.method()),
                 proof.getNonce(),
                 Signatures.sha256(call.request().toByteString()),
@@ -188,7 +200,7 @@ public final class OperatorGate {
         if (Signatures.fault(proof.getPublicKey(), signed, proof.getSignature()).isPresent()) {
             throw refusal("the signature does not match the call");
         }
-        if (!challenges.use(proof.getNonce())) {
+        if (!relayed && !challenges.use(proof.getNonce())) {
             throw refusal(STALE);
         }
         return operator.get().name();

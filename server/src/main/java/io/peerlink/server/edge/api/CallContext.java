@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     completes, even if the call then fails
  * @param closed the adapter completes it when the client has read the response or has gone. Until then the call holds
  *     its query permit and, on a follower, its stream to the leader.
+ * @param relayedBy the id of the router that relayed the call and redeemed its operator challenge; empty otherwise
  */
 public record CallContext(
         String sessionToken,
@@ -26,7 +27,32 @@ public record CallContext(
         @Nullable SocketAddress remote,
         ByteString channelBinding,
         Consumer<String> onAuthenticated,
-        CompletableFuture<Void> closed) {
+        CompletableFuture<Void> closed,
+        String relayedBy) {
+    /** Creates the context of a call that a client made on this router. Adapters use only this constructor. */
+    public CallContext(
+            String sessionToken,
+            String bearerToken,
+            ByteString operatorProof,
+            @Nullable SocketAddress remote,
+            ByteString channelBinding,
+            Consumer<String> onAuthenticated,
+            CompletableFuture<Void> closed) {
+        this(sessionToken, bearerToken, operatorProof, remote, channelBinding, onAuthenticated, closed, "");
+    }
+
+    CallContext withoutOperatorProof() {
+        return new CallContext(
+                sessionToken,
+                bearerToken,
+                ByteString.EMPTY,
+                remote,
+                channelBinding,
+                onAuthenticated,
+                closed,
+                relayedBy);
+    }
+
     /** Omits the credentials. */
     @Override
     public String toString() {

@@ -153,7 +153,12 @@ public final class LocalApi implements ClientApi, BackupApi {
 
     private static <Q extends Message> OperatorCall<Q> operatorCall(String method, Q request, CallContext call) {
         return new OperatorCall<>(
-                method, request, call.operatorProof(), call.channelBinding(), String.valueOf(call.remote()));
+                method,
+                request,
+                call.operatorProof(),
+                call.channelBinding(),
+                String.valueOf(call.remote()),
+                call.relayedBy());
     }
 
     @Override
@@ -168,6 +173,18 @@ public final class LocalApi implements ClientApi, BackupApi {
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /**
+     * Passes a call through this router's operator gate before it is relayed, which redeems its challenge.
+     *
+     * @return the context to relay. It has no proof if this router did not verify one.
+     */
+    public CompletableFuture<CallContext> admitForRelay(String method, Message request, CallContext caller) {
+        return admin == null
+                ? unbound(method)
+                : admin.admitForRelay(operatorCall(method, request, caller))
+                        .thenApply(verified -> verified ? caller : caller.withoutOperatorProof());
     }
 
     @Override

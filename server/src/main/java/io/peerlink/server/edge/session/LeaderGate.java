@@ -83,7 +83,7 @@ public final class LeaderGate {
      * Runs the task once it is known who leads, other than the lost one: now or later, on another thread. With nobody known after {@value #WAIT_NANOS}
      * ns, or with {@value #WAITING_MAX} tasks waiting, it runs all the same. The task does not block.
      */
-    void whenDecided(String lost, Runnable task) {
+    public void whenDecided(String lost, Runnable task) {
         boolean added;
         synchronized (waiting) {
             added = waiting.size() < WAITING_MAX;
@@ -102,7 +102,7 @@ public final class LeaderGate {
      *
      * @return whether it waited
      */
-    boolean forget(Runnable task) {
+    public boolean forget(Runnable task) {
         synchronized (waiting) {
             return waiting.remove(task) != null;
         }

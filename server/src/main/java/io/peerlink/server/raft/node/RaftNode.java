@@ -14,6 +14,7 @@ import io.peerlink.server.raft.RaftListener;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.server.raft.RouterStatus.Role;
+import io.peerlink.server.raft.Routers;
 import io.peerlink.server.raft.election.ClosedLogWatch;
 import io.peerlink.server.raft.election.DiskStallDetector;
 import io.peerlink.server.raft.election.LeaderContactTracker;
@@ -26,6 +27,9 @@ import io.peerlink.server.raft.storage.DiskProbe;
 import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.server.raft.transport.RaftMembers;
 import io.peerlink.server.raft.transport.RouterAddresses;
+import io.peerlink.server.raft.tunnel.Tunnel;
+import io.peerlink.server.raft.tunnel.TunnelClient;
+import io.peerlink.server.raft.tunnel.TunnelService;
 import io.peerlink.server.tls.RouterTls;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.snapshot.Checkpoint;
@@ -65,7 +69,7 @@ import org.slf4j.LoggerFactory;
  * This router's member of the Raft group: starts and stops the Ratis server and tells what it knows. Thread-safe after
  * {@link #start}.
  */
-public final class RaftNode implements LinearizableReads, AutoCloseable {
+public final class RaftNode implements LinearizableReads, Routers, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(RaftNode.class);
     /** For each follower that is asked in turn: whoever stops this process waits meanwhile. */
     private static final Duration HAND_OVER_LIMIT = Duration.ofMillis(1_500);
@@ -83,6 +87,8 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
     private final StoredData stored;
     private final RaftServer server;
     private final Membership membership;
+    private final TunnelService tunnelService = new TunnelService();
+    private final TunnelClient tunnelClient;
     private final Duration electionTimeoutMax;
     private final LeaderContactTracker leaderContact = new LeaderContactTracker();
     private final LeadershipProof proof = new LeadershipProof(this::isMajority, System::nanoTime);
@@ -127,14 +133,15 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
         stored.refuseHole();
         stored.restoreConfiguration();
         this.stateMachine = new ReplicatedStateMachine(config.dataDir(), inFlight, listener, halt);
+        this.tunnelClient = new TunnelClient(tls.map(RaftSettings::mutualTls).orElse(null));
         FollowerPositions positions = new FollowerPositions();
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.routerId()))
                 .setGroup(group)
                 .setStateMachine(stateMachine)
                 .setProperties(RaftSettings.properties(config, stored.log().corruptionPolicy()))
-                .setParameters(
-                        RaftSettings.parameters(config, this::confirmableIndex, leaderContact, proof, positions, tls))
+                .setParameters(RaftSettings.parameters(
+                        config, this::confirmableIndex, leaderContact, proof, positions, tunnelService, tls))
                 .setOption(StartupOption.RECOVER)
                 .build();
         // Ratis keeps the first addresses that it hears of. One that joined would hear those of that time.
@@ -300,6 +307,34 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
                 .map(addresses::client);
     }
 
+    @Override
+    public Optional<Member> otherLeader() {
+        return leader().filter(peer -> !peer.getId().equals(server.getId())).map(this::member);
+    }
+
+    @Override
+    public Optional<Member> member(String id) {
+        // RaftPeerId.valueOf would cache every id that a client asks for.
+        return division().getRaftConf().getAllPeers().stream()
+                .filter(RaftMembers.isCalled(id))
+                .findFirst()
+                .map(this::member);
+    }
+
+    private Member member(RaftPeer peer) {
+        return new Member(peer.getId().toString(), addresses.client(peer), addresses.raft(peer));
+    }
+
+    /** Accepts tunnels from other routers. */
+    public TunnelService tunnelService() {
+        return tunnelService;
+    }
+
+    /** Opens tunnels to other routers. */
+    public Tunnel.Dialer dialer() {
+        return tunnelClient;
+    }
+
     /** Where clients find all routers of the current configuration. */
     public List<String> clientAddresses() {
         return division().getRaftConf().getAllPeers().stream()
@@ -312,7 +347,7 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
         RaftServer.Division division = division();
         Optional<RaftPeer> leader = leader();
         List<Member> members = division.getRaftConf().getAllPeers().stream()
-                .map(peer -> new Member(peer.getId().toString(), addresses.client(peer), addresses.raft(peer)))
+                .map(this::member)
                 .sorted((a, b) -> a.id().compareTo(b.id()))
                 .toList();
         return new RouterStatus(
@@ -361,6 +396,7 @@ public final class RaftNode implements LinearizableReads, AutoCloseable {
         if (leaderWatch != null) {
             leaderWatch.close();
         }
+        tunnelClient.close();
         server.close();
     }
 

@@ -13,6 +13,7 @@ import io.peerlink.server.raft.transport.ReplyInterceptor;
 import io.peerlink.server.raft.transport.RouterAddresses;
 import io.peerlink.server.raft.transport.ServerProtocolFilter;
 import io.peerlink.server.raft.transport.TargetIdInterceptor;
+import io.peerlink.server.raft.tunnel.TunnelService;
 import io.peerlink.server.tls.RouterTls;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class RaftSettings {
             LeaderContactTracker leaderContact,
             LeadershipProof proof,
             FollowerPositions positions,
+            TunnelService tunnels,
             Optional<RouterTls> tls) {
         Parameters parameters = new Parameters();
         Optional<GrpcTlsConfig> mutualTls = tls.map(RaftSettings::mutualTls);
@@ -65,7 +67,8 @@ public final class RaftSettings {
         // The one named last is asked first.
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, types) -> builder.intercept(new ReplyInterceptor(leaderContact::onReply))
+                (builder, types) -> tunnels.addTo(builder)
+                        .intercept(new ReplyInterceptor(leaderContact::onReply))
                         .intercept(new ReplyInterceptor(syncedOnly::onReply))
                         .intercept(new TargetIdInterceptor(config.routerId()))
                         .intercept(new ServerProtocolFilter()));
@@ -77,7 +80,7 @@ public final class RaftSettings {
      * restart for new ones. By the JDK's TLS and its choice of ciphers: with Netty's own, a suite that is missing on a platform
      * ends the server when the first connection comes (RATIS-2596).
      */
-    private static GrpcTlsConfig mutualTls(RouterTls tls) {
+    static GrpcTlsConfig mutualTls(RouterTls tls) {
         return GrpcTlsConfig.newBuilder()
                 .setKeyManager(tls.raft().identity())
                 .setTrustManager(tls.raft().trust())

@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.transport;
 
+import io.peerlink.server.raft.tunnel.TunnelService;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -18,7 +19,8 @@ public final class ServerProtocolFilter implements ServerInterceptor {
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
-        if (ROUTER_SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
+        String service = call.getMethodDescriptor().getServiceName();
+        if (ROUTER_SERVICE.equals(service) || TunnelService.NAME.equals(service)) {
             return next.startCall(call, headers);
         }
         call.close(Status.PERMISSION_DENIED.withDescription("this port serves only other routers"), new Metadata());

@@ -58,6 +58,10 @@ public final class TargetIdInterceptor implements ServerInterceptor {
     }
 
     private Status check(Object message) {
+        if (message instanceof byte[]) {
+            // A tunnel's message, which affects neither votes nor the log directly.
+            return Status.OK;
+        }
         RaftRpcRequestProto header = header(message);
         if (header == null) {
             return Status.UNIMPLEMENTED.withDescription(

@@ -122,7 +122,12 @@ final class OperatorGateTest {
         ByteString good = proof(gate.challenge(), keys, LOCK, REQUEST);
         refused(
                 new OperatorCall<>(
-                        LOCK.getFullMethodName(), REQUEST, good, ByteString.copyFromUtf8("another certificate"), FROM),
+                        LOCK.getFullMethodName(),
+                        REQUEST,
+                        good,
+                        ByteString.copyFromUtf8("another certificate"),
+                        FROM,
+                        ""),
                 "does not match the call");
     }
 
@@ -265,6 +270,33 @@ final class OperatorGateTest {
     }
 
     @Test
+    void aRelayingRouterRedeemsTheChallengeOnce() throws Exception {
+        OperatorCall<?> call = call(REQUEST, proof(gate.challenge(), keys, LOCK, REQUEST));
+
+        assertThat(gate.admitForRelay(call)).isTrue();
+        assertThatThrownBy(() -> gate.admitForRelay(call)).hasMessageContaining("already used");
+        assertThat(gate("").admitForRelay(call))
+                .as("a router without operators vouches for nothing")
+                .isFalse();
+    }
+
+    @Test
+    void aRelayedProofMustNameTheRelayingRouterAndAListedKey() throws Exception {
+        GetChallengeResponse ofFollower = gate.challenge().toBuilder()
+                .setRouterId("n2")
+                .setNonce(ByteString.copyFromUtf8("issued by n2"))
+                .build();
+        ByteString proof = proof(ofFollower, keys, LOCK, REQUEST);
+        KeyPair unlisted = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+
+        assertThat(gate.require(relayed(proof, "n2"))).isEqualTo("ann");
+        refused(relayed(proof, "n3"), "does not match the call");
+        refused(call(REQUEST, proof), "came from another router");
+        refused(relayed(proof(ofFollower, unlisted, LOCK, REQUEST), "n2"), "not among this router's operators");
+        refused(relayed(ByteString.EMPTY, "n2"), "needs an operator's key");
+    }
+
+    @Test
     void letsNobodyInAnyMoreWhoWasTakenOffTheList() throws Exception {
         Path list = directory.resolve("operators.conf");
         Files.writeString(list, entry("ann", keys));
@@ -299,7 +331,11 @@ final class OperatorGateTest {
     }
 
     private static OperatorCall<?> call(LockPeerRequest request, ByteString proof) {
-        return new OperatorCall<>(LOCK.getFullMethodName(), request, proof, CERTIFICATE, FROM);
+        return new OperatorCall<>(LOCK.getFullMethodName(), request, proof, CERTIFICATE, FROM, "");
+    }
+
+    private static OperatorCall<?> relayed(ByteString proof, String by) {
+        return new OperatorCall<>(LOCK.getFullMethodName(), REQUEST, proof, CERTIFICATE, FROM, by);
     }
 
     private static ByteString proof(

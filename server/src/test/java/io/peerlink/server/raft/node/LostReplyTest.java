@@ -13,6 +13,7 @@ import io.peerlink.server.raft.replication.FollowerAppender;
 import io.peerlink.server.raft.replication.FollowerPositions;
 import io.peerlink.server.raft.replication.LeadershipProof;
 import io.peerlink.server.raft.transport.RaftMembers;
+import io.peerlink.server.raft.tunnel.TunnelService;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -132,6 +133,7 @@ final class LostReplyTest {
                 new LeaderContactTracker(),
                 new LeadershipProof(others -> true, System::nanoTime),
                 new FollowerPositions(),
+                new TunnelService(),
                 Optional.empty());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> builder.intercept(fault));
         RaftServer server = RaftServer.newBuilder()

@@ -1,0 +1,114 @@
+package io.peerlink.server.edge.relay;
+
+import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.server.raft.RouterStatus.Member;
+import io.peerlink.server.raft.Routers;
+import io.peerlink.server.raft.tunnel.Tunnel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Tracks which other router leads, and tells relayed sessions and calls when that changes. Thread-safe. */
+final class LeaderTracker {
+    private final Routers routers;
+    private volatile Optional<Tenure> current = Optional.empty();
+    private volatile boolean closed;
+
+    /** An uninterrupted period in which this router follows one leader. */
+    static final class Tenure {
+        private final Member leader;
+        private final long sinceNanos = System.nanoTime();
+        private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
+        private volatile boolean ended;
+        private volatile boolean acceptsRelay = true;
+
+        private Tenure(Member leader) {
+            this.leader = leader;
+        }
+
+        Member leader() {
+            return leader;
+        }
+
+        Duration age() {
+            return Duration.ofNanos(System.nanoTime() - sinceNanos);
+        }
+
+        /** False once the leader has turned out to run a version without the relay. */
+        boolean acceptsRelay() {
+            return acceptsRelay;
+        }
+
+        void tunnelEnded(Tunnel.End end) {
+            if (end == Tunnel.End.UNSUPPORTED) {
+                acceptsRelay = false;
+            }
+        }
+
+        /** Runs the watcher once when the tenure ends, or now if it has ended. The watcher must not block. */
+        void watch(Runnable watcher) {
+            watchers.add(watcher);
+            if (ended) {
+                fire(watcher);
+            }
+        }
+
+        void unwatch(Runnable watcher) {
+            watchers.remove(watcher);
+        }
+
+        private void end() {
+            ended = true;
+            watchers.forEach(this::fire);
+        }
+
+        private void fire(Runnable watcher) {
+            if (watchers.remove(watcher)) {
+                watcher.run();
+            }
+        }
+    }
+
+    LeaderTracker(Routers routers) {
+        this.routers = routers;
+    }
+
+    /** Returns the current tenure, after ending the previous one if the leader has changed. */
+    Optional<Tenure> refresh() {
+        Optional<Tenure> known = current;
+        if (known.map(Tenure::leader).equals(otherLeader())) {
+            return known;
+        }
+        Optional<Tenure> ended = Optional.empty();
+        synchronized (this) {
+            Optional<Member> leader = otherLeader();
+            if (!current.map(Tenure::leader).equals(leader)) {
+                ended = current;
+                current = leader.map(Tenure::new);
+            }
+            known = current;
+        }
+        ended.ifPresent(Tenure::end);
+        return known;
+    }
+
+    /** The client address of the leader as of the last refresh. */
+    Optional<String> leaderAddress() {
+        return current.map(tenure -> tenure.leader().clientAddress());
+    }
+
+    private Optional<Member> otherLeader() {
+        try {
+            return closed ? Optional.empty() : routers.otherLeader();
+        } catch (LogUnavailableException stopped) {
+            return Optional.empty();
+        }
+    }
+
+    /** Ends the current tenure and starts no other. */
+    void close() {
+        closed = true;
+        refresh();
+    }
+}

@@ -1,0 +1,9 @@
+package io.peerlink.server.edge.relay;
+
+import io.peerlink.server.edge.api.LocalApi;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.raft.tunnel.Tunnel;
+
+/** What relayed sessions and calls need of this router. */
+record RelayContext(
+        EdgeContext edge, LocalApi local, LeaderTracker leaders, Tunnel.Dialer dialer, RelayObserver observer) {}

@@ -1,0 +1,133 @@
+package io.peerlink.server.edge.relay;
+
+import io.peerlink.relay.v1.Envelope;
+import io.peerlink.relay.v1.Open;
+import io.peerlink.server.edge.api.LocalApi;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.raft.tunnel.Tunnel;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the sessions and calls that other routers relay to this one.
+ *
+ * <p>It verifies credentials as for a direct client, but believes the relaying router about the client's address, its
+ * channel binding and its operator challenge. Tunnels are the only way to reach it. The work runs on its own threads,
+ * because the network threads of the Raft port must stay free for Raft.
+ */
+public final class RelayEndpoint implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RelayEndpoint.class);
+
+    private final EdgeContext edge;
+    private final LocalApi local;
+    private final List<ExecutorService> threads = IntStream.range(
+                    0, Runtime.getRuntime().availableProcessors())
+            .mapToObj(number -> thread("relay-" + number))
+            .toList();
+    private final AtomicInteger next = new AtomicInteger();
+
+    public RelayEndpoint(EdgeContext edge, LocalApi local) {
+        this.edge = edge;
+        this.local = local;
+    }
+
+    /** Starts on first use. The relaying routers' credit windows and call budgets bound its queue. */
+    private static ExecutorService thread(String name) {
+        ThreadFactory factory = task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+        return new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                factory,
+                new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    /** Returns the listener for a new tunnel. */
+    public Tunnel.Listener accept(Tunnel tunnel) {
+        return new Inbound(tunnel, threads.get(Math.floorMod(next.getAndIncrement(), threads.size())));
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(ExecutorService::shutdown);
+    }
+
+    private final class Inbound implements Tunnel.Listener {
+        private final Tunnel tunnel;
+        private final Executor thread;
+        private @Nullable Served served;
+
+        private Inbound(Tunnel tunnel, Executor thread) {
+            this.tunnel = tunnel;
+            this.thread = thread;
+        }
+
+        @Override
+        public void onMessage(byte[] message) {
+            post(() -> {
+                Envelope envelope = Envelopes.parse(message);
+                if (served == null) {
+                    served = open(envelope.getOpen());
+                } else {
+                    served.onEnvelope(envelope);
+                }
+            });
+        }
+
+        private Served open(Open open) {
+            if (!open.getClusterId().equals(edge.config().clusterId())) {
+                throw new IllegalArgumentException("the relaying router belongs to another cluster");
+            }
+            return open.getMethod().equals(Envelopes.SESSION_METHOD)
+                    ? new ServedSession(edge, tunnel, thread, open).start(local, open.getRequest())
+                    : new ServedCall(edge, local, tunnel, open).start(open);
+        }
+
+        @Override
+        public void onFinish() {
+            post(() -> {
+                if (served == null) {
+                    tunnel.finish();
+                } else {
+                    served.onFinish();
+                }
+            });
+        }
+
+        @Override
+        public void onEnd(Tunnel.End end) {
+            post(() -> {
+                if (served != null) {
+                    served.onEnd();
+                }
+            });
+        }
+
+        private void post(Runnable task) {
+            thread.execute(() -> {
+                try {
+                    task.run();
+                } catch (RuntimeException e) {
+                    LOGGER.warn("failed to serve a relayed stream", e);
+                    tunnel.abort();
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.peerlink.server.edge.relay;
+
+/** Counts what this router relays. Any thread; must not block. */
+public interface RelayObserver {
+    /** How a relayed call ended. */
+    enum CallResult {
+        /** The other router responded, with a result or an error. */
+        ANSWERED,
+        /** The other router was unreachable or has no relay. */
+        NOT_SENT,
+        /** The connection broke or the leader changed before the response. */
+        INTERRUPTED,
+        /** The client left before the response. */
+        CANCELLED,
+        /** This router was already relaying too much. */
+        OVERLOADED
+    }
+
+    void sessionOpened();
+
+    /** @param interrupted whether this router ended it, because it lost the leader or ran out of buffer space */
+    void sessionClosed(boolean interrupted);
+
+    void called(CallResult result);
+
+    void sent(int bytes);
+
+    void received(int bytes);
+}

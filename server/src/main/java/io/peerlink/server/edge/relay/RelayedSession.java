@@ -1,0 +1,381 @@
+package io.peerlink.server.edge.relay;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.ClientFrame;
+import io.peerlink.protocol.v1.GoingAway;
+import io.peerlink.protocol.v1.Hello;
+import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.relay.v1.Envelope;
+import io.peerlink.server.edge.ConnectionCloseReason;
+import io.peerlink.server.edge.limits.InboundBufferLimiter;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.relay.LeaderTracker.Tenure;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.SessionListener;
+import io.peerlink.server.edge.session.SessionTransport;
+import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.server.raft.tunnel.Tunnel;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's session on a router that did not lead when the stream opened.
+ *
+ * <p>It reads Hello and then chooses between the leader and this router. Until the leader has replied it holds only
+ * that frame, so it can choose again without the client noticing. Afterwards it passes frames in both directions; the
+ * handshake, deduplication, credit and pings stay end to end. All state is confined to the transport's executor.
+ */
+final class RelayedSession implements SessionListener {
+    /**
+     * Clients that know several routers greet them all and take the first challenge. This delay lets the leader's win.
+     * It exceeds the 250 ms for which the Java SDK tries only some of its addresses.
+     */
+    private static final long LEADER_HEAD_START_MS = 300;
+
+    /** For this long after an election, clients that were attached directly are redirected to the new leader. */
+    private static final Duration REDIRECT_PERIOD = Duration.ofSeconds(5);
+
+    /** A larger Hello is not held, but handled locally. */
+    private static final int HELLO_BYTES_MAX = 8 * 1024;
+
+    private final RelayContext relay;
+    private final EdgeContext edge;
+    private final SessionTransport transport;
+    private final Future<?> attachTimeout;
+
+    @SuppressWarnings("UnnecessaryLambda") // Its identity cancels the wait.
+    private final Runnable onDecided = () -> post(this::route);
+
+    private @Nullable ClientFrame first;
+    private @Nullable SessionListener local;
+    private @Nullable Link link;
+    private boolean waitedForElection;
+    private boolean ended;
+
+    RelayedSession(RelayContext relay, SessionTransport transport) {
+        this.relay = relay;
+        this.edge = relay.edge();
+        this.transport = transport;
+        this.attachTimeout = edge.timer()
+                .schedule(
+                        () -> post(this::onAttachTimeout),
+                        edge.config().limits().attachTimeout().toMillis(),
+                        TimeUnit.MILLISECONDS);
+        transport.requestNext();
+    }
+
+    @Override
+    public void onFrame(ClientFrame frame) {
+        if (local != null) {
+            local.onFrame(frame);
+        } else if (link != null) {
+            link.forward(frame);
+        } else if (first == null) {
+            first = frame;
+            route();
+        }
+    }
+
+    @Override
+    public void onWritable() {
+        if (local != null) {
+            local.onWritable();
+        } else if (link != null) {
+            link.acknowledge();
+        }
+    }
+
+    @Override
+    public void onHalfClose() {
+        if (local != null) {
+            local.onHalfClose();
+        } else if (link != null && link.answered) {
+            Objects.requireNonNull(link.tunnel).finish();
+        } else {
+            close();
+        }
+    }
+
+    @Override
+    public void onClosed() {
+        if (local != null) {
+            local.onClosed();
+        }
+        release(false);
+    }
+
+    private Hello hello() {
+        return Objects.requireNonNull(first).getHello();
+    }
+
+    private void route() {
+        if (ended || local != null) {
+            return;
+        }
+        ClientFrame frame = Objects.requireNonNull(first);
+        Optional<Tenure> tenure = relay.leaders().refresh();
+        if (!frame.hasHello()
+                || frame.getSerializedSize() > HELLO_BYTES_MAX
+                || edge.leadership().isServing()) {
+            serveLocally();
+        } else if (tenure.isEmpty()) {
+            awaitElection("");
+        } else if (!tenure.get().acceptsRelay() || prefersRedirect(tenure.get())) {
+            serveLocally();
+        } else {
+            link = new Link(tenure.get());
+            link.start();
+        }
+    }
+
+    /** A client that lost another router at its advertised address can probably reach the new leader, too. */
+    private boolean prefersRedirect(Tenure tenure) {
+        String lost = hello().getLostLeader();
+        return !hello().getRelayAtOnce()
+                && !lost.isEmpty()
+                && tenure.age().compareTo(REDIRECT_PERIOD) < 0
+                && !lost.equals(tenure.leader().clientAddress())
+                && !lost.equals(edge.config().self().client().toString())
+                && edge.members().get().contains(lost);
+    }
+
+    /** A client with other addresses gets an undecided challenge at once. One without them is better off waiting. */
+    private void awaitElection(String lostLeader) {
+        if (hello().getRelayAtOnce() && !waitedForElection) {
+            waitedForElection = true;
+            edge.leadership().whenDecided(lostLeader, onDecided);
+        } else {
+            serveLocally();
+        }
+    }
+
+    /** This router then attaches the client if it leads, and otherwise redirects it. */
+    private void serveLocally() {
+        attachTimeout.cancel(false);
+        local = relay.local().openSession(new FirstFrameRead(transport));
+        local.onFrame(Objects.requireNonNull(first));
+    }
+
+    private void onAttachTimeout() {
+        if (!ended && local == null) {
+            edge.observer().attachTimedOut();
+            goAway("the session was not attached in time (limits.attach-timeout)");
+        }
+    }
+
+    private void goAway(String reason) {
+        if (!ended) {
+            release(true);
+            transport.write(RouterFrame.newBuilder()
+                    .setGoingAway(GoingAway.newBuilder()
+                            .setReason(reason)
+                            .setLeaderAddress(relay.leaders().leaderAddress().orElse("")))
+                    .build());
+            transport.close();
+        }
+    }
+
+    private void close() {
+        if (!ended) {
+            release(false);
+            transport.close();
+        }
+    }
+
+    private void release(boolean interrupted) {
+        ended = true;
+        attachTimeout.cancel(false);
+        edge.leadership().forget(onDecided);
+        if (link != null) {
+            link.drop(interrupted);
+        }
+    }
+
+    private void post(Runnable task) {
+        try {
+            transport.executor().execute(() -> {
+                try {
+                    task.run();
+                } catch (RouterException | LogUnavailableException e) {
+                    goAway(ErrorMapper.error(e).getMessage());
+                }
+            });
+        } catch (RejectedExecutionException stopping) {
+            // The adapter has closed the stream.
+        }
+    }
+
+    /** The session's tunnel to one leader. */
+    private final class Link implements Tunnel.Listener {
+        private final Tenure tenure;
+        private final CreditWindow window = new CreditWindow();
+
+        @SuppressWarnings("UnnecessaryLambda") // Its identity cancels the watch.
+        private final Runnable leaderChanged = () -> whileCurrent(this::onLeaderChanged);
+
+        private final InboundBufferLimiter.Connection memory;
+
+        private volatile Optional<String> peer = Optional.empty();
+        private @Nullable Tunnel tunnel;
+        private boolean answered;
+        private boolean reading;
+        private boolean dropped;
+
+        /** The cost of the frames that the client's transport has buffered. */
+        private int unread;
+
+        private long holdingSinceNanos;
+
+        private Link(Tenure tenure) {
+            this.tenure = tenure;
+            this.memory = edge.limits().buffers().open(() -> peer, bytes -> whileCurrent(this::onEvicted));
+        }
+
+        private void start() {
+            tenure.watch(leaderChanged);
+            if (hello().getRelayAtOnce()) {
+                whileCurrent(this::dial);
+            } else {
+                edge.timer().schedule(() -> whileCurrent(this::dial), LEADER_HEAD_START_MS, TimeUnit.MILLISECONDS);
+            }
+        }
+
+        private void dial() {
+            byte[] open = Envelopes.of(Envelopes.open(
+                    edge.config(),
+                    Envelopes.SESSION_METHOD,
+                    Objects.requireNonNull(first),
+                    transport.remoteAddress(),
+                    transport.channelBinding()));
+            tunnel = relay.dialer().open(tenure.leader().raftAddress(), open, this);
+        }
+
+        private void whileCurrent(Runnable task) {
+            post(() -> {
+                if (!dropped) {
+                    task.run();
+                }
+            });
+        }
+
+        private void forward(ClientFrame frame) {
+            reading = false;
+            ByteString data = frame.toByteString();
+            window.send(Objects.requireNonNull(tunnel), data);
+            relay.observer().sent(data.size());
+            readNext();
+        }
+
+        private void readNext() {
+            account();
+            if (!dropped && !reading && window.isOpen()) {
+                reading = true;
+                transport.requestNext();
+            }
+        }
+
+        @Override
+        public void onMessage(byte[] message) {
+            relay.observer().received(message.length);
+            whileCurrent(() -> {
+                Envelope envelope = Envelopes.parse(message);
+                if (envelope.hasData()) {
+                    deliver(envelope.getData());
+                } else if (envelope.hasCredit()) {
+                    window.credit(envelope.getCredit());
+                }
+                if (answered) {
+                    readNext();
+                }
+            });
+        }
+
+        private void deliver(ByteString data) {
+            RouterFrame frame = Envelopes.parse(RouterFrame.parser(), data);
+            if (!answered) {
+                answered = true;
+                relay.observer().sessionOpened();
+            }
+            if (frame.hasAttached()) {
+                attachTimeout.cancel(false);
+                peer = Names.canonical(hello().getName());
+                peer.ifPresent(name -> edge.limits().connections().attached(transport.remoteAddress(), name));
+            }
+            unread += CreditWindow.cost(data);
+            transport.write(frame);
+            acknowledge();
+        }
+
+        /** Lets the leader send more once the client has taken what it sent. */
+        private void acknowledge() {
+            if (!dropped && unread > 0 && transport.isWritable()) {
+                window.consume(Objects.requireNonNull(tunnel), unread);
+                unread = 0;
+                account();
+            }
+        }
+
+        private void account() {
+            long held = unread + (window.isOpen() ? 0 : window.unacknowledged());
+            if (held == 0) {
+                holdingSinceNanos = 0;
+            } else if (holdingSinceNanos == 0) {
+                holdingSinceNanos = System.nanoTime();
+            }
+            memory.holds(held, holdingSinceNanos);
+        }
+
+        @Override
+        public void onEnd(Tunnel.End end) {
+            tenure.tunnelEnded(end);
+            whileCurrent(() -> {
+                if (answered && end == Tunnel.End.COMPLETED) {
+                    close();
+                } else if (answered) {
+                    goAway("the connection to the leader broke");
+                } else {
+                    drop(false);
+                    if (end == Tunnel.End.UNSUPPORTED) {
+                        serveLocally();
+                    } else {
+                        awaitElection(tenure.leader().clientAddress());
+                    }
+                }
+            });
+        }
+
+        private void onLeaderChanged() {
+            if (answered) {
+                goAway("this router no longer relays to " + tenure.leader().id());
+            } else {
+                drop(false);
+                route();
+            }
+        }
+
+        private void onEvicted() {
+            edge.observer().turnedAway(ConnectionCloseReason.HALF_REQUESTS);
+            goAway("too much data is waiting on this router (connections.half-request-bytes)");
+        }
+
+        private void drop(boolean interrupted) {
+            dropped = true;
+            link = null;
+            tenure.unwatch(leaderChanged);
+            memory.close();
+            if (tunnel != null) {
+                tunnel.abort();
+            }
+            if (answered) {
+                relay.observer().sessionClosed(interrupted);
+            }
+        }
+    }
+}
