@@ -187,7 +187,8 @@ final class ConfigReader {
                 duration("connections.handshake-timeout", Duration.ofMillis(100), Duration.ofMinutes(5)),
                 duration("connections.idle", Duration.ofSeconds(1), Duration.ofDays(365)),
                 duration("connections.age", Duration.ofSeconds(1), Duration.ofDays(365)),
-                addressRanges("connections.trusted-proxies"));
+                addressRanges("connections.trusted-proxies"),
+                value("connections.proxy-protocol", key -> StrictValues.flag(config, key), false, "true or false"));
     }
 
     private List<AddressRange> addressRanges(String key) {

@@ -246,6 +246,7 @@ public record ServerConfig(
      * @param idle without a call
      * @param age after which a client must connect anew
      * @param trustedProxies load balancers that may report a client's real address
+     * @param proxyProtocol whether they report it on the gRPC port, with the PROXY protocol
      */
     public record Connections(
             int perAddress,
@@ -261,7 +262,8 @@ public record ServerConfig(
             Duration handshakeTimeout,
             Duration idle,
             Duration age,
-            List<AddressRange> trustedProxies) {}
+            List<AddressRange> trustedProxies,
+            boolean proxyProtocol) {}
 
     /** How long finished things are remembered. */
     public record Retention(Duration history, Duration incarnations, Duration receipts) {}

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
@@ -61,6 +62,18 @@ final class BenchIT {
 
     private static long number(JsonObject figures, String key) {
         return figures.get(key).getAsLong();
+    }
+
+    @Test
+    void canSendAndReceiveThroughAFollower() {
+        JsonObject figures = bench(false, "deliver", "--via", "relay", "--in-flight", "20");
+        assertThat(figures.get("via").getAsString()).isEqualTo("relay");
+        double relayed = CLUSTER.routers().stream()
+                .mapToDouble(router -> Scrape.of(router).sum("peerlink_relay_bytes_total"))
+                .sum();
+        assertThat(relayed)
+                .as("each body crosses the relay twice")
+                .isGreaterThan(2.0 * number(figures, "size") * number(figures, "acknowledged"));
     }
 
     @Test

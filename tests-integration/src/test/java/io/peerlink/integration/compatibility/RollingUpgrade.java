@@ -11,6 +11,9 @@ import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.integration.storage.CheckpointIT;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.Frames;
+import io.peerlink.integration.support.RawSession;
+import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.File;
@@ -71,6 +74,7 @@ final class RollingUpgrade {
         LocalRouter last = cluster.routers().get(2);
         lead(last);
         restart(first, Distribution.home());
+        redirectsToAnOldLeader(first);
         lead(first);
 
         // An upgraded router leads two old ones, and can still be downgraded afterwards.
@@ -106,6 +110,19 @@ final class RollingUpgrade {
                     .doesNotContain(
                             "differs from the majority", "not that of any majority", "does not match any majority");
         }
+    }
+
+    /** The release has no relay. */
+    private void redirectsToAnOldLeader(LocalRouter upgraded) {
+        String leader = cluster.awaitLeader(WAIT).clientAddress();
+        try (RawSession session = RawSession.open(upgraded.clientAddress())) {
+            assertThatThrownBy(() -> session.queries().listGroups(ListGroupsRequest.getDefaultInstance()))
+                    .hasMessageContaining("NOT_LEADER: the leader is " + leader);
+            assertThat(session.send(Frames.hello("early")).error().getLeaderAddress())
+                    .isEqualTo(leader);
+        }
+        assertThat(new ClusterAdmin(List.of(upgraded.clientAddress()), WAIT).invites())
+                .isEmpty();
     }
 
     private void refusesToAddAnOldRouter() throws IOException {

@@ -44,6 +44,7 @@ public final class Figures {
             "clients",
             "away",
             "own_connections",
+            "via",
             "in_flight",
             "size",
             "target_rate",
@@ -76,6 +77,8 @@ public final class Figures {
         object.addProperty("good", result.good());
         addRouters(object, result.routers());
         addEnvironment(object, environment);
+        // Last, so that the other CSV columns keep their positions.
+        object.addProperty("via", plan.via().name().toLowerCase(Locale.ROOT));
         JsonArray seconds = new JsonArray();
         result.perSecond().forEach(seconds::add);
         object.add("per_second", seconds);

@@ -93,7 +93,7 @@ public final class LoadBench implements AutoCloseable {
 
     /** {@code routers}: those whose use is told; none if they are not ours. */
     LoadBench(List<String> servers, RouterTrust trust, List<LocalRouter> routers, Workload plan) {
-        this.servers = servers;
+        this.servers = plan.via().servers(servers, trust);
         this.trust = trust;
         this.routers = routers;
         this.plan = plan;

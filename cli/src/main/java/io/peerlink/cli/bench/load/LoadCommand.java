@@ -49,6 +49,13 @@ abstract class LoadCommand implements Callable<Integer> {
     private boolean ownConnections;
 
     @Option(
+            names = "--via",
+            paramLabel = "ROUTE",
+            defaultValue = "direct",
+            description = "direct: connect to the leader; relay: connect only to a follower (default: direct)")
+    private Via via = Via.DIRECT;
+
+    @Option(
             names = "--in-flight",
             paramLabel = "N",
             description = "sends in flight per sender (default: 1 for latency, otherwise 1000)")
@@ -200,7 +207,8 @@ abstract class LoadCommand implements Callable<Integer> {
         int to = receivers(senders);
         require(to >= 1 && to <= SESSIONS_MAX, "--members", "1 to " + SESSIONS_MAX);
         require(away() >= 0 && away() <= AWAY_MAX, "--away", "0 to " + AWAY_MAX);
-        return new Workload(shape, senders, to, clients, away(), ownConnections, window, size, rate, warmUp, duration);
+        return new Workload(
+                shape, senders, to, clients, away(), ownConnections, window, size, rate, warmUp, duration, via);
     }
 
     private static void require(boolean holds, String option, String allowed) {

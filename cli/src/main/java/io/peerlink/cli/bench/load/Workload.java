@@ -16,6 +16,7 @@ import java.time.Duration;
  * @param rate sends a second of all senders together; 0: as many as {@code inFlight} lets through
  * @param warmUp load that is not measured
  * @param time load that is measured
+ * @param via how the clients reach the cluster
  */
 record Workload(
         Shape shape,
@@ -28,7 +29,8 @@ record Workload(
         int size,
         int rate,
         Duration warmUp,
-        Duration time) {
+        Duration time,
+        Via via) {
     /** Who sends to whom, and what is timed. */
     enum Shape {
         /** Direct; until the send is acknowledged. Receivers read when the time is over. */

@@ -40,7 +40,8 @@ final class LoadReportTest {
     }
 
     private static LoadReport report(Workload.Shape shape, double rate, long micros, long lost, RouterUsage router) {
-        Workload plan = new Workload(shape, 1, 1, 0, 0, false, 1_000, 100, 0, Duration.ZERO, Duration.ofSeconds(2));
+        Workload plan =
+                new Workload(shape, 1, 1, 0, 0, false, 1_000, 100, 0, Duration.ZERO, Duration.ofSeconds(2), Via.DIRECT);
         Histogram histogram = new Histogram(3);
         histogram.recordValue(micros);
         histogram.recordValue(2 * micros);

@@ -163,7 +163,8 @@ public final class GrpcServices {
                 new CompletableFuture<>());
     }
 
-    private static @Nullable SocketAddress remote(ServerCall<?, ?> call) {
-        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+    private @Nullable SocketAddress remote(ServerCall<?, ?> call) {
+        SocketAddress remote = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        return remote == null ? null : connections.clientAddress(remote);
     }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,9 @@ public final class ConnectionLimiter {
     private final Map<SocketAddress, Unattached> unattached = new LinkedHashMap<>();
     /** With the first peer whose session was attached there. */
     private final Map<InetAddress, Map<SocketAddress, String>> attached = new HashMap<>();
+
+    /** The client behind each connection of a proxy that has reported one. */
+    private final Map<SocketAddress, SocketAddress> proxied = new ConcurrentHashMap<>();
 
     private record Unattached(long sinceNanos, Runnable disconnect) {}
 
@@ -108,6 +112,37 @@ public final class ConnectionLimiter {
         return Optional.empty();
     }
 
+    /**
+     * Moves an admitted connection of a proxy to the client that the proxy has reported, like {@link #admit}. From then
+     * on, {@link #attached} takes the client's address, and the other methods take the proxy's.
+     */
+    public synchronized Optional<ConnectionCloseReason> readmit(
+            SocketAddress proxy, SocketAddress client, Runnable disconnect) {
+        InetAddress address = NetworkAddress.of(proxy);
+        if (address != null) {
+            leaveUnattached(proxy, address);
+        }
+        closed(proxy);
+        Optional<ConnectionCloseReason> refusal = admit(client, disconnect);
+        if (refusal.isEmpty()) {
+            proxied.put(proxy, client);
+        }
+        return refusal;
+    }
+
+    /** The address of the client on a connection, which differs from the connection's behind a proxy. */
+    public SocketAddress clientAddress(SocketAddress remote) {
+        return proxied.getOrDefault(remote, remote);
+    }
+
+    /** Refunds what the connection took from the rates of unattached connections. */
+    private void leaveUnattached(SocketAddress remote, InetAddress address) {
+        if (unattached.remove(remote) != null) {
+            unattachedRate.addTokens(1);
+            reservePerAddress.refund(address);
+        }
+    }
+
     private long now() {
         return clock.currentTimeNanos();
     }
@@ -119,15 +154,14 @@ public final class ConnectionLimiter {
                 && address != null
                 && open.getOrDefault(address, Set.of()).contains(remote)) {
             attached.computeIfAbsent(address, any -> new HashMap<>()).putIfAbsent(remote, peer);
-            if (unattached.remove(remote) != null) {
-                unattachedRate.addTokens(1);
-                reservePerAddress.refund(address);
-            }
+            leaveUnattached(remote, address);
         }
     }
 
     /** Notes that the connection is gone. */
-    public synchronized void closed(SocketAddress remote) {
+    public synchronized void closed(SocketAddress connection) {
+        SocketAddress remote = clientAddress(connection);
+        proxied.remove(connection);
         InetAddress address = NetworkAddress.of(remote);
         if (address != null) {
             unattached.remove(remote);
@@ -142,14 +176,15 @@ public final class ConnectionLimiter {
      * that is made again at once would begin with a full allowance again.
      */
     public void misbehaved(SocketAddress remote) {
-        InetAddress address = NetworkAddress.of(remote);
+        InetAddress address = NetworkAddress.of(clientAddress(remote));
         if (address != null) {
             rates.charge(address);
         }
     }
 
     /** Whose connection it is: the first peer's whose session was attached on it; empty: a stranger's. */
-    public synchronized Optional<String> peer(SocketAddress remote) {
+    public synchronized Optional<String> peer(SocketAddress connection) {
+        SocketAddress remote = clientAddress(connection);
         InetAddress address = NetworkAddress.of(remote);
         return address == null
                 ? Optional.empty()

@@ -36,11 +36,36 @@ final class ConnectionLimiterTest {
                 second,
                 Stream.of(proxies)
                         .map(text -> AddressRange.parse(text).orElseThrow())
-                        .toList());
+                        .toList(),
+                true);
     }
 
     private static boolean admits(ConnectionLimiter by, InetSocketAddress remote) {
         return by.admit(remote, () -> {}).isEmpty();
+    }
+
+    @Test
+    void aProxiedConnectionCountsTowardsItsClientsAddress() {
+        ConnectionLimiter limiter = new ConnectionLimiter(limits(2, 1, 0, "10.0.0.1"), clock);
+        InetSocketAddress client = from("192.0.2.7", 1);
+        for (int port = 1; port <= 3; port++) {
+            assertThat(admits(limiter, from("10.0.0.1", port))).isTrue();
+        }
+
+        assertThat(limiter.readmit(from("10.0.0.1", 1), client, () -> {})).isEmpty();
+        assertThat(limiter.readmit(from("10.0.0.1", 2), from("192.0.2.7", 2), () -> {}))
+                .contains(ConnectionCloseReason.TOO_MANY_UNATTACHED);
+        assertThat(limiter.readmit(from("10.0.0.1", 3), from("192.0.2.8", 2), () -> {}))
+                .isEmpty();
+        assertThat(limiter.clientAddress(from("10.0.0.1", 1))).isEqualTo(client);
+        limiter.attached(client, "alice");
+        assertThat(limiter.peer(from("10.0.0.1", 1))).contains("alice");
+
+        for (int port = 1; port <= 3; port++) {
+            limiter.closed(from("10.0.0.1", port));
+        }
+        assertThat(limiter.size()).isZero();
+        assertThat(limiter.clientAddress(from("10.0.0.1", 1))).isEqualTo(from("10.0.0.1", 1));
     }
 
     @Test

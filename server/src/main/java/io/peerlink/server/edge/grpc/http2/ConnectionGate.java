@@ -24,7 +24,9 @@ import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.limits.KeyedRateLimiter;
+import io.peerlink.server.edge.limits.TrustedProxies;
 import java.net.SocketAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -74,6 +76,7 @@ public final class ConnectionGate implements AutoCloseable {
 
     private static final class Worker extends MultiThreadIoEventLoopGroup {
         private final ConnectionLimiter limiter;
+        private final TrustedProxies headerSenders;
         private final int controlFramesPerSecond;
         private final int callsMax;
         private final long handshakeNanos;
@@ -85,6 +88,7 @@ public final class ConnectionGate implements AutoCloseable {
             // floods.
             super(0, new DefaultThreadFactory("edge", true), loops());
             this.limiter = clients.connections();
+            this.headerSenders = limits.proxyProtocol() ? clients.proxies() : new TrustedProxies(List.of());
             this.controlFramesPerSecond = limits.controlFramesPerSecond();
             this.callsMax = Math.max(CALLS_MAX, 2 * limits.calls());
             this.handshakeNanos = limits.handshakeTimeout().toNanos();
@@ -95,17 +99,21 @@ public final class ConnectionGate implements AutoCloseable {
         @Override
         public ChannelFuture register(Channel channel) {
             SocketAddress remote = channel.remoteAddress();
-            Optional<ConnectionCloseReason> refusal = remote == null
-                    ? Optional.empty()
-                    : limiter.admit(remote, () -> {
-                        observer.turnedAway(ConnectionCloseReason.UNATTACHED);
-                        channel.eventLoop().execute(() -> close(channel));
-                    });
+            Runnable evict = () -> {
+                observer.turnedAway(ConnectionCloseReason.UNATTACHED);
+                channel.eventLoop().execute(() -> close(channel));
+            };
+            Optional<ConnectionCloseReason> refusal = remote == null ? Optional.empty() : limiter.admit(remote, evict);
             if (refusal.isEmpty()) {
                 if (remote != null) {
                     channel.closeFuture().addListener(closed -> limiter.closed(remote));
                 }
                 guardFrames(channel, Optional.ofNullable(remote));
+                if (remote != null && headerSenders.isSourceOf(remote)) {
+                    channel.pipeline()
+                            .addFirst(new ProxyHeaderDecoder(
+                                    client -> limiter.readmit(remote, client, evict), observer::turnedAway));
+                }
                 return super.register(channel);
             }
             observer.turnedAway(refusal.get());

@@ -1,0 +1,43 @@
+package io.peerlink.cli.bench.load;
+
+import io.peerlink.cli.CliException;
+import io.peerlink.cli.ExitCode;
+import io.peerlink.client.RouterTrust;
+import io.peerlink.client.admin.ClusterClient;
+import io.peerlink.client.admin.Leadership;
+import java.time.Duration;
+import java.util.List;
+
+/** How a benchmark's senders and receivers reach the cluster. */
+enum Via {
+    /** gRPC to the leader. */
+    DIRECT,
+    /** gRPC to one follower, which relays to the leader. */
+    RELAY;
+
+    /** The addresses that the clients are given. */
+    List<String> servers(List<String> routers, RouterTrust trust) {
+        return switch (this) {
+            case DIRECT -> routers;
+            case RELAY -> List.of(follower(routers, trust));
+        };
+    }
+
+    private static String follower(List<String> routers, RouterTrust trust) {
+        try (ClusterClient cluster = new ClusterClient(Duration.ofSeconds(10), trust)) {
+            for (String address : routers) {
+                Leadership router = cluster.leadership(address);
+                if (router.leader()
+                        .filter(leader -> !leader.routerId().equals(router.routerId()))
+                        .isPresent()) {
+                    return address;
+                }
+            }
+        }
+        throw new CliException(
+                ExitCode.UNAVAILABLE,
+                "UNAVAILABLE",
+                "no follower among " + String.join(",", routers),
+                "--via relay needs the address of a follower in --servers");
+    }
+}
