@@ -11,6 +11,7 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.ClusterClient;
+import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.home.UserDirectories;
 import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.identity.Identity;
@@ -213,17 +214,27 @@ public final class CommonOptions {
 
     /** For questions to routers. */
     public ClusterClient cluster() {
-        return new ClusterClient(timeout, trust(), operator());
+        return cluster(timeout);
     }
 
     /** As {@link #cluster()}; no answer takes longer than {@code atMost}. */
     public ClusterClient cluster(Duration atMost) {
-        return new ClusterClient(timeout.compareTo(atMost) < 0 ? timeout : atMost, trust(), operator());
+        Duration limit = timeout.compareTo(atMost) < 0 ? timeout : atMost;
+        return operatorToken()
+                .map(token -> new ClusterClient(limit, trust(), token))
+                .orElseGet(() -> new ClusterClient(limit, trust(), operator()));
     }
 
     /** For changes of the cluster. */
     public ClusterAdmin admin() {
-        return new ClusterAdmin(servers, timeout, trust(), operator());
+        return operatorToken()
+                .map(token -> new ClusterAdmin(servers, timeout, trust(), token))
+                .orElseGet(() -> new ClusterAdmin(servers, timeout, trust(), operator()));
+    }
+
+    /** An operator's key takes precedence. The token has no option, which would show it in {@code ps}. */
+    private Optional<OperatorToken> operatorToken() {
+        return operator.isEmpty() ? secret("PEERLINK_OPERATOR_TOKEN").map(OperatorToken::of) : Optional.empty();
     }
 
     /** Where operators' keys lie. */
@@ -381,7 +392,12 @@ public final class CommonOptions {
         return client().identity(identity);
     }
 
-    private ClientBuilder peer(ApiToken token) {
+    private ClientBuilder holderOf(String text) {
+        if (JwtText.isJwt(text)) {
+            String name = id.isEmpty() ? JwtText.subject(text).orElseGet(this::requireId) : id;
+            return client().jwt(name, () -> text);
+        }
+        ApiToken token = ApiToken.of(text);
         if (!id.isEmpty() && !id.equalsIgnoreCase(token.name())) {
             throw new CliException(
                     ExitCode.USAGE,
@@ -392,11 +408,13 @@ public final class CommonOptions {
         return client().token(token);
     }
 
-    /** The API token for one-shot commands. It has no option, which would show it in {@code ps}. */
-    public static Optional<ApiToken> token() {
-        return Optional.ofNullable(System.getenv("PEERLINK_TOKEN"))
-                .filter(text -> !text.isBlank())
-                .map(ApiToken::of);
+    /** The API token or JWT for one-shot commands. It has no option, which would show it in {@code ps}. */
+    public static Optional<String> token() {
+        return secret("PEERLINK_TOKEN");
+    }
+
+    private static Optional<String> secret(String variable) {
+        return Optional.ofNullable(System.getenv(variable)).map(String::strip).filter(text -> !text.isEmpty());
     }
 
     private ClientBuilder client() {
@@ -413,7 +431,7 @@ public final class CommonOptions {
      * @param settings what this client needs beyond what the options say
      */
     public PeerLinkClient connect(UnaryOperator<ClientBuilder> settings) {
-        PeerLinkClient client = settings.apply(token().map(this::peer)
+        PeerLinkClient client = settings.apply(token().map(this::holderOf)
                         .orElseGet(() -> existingPeer(requireId()))
                         .requestTimeout(timeout))
                 .build();

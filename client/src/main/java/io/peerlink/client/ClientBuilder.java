@@ -17,8 +17,10 @@ import io.peerlink.protocol.v1.GetPeerKeysRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +99,7 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Sets the peer name and key with which the client authenticates. This or {@link #token} is required. */
+    /** Sets the peer name and key with which the client authenticates. This, {@link #token} or {@link #jwt} is required. */
     public ClientBuilder identity(Identity who) {
         credential = new Credential.Key(who);
         return this;
@@ -110,6 +112,23 @@ public final class ClientBuilder {
      */
     public ClientBuilder token(ApiToken token) {
         credential = new Credential.Token(token);
+        return this;
+    }
+
+    /**
+     * Authenticates with a JWT from an issuer that the routers trust. The name is registered on first use. Scopes and
+     * end-to-end encryption are as for {@link #token}.
+     *
+     * <p>The client calls the supplier on the callback executor before every attach. When the JWT expires, the router
+     * ends the session, and the client resumes it with the supplier's next JWT; no message is lost or doubled. If the
+     * supplier throws, the client retries. If the router rejects its JWT, the client closes with BAD_TOKEN, so a supplier
+     * that caches must renew its JWT before the expiry.
+     *
+     * @param name the peer's name, as the JWT states it
+     * @param supplier returns a valid JWT; it may block
+     */
+    public ClientBuilder jwt(String name, Supplier<String> supplier) {
+        credential = new Credential.Jwt(name.toLowerCase(Locale.ROOT), supplier);
         return this;
     }
 

@@ -155,7 +155,7 @@ public enum ErrorCode {
     ROUTER_UNREACHABLE,
     /** An administrative change would be unsafe, or another one is in progress. */
     CHANGE_REFUSED,
-    /** The call needs an operator key that is listed in the router's configuration. */
+    /** The call needs the key or a token of an operator who is listed in the router's configuration. */
     OPERATOR_NEEDED,
 
     /** No leader was reachable within the timeout. Nothing was sent. */
@@ -194,7 +194,7 @@ public enum ErrorCode {
     UNKNOWN,
     /** The request needs a log format that some routers do not support yet. Retry after they are upgraded. */
     UPGRADE_PENDING,
-    /** The API token is malformed, unknown, revoked or expired. */
+    /** The API token or JWT is malformed, unknown, revoked, expired or not valid for this name. */
     BAD_TOKEN,
     /** The peer has reached its token limit (limits.tokens-per-peer). */
     TOO_MANY_TOKENS,

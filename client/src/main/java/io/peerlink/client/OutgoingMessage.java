@@ -28,6 +28,7 @@ public final class OutgoingMessage {
     private final Optional<Duration> ttl;
     private final boolean sealed;
     private final ContentMetadata metadata;
+    private final boolean receipts;
 
     private OutgoingMessage(
             String to,
@@ -35,7 +36,9 @@ public final class OutgoingMessage {
             String contentType,
             Optional<Duration> ttl,
             boolean sealed,
-            ContentMetadata metadata) {
+            ContentMetadata metadata,
+            boolean receipts) {
+        this.receipts = receipts;
         this.metadata = metadata;
         this.to = to;
         this.body = body;
@@ -52,7 +55,13 @@ public final class OutgoingMessage {
      */
     public static OutgoingMessage text(String to, String text) {
         return new OutgoingMessage(
-                fold(to), text.getBytes(StandardCharsets.UTF_8), "", Optional.empty(), false, ContentMetadata.NONE);
+                fold(to),
+                text.getBytes(StandardCharsets.UTF_8),
+                "",
+                Optional.empty(),
+                false,
+                ContentMetadata.NONE,
+                true);
     }
 
     /**
@@ -64,7 +73,7 @@ public final class OutgoingMessage {
      */
     public static OutgoingMessage bytes(String to, byte[] body, String contentType) {
         String type = contentType.equals(TEXT) ? "" : contentType;
-        return new OutgoingMessage(fold(to), body.clone(), type, Optional.empty(), false, ContentMetadata.NONE);
+        return new OutgoingMessage(fold(to), body.clone(), type, Optional.empty(), false, ContentMetadata.NONE, true);
     }
 
     /**
@@ -73,7 +82,7 @@ public final class OutgoingMessage {
      * @param limit from 1 second to the cluster's maximum ({@code limits.ttl}), which is also the default
      */
     public OutgoingMessage withTtl(Duration limit) {
-        return new OutgoingMessage(to, body, contentType, Optional.of(limit), sealed, metadata);
+        return new OutgoingMessage(to, body, contentType, Optional.of(limit), sealed, metadata, receipts);
     }
 
     /**
@@ -91,13 +100,19 @@ public final class OutgoingMessage {
                         Stream.of(added))
                 .toList();
         return new OutgoingMessage(
-                to, body, contentType, ttl, sealed, new ContentMetadata(headers, metadata.inReplyTo()));
+                to, body, contentType, ttl, sealed, new ContentMetadata(headers, metadata.inReplyTo()), receipts);
     }
 
     /** Returns a copy that names the message which it answers. Routers do not check that this message exists. */
     public OutgoingMessage inReplyTo(MessageId original) {
         return new OutgoingMessage(
-                to, body, contentType, ttl, sealed, new ContentMetadata(metadata.headers(), original.toString()));
+                to,
+                body,
+                contentType,
+                ttl,
+                sealed,
+                new ContentMetadata(metadata.headers(), original.toString()),
+                receipts);
     }
 
     /**
@@ -105,7 +120,19 @@ public final class OutgoingMessage {
      * content. The recipient must be a peer, and the client must be built with {@link ClientBuilder#endToEnd}.
      */
     public OutgoingMessage sealed() {
-        return new OutgoingMessage(to, body, contentType, ttl, true, metadata);
+        return new OutgoingMessage(to, body, contentType, ttl, true, metadata, receipts);
+    }
+
+    /**
+     * Returns a copy for which the sender gets no receipts of any kind. {@link PeerLinkClient#status} still reports the
+     * message's state.
+     */
+    public OutgoingMessage withoutReceipts() {
+        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, false);
+    }
+
+    boolean wantsReceipts() {
+        return receipts;
     }
 
     /** Returns true if the message will be encrypted end to end. */
@@ -189,6 +216,7 @@ public final class OutgoingMessage {
                 && contentType.equals(that.contentType)
                 && ttl.equals(that.ttl)
                 && sealed == that.sealed
+                && receipts == that.receipts
                 && metadata.equals(that.metadata)
                 && Arrays.equals(body, that.body);
     }

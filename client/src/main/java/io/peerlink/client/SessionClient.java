@@ -144,7 +144,10 @@ final class SessionClient implements PeerLinkClient {
         if (fault.isPresent()) {
             return CompletableFuture.failedFuture(fault.get());
         }
-        Send.Builder send = Send.newBuilder().setTo(message.to()).setContentType(message.givenContentType());
+        Send.Builder send = Send.newBuilder()
+                .setTo(message.to())
+                .setContentType(message.givenContentType())
+                .setNoReceipts(!message.wantsReceipts());
         message.ttl().ifPresent(ttl -> send.setTtlMs(Math.max(1, ttl.toMillis())));
         if (message.isSealed()) {
             PendingRequest.Sending sealed = sealed().sending(message, send, direct);

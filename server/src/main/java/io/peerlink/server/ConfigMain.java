@@ -56,5 +56,8 @@ final class ConfigMain {
     private static void lookIntoFiles(ServerConfig config, BiConsumer<String, String> problem) {
         CertificateCheck.look(config, problem);
         OperatorList.fault(config).ifPresent(fault -> problem.accept("access.operators-file", fault));
+        config.access()
+                .issuers()
+                .forEach(issuer -> issuer.fileFault().ifPresent(fault -> problem.accept("access.issuers", fault)));
     }
 }

@@ -14,6 +14,7 @@ import io.peerlink.server.edge.admin.ClusterAccess;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
+import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.grpc.EdgeServer;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
@@ -153,6 +154,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 raft::clientAddresses,
                 sessions,
                 new ApiTokens(raft),
+                JwtIssuers.of(config.access().issuers(), raft, work),
                 ClientLimits.of(config, raft),
                 freeSpace,
                 meters.edge(),

@@ -124,6 +124,12 @@ public interface StateView {
     /** The peer's token with this SHA-256 hash, even if it has expired. Reflects every change whose outcome is known. */
     Optional<TokenView> token(String peer, ByteString hash);
 
+    /**
+     * The issuer whose JWTs can act as the peer, which is an empty string if it has none or is locked. Empty if there is
+     * no such peer. Reflects every lock whose outcome is known.
+     */
+    Optional<String> issuerOf(String peer);
+
     /** The peer's tokens, including expired ones, in the order of their hashes. */
     List<TokenView> tokens(String peer);
 

@@ -60,7 +60,7 @@ public final class ClusterAdmin {
     private final ClusterClient routers;
     private final ClusterClient alternatives;
     private final Channels channels;
-    private final Optional<Identity> operator;
+    private final OperatorCredential operator;
 
     /** Creates a client without TLS or an operator key. See {@link #ClusterAdmin(List, Duration, RouterTrust)}. */
     public ClusterAdmin(List<String> servers, Duration timeout) {
@@ -87,6 +87,18 @@ public final class ClusterAdmin {
      *     listens on loopback only and has no operators configured.
      */
     public ClusterAdmin(List<String> servers, Duration timeout, RouterTrust trust, Optional<Identity> operator) {
+        this(servers, timeout, trust, OperatorCredential.of(operator));
+    }
+
+    /**
+     * Creates a client that authenticates with an operator token. See {@link #ClusterAdmin(List, Duration, RouterTrust)}
+     * for the other parameters.
+     */
+    public ClusterAdmin(List<String> servers, Duration timeout, RouterTrust trust, OperatorToken token) {
+        this(servers, timeout, trust, OperatorCredential.of(token));
+    }
+
+    private ClusterAdmin(List<String> servers, Duration timeout, RouterTrust trust, OperatorCredential operator) {
         servers.forEach(Endpoint::of);
         this.servers = List.copyOf(servers);
         this.timeout = timeout;
@@ -95,6 +107,27 @@ public final class ClusterAdmin {
                 new ClusterClient(timeout.compareTo(ALTERNATIVE_TIMEOUT) < 0 ? timeout : ALTERNATIVE_TIMEOUT, trust);
         this.channels = new Channels(trust);
         this.operator = operator;
+    }
+
+    /**
+     * Creates an operator token with this client's key, and checks that a router accepts it. It needs no leader.
+     *
+     * @param ttl at most the routers' {@code access.operator-token-ttl}
+     * @throws IllegalStateException if this client has no operator key; a token cannot create another
+     * @throws PeerLinkException OPERATOR_NEEDED if the key is not listed or the lifetime is too long
+     */
+    public OperatorToken createToken(Duration ttl) {
+        Identity key =
+                operator.key().orElseThrow(() -> new IllegalStateException("creating a token needs an operator key"));
+        for (int i = 0; ; i++) {
+            try {
+                return routers.createToken(servers.get(i), key, ttl);
+            } catch (PeerLinkException e) {
+                if (e.code() != ErrorCode.UNAVAILABLE || i == servers.size() - 1) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /**
@@ -391,10 +424,8 @@ public final class ClusterAdmin {
     private <T> T call(String hostPort, Duration patience, Function<AdministrationBlockingStub, T> task) {
         ManagedChannel channel = channels.openWatched(hostPort);
         try {
-            AdministrationBlockingStub stub = AdministrationGrpc.newBlockingStub(channel);
-            if (operator.isPresent()) {
-                stub = stub.withInterceptors(OperatorProofs.challenged(operator.get(), channel, timeout));
-            }
+            AdministrationBlockingStub stub =
+                    operator.applyTo(AdministrationGrpc.newBlockingStub(channel), channel, timeout);
             return task.apply(stub.withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS));
         } catch (StatusRuntimeException e) {
             throw ErrorMapper.of(hostPort, e);

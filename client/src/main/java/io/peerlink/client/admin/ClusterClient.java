@@ -6,8 +6,10 @@ import io.peerlink.client.RouterTrust;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.session.Channels;
 import io.peerlink.client.session.ErrorMapper;
+import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.ClusterGrpc.ClusterBlockingStub;
+import io.peerlink.protocol.v1.GetChallengeRequest;
 import io.peerlink.protocol.v1.GetLeaderRequest;
 import io.peerlink.protocol.v1.GetLeaderResponse;
 import io.peerlink.protocol.v1.GetRouterRequest;
@@ -35,7 +37,7 @@ public final class ClusterClient implements AutoCloseable {
 
     private final Duration timeout;
     private final Channels channels;
-    private final Optional<Identity> operator;
+    private final OperatorCredential operator;
 
     /**
      * Creates a client without TLS or an operator key.
@@ -64,6 +66,15 @@ public final class ClusterClient implements AutoCloseable {
      * @param operator the key that signs calls restricted to operators
      */
     public ClusterClient(Duration timeout, RouterTrust trust, Optional<Identity> operator) {
+        this(timeout, trust, OperatorCredential.of(operator));
+    }
+
+    /** Creates a client that authenticates with an operator token. */
+    public ClusterClient(Duration timeout, RouterTrust trust, OperatorToken token) {
+        this(timeout, trust, OperatorCredential.of(token));
+    }
+
+    private ClusterClient(Duration timeout, RouterTrust trust, OperatorCredential operator) {
         this.timeout = timeout;
         this.channels = new Channels(trust);
         this.operator = operator;
@@ -116,21 +127,32 @@ public final class ClusterClient implements AutoCloseable {
                 Math.max(UNREPORTED_FORMAT, answer.getSupportedFormat()));
     }
 
+    /** Signs a token for the cluster of this router, and returns it if the router accepts it. */
+    OperatorToken createToken(String hostPort, Identity key, Duration ttl) {
+        return ask(hostPort, channel -> {
+            String clusterId = AdministrationGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                    .getChallenge(GetChallengeRequest.getDefaultInstance())
+                    .getClusterId();
+            OperatorToken token = OperatorToken.create(key, clusterId, ttl);
+            var unused = OperatorCredential.of(token)
+                    .applyTo(stub(channel), channel, timeout)
+                    .getRouter(GetRouterRequest.getDefaultInstance());
+            return token;
+        });
+    }
+
     private RouterInfo ask(String hostPort, GetRouterRequest request) {
         return describe(getRouter(hostPort, request));
     }
 
     private GetRouterResponse getRouter(String hostPort, GetRouterRequest request) {
         Route route = Route.parse(hostPort);
-        GetRouterResponse answer = ask(route.address(), channel -> {
-            ClusterBlockingStub stub = stub(channel);
-            return (operator.isPresent()
-                            ? stub.withInterceptors(OperatorProofs.challenged(operator.get(), channel, timeout))
-                            : stub)
-                    .getRouter(request.toBuilder()
-                            .setTargetRouterId(route.routerId())
-                            .build());
-        });
+        GetRouterRequest targeted =
+                request.toBuilder().setTargetRouterId(route.routerId()).build();
+        GetRouterResponse answer = ask(
+                route.address(),
+                channel -> operator.applyTo(stub(channel), channel, timeout).getRouter(targeted));
         route.requireResponder(answer.getRouterId());
         return answer;
     }

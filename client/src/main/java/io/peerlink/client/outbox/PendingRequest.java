@@ -169,7 +169,7 @@ public abstract sealed class PendingRequest {
         }
 
         private boolean hasMetadata() {
-            return send.getHeadersCount() > 0 || !send.getInReplyTo().isEmpty();
+            return send.getHeadersCount() > 0 || !send.getInReplyTo().isEmpty() || send.getNoReceipts();
         }
 
         /**
@@ -236,7 +236,7 @@ public abstract sealed class PendingRequest {
                     tooOld
                             ? new PeerLinkException(
                                     ErrorCode.UPGRADE_PENDING,
-                                    "the leader is too old for headers and replies",
+                                    "the leader is too old for headers, replies and sends without receipts",
                                     "Retry when every router runs the new version.",
                                     true)
                             : naming(send.getTo(), error));

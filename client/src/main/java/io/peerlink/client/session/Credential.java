@@ -2,6 +2,7 @@ package io.peerlink.client.session;
 
 import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.identity.Identity;
+import java.util.function.Supplier;
 
 /** How a session proves its peer's name. */
 public sealed interface Credential {
@@ -14,6 +15,9 @@ public sealed interface Credential {
             return identity.name();
         }
     }
+
+    /** By presenting a JWT, which the application supplies for each attach. The supplier may block. */
+    record Jwt(String name, Supplier<String> supplier) implements Credential {}
 
     /** By presenting an API token. */
     record Token(ApiToken token) implements Credential {

@@ -81,6 +81,15 @@ final class Handshake {
         return ClientFrame.newBuilder().setAttach(attach).build();
     }
 
+    ClientFrame attachWithJwt(String jwt, long resumeIncarnation) {
+        return ClientFrame.newBuilder()
+                .setAttach(Attach.newBuilder()
+                        .setToken(jwt)
+                        .setInviteCode(settings.inviteCode())
+                        .setResumeIncarnation(resumeIncarnation))
+                .build();
+    }
+
     /** What the router's answer says, as programs see it. */
     static Attachment attachment(String peer, String address, String clusterId, Attached reply) {
         return new Attachment(

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +64,7 @@ final class LeaderSearch implements Connection.Events {
     private final Owner owner;
     private final Platform platform;
     private final Handshake handshake;
+    private final Executor callbacks;
     private final EndpointSelector endpoints;
     private final Map<String, Candidate> candidates = new LinkedHashMap<>();
     /** Who dropped out since the last round: two that point at each other must not send us to and fro at full speed. */
@@ -78,6 +81,7 @@ final class LeaderSearch implements Connection.Events {
     private @Nullable String except;
     private String exceptRouter = "";
     private boolean active;
+    private boolean awaitingJwt;
     private boolean headStart;
     private boolean redirected;
     private boolean heardThisRound;
@@ -86,7 +90,8 @@ final class LeaderSearch implements Connection.Events {
     private String lostLeader = "";
     private final ClusterHistory history = new ClusterHistory();
 
-    LeaderSearch(SessionSettings settings, SessionThread thread, Owner owner, Platform platform) {
+    LeaderSearch(SessionSettings settings, SessionThread thread, Owner owner, Platform platform, Executor callbacks) {
+        this.callbacks = callbacks;
         this.settings = settings;
         this.thread = thread;
         this.owner = owner;
@@ -340,7 +345,45 @@ final class LeaderSearch implements Connection.Events {
         except = null;
         attaching = candidate;
         candidate.attachNanos = platform.nanoTime().getAsLong();
-        candidate.connection.send(handshake.attach(challenge, candidate.connection.certificate(), owner.incarnation()));
+        if (settings.credential() instanceof Credential.Jwt jwt) {
+            requestJwt(jwt);
+        } else {
+            candidate.connection.send(
+                    handshake.attach(challenge, candidate.connection.certificate(), owner.incarnation()));
+        }
+    }
+
+    /** Calls the application's supplier off the session thread, and only one call at a time. */
+    private void requestJwt(Credential.Jwt credential) {
+        if (!awaitingJwt) {
+            var unused = CompletableFuture.supplyAsync(
+                            () -> credential.supplier().get().strip(), callbacks)
+                    .whenCompleteAsync(this::onJwt, thread);
+            awaitingJwt = true;
+        }
+    }
+
+    /** The JWT goes to the router that is being attached now, which may have changed since it was requested. */
+    private void onJwt(@Nullable String jwt, @Nullable Throwable failure) {
+        awaitingJwt = false;
+        Candidate candidate = attaching;
+        if (candidate == null) {
+            return;
+        }
+        if (jwt != null && !jwt.isEmpty()) {
+            candidate.connection.send(handshake.attachWithJwt(jwt, owner.incarnation()));
+            return;
+        }
+        // The exception's message is left out, because it may quote a credential.
+        Throwable cause = failure == null ? null : failure.getCause();
+        String problem = "the JWT supplier "
+                + (cause == null
+                        ? "returned nothing"
+                        : "threw " + cause.getClass().getName());
+        LOGGER.warn("{}: {}; retrying", settings.credential().name(), problem);
+        errors.record(candidate.connection.address(), problem);
+        drop(candidate);
+        endpointBackoff.add(candidate.connection.address());
     }
 
     private void onAttached(Candidate candidate, Attached attached) {

@@ -70,7 +70,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         this.platform = platform;
         this.thread =
                 new SessionThread(platform.threads().apply(settings.credential().name()));
-        this.search = new LeaderSearch(settings, thread, this, platform);
+        this.search = new LeaderSearch(settings, thread, this, platform, answers);
         this.queries = new Queries(settings, thread, this::liveStream, answers, platform.nanoTime());
     }
 

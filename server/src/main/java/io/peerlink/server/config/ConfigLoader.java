@@ -58,7 +58,8 @@ public final class ConfigLoader {
             "PEERLINK_ID",
             "PEERLINK_INVITE",
             "PEERLINK_TOKEN",
-            "PEERLINK_OPERATOR");
+            "PEERLINK_OPERATOR",
+            "PEERLINK_OPERATOR_TOKEN");
 
     /** What a Kubernetes service named peerlink-raft, say, brings: PEERLINK_RAFT_SERVICE_HOST and more. */
     private static final Pattern SERVICE =

@@ -219,7 +219,9 @@ final class ConfigReader {
                 Optional.of(path("access.operators-file"))
                         .filter(named -> !named.toString().isEmpty()),
                 bytes("access.audit-bytes", KIB, 1024L * MIB),
-                bytes("access.audit-keep-bytes", 0, 1024L * 1024 * MIB));
+                bytes("access.audit-keep-bytes", 0, 1024L * 1024 * MIB),
+                duration("access.operator-token-ttl", Duration.ofMinutes(1), Duration.ofDays(7)),
+                IssuersReader.read(entries("access.issuers"), problems));
     }
 
     private List<RouterAddress> routers() {

@@ -201,15 +201,20 @@ public record ServerConfig(
      * @param operatorsFile has more of them, and is read again when it changes: {@link OperatorList}
      * @param auditBytes a file of the audit log with so many is set aside
      * @param auditKeepBytes cap on the rotated files of the audit log; 0 keeps all
+     * @param operatorTokenTtl the longest lifetime of an operator token that this router accepts
+     * @param issuers whose JWTs authenticate peers
      */
     public record Access(
             Registration registration,
             List<Operator> operators,
             Optional<Path> operatorsFile,
             long auditBytes,
-            long auditKeepBytes) {
+            long auditKeepBytes,
+            Duration operatorTokenTtl,
+            List<Issuer> issuers) {
         public Access {
             operators = List.copyOf(operators);
+            issuers = List.copyOf(issuers);
         }
     }
 

@@ -1,9 +1,11 @@
 package io.peerlink.statemachine.apply;
 
 import io.peerlink.log.v1.Caller;
+import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.SessionLedger;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +13,20 @@ import org.jspecify.annotations.Nullable;
 final class Callers {
     private Callers() {}
 
+    /** Whether a JWT has not expired, and its issuer owns the name, which is not locked. */
+    static boolean isValid(EntryState state, String name, JwtGrant jwt) {
+        PeerRecord peer = state.peers().find(name);
+        return peer != null
+                && !jwt.getIssuer().isEmpty()
+                && Peers.activeIssuer(peer).equals(jwt.getIssuer())
+                && state.clockMs() < jwt.getExpiresAtMs();
+    }
+
     /** Returns why the caller may no longer act, or null if it may. */
     static @Nullable Rejection refusal(EntryState state, Caller caller) {
+        if (caller.hasJwt()) {
+            return isValid(state, caller.getPeer(), caller.getJwt()) ? null : Rejection.BAD_TOKEN;
+        }
         if (!caller.getToken().isEmpty()) {
             return state.tokens().valid(caller.getPeer(), caller.getToken()) == null ? Rejection.BAD_TOKEN : null;
         }

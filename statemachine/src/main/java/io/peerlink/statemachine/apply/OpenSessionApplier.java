@@ -24,12 +24,16 @@ final class OpenSessionApplier {
         if (peer == null) {
             return new Outcome.Refused(Rejection.NOT_REGISTERED);
         }
-        if (!command.getToken().isEmpty()) {
+        if (command.hasJwt()) {
+            if (!Callers.isValid(state, name, command.getJwt())) {
+                return new Outcome.Refused(Rejection.BAD_TOKEN);
+            }
+        } else if (!command.getToken().isEmpty()) {
             if (state.tokens().valid(name, command.getToken()) == null) {
                 return new Outcome.Refused(Rejection.BAD_TOKEN);
             }
         } else if (peer.getPublicKey().isEmpty() || !peer.getPublicKey().equals(command.getPublicKey())) {
-            // A peer that is locked, or that registered with a token, has no key.
+            // A peer that is locked, or that registered with a token or a JWT, has no key.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
         SessionLedger ledger;

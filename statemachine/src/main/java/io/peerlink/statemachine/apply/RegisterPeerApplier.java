@@ -8,8 +8,8 @@ import io.peerlink.statemachine.state.EntryState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers an unused name with a key or a first token, or recovers a locked name with its code. Registering the same
- * key again changes nothing.
+ * Registers an unused name with a key, a first token or a JWT issuer, or recovers a locked name with its code.
+ * Registering the same key or issuer again changes nothing.
  */
 final class RegisterPeerApplier {
     private final EntryState state;
@@ -29,10 +29,10 @@ final class RegisterPeerApplier {
                 if (refusal != null) {
                     yield new Outcome.Refused(refusal);
                 }
-                state.peers().add(name, command.getPublicKey());
+                state.peers().add(name, command.getPublicKey(), command.getIssuer());
                 yield registered(command, true);
             }
-            case PEER -> again(command);
+            case PEER -> command.getIssuer().isEmpty() ? again(command) : againForIssuer(command);
             case GROUP, DELETED_GROUP -> new Outcome.Refused(Rejection.NAME_TAKEN);
             case UNRECOGNIZED -> throw new IllegalStateException("name " + name + " of unknown kind");
         };
@@ -69,12 +69,31 @@ final class RegisterPeerApplier {
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
         // Locked: only by the code that was made then.
-        if (!peer.getUnlock().equals(command.getInvite())
-                || !state.invites().use(command.getInvite(), command.getName(), true)) {
+        if (!useUnlockCode(peer, command)) {
             return new Outcome.Refused(Rejection.INVITE_INVALID);
         }
         state.peers().setKey(command.getName(), command.getPublicKey());
         return registered(command, false);
+    }
+
+    /** An issuer gets only its own names, even with an unlock code. */
+    private Outcome againForIssuer(RegisterPeer command) {
+        PeerRecord peer = state.peers().find(command.getName());
+        if (peer == null || !peer.getIssuer().equals(command.getIssuer())) {
+            return new Outcome.Refused(Rejection.NAME_TAKEN);
+        }
+        if (!peer.getUnlock().isEmpty()) {
+            if (!useUnlockCode(peer, command)) {
+                return new Outcome.Refused(Rejection.INVITE_INVALID);
+            }
+            state.peers().unlockForIssuer(command.getName());
+        }
+        return new Outcome.Registered(false);
+    }
+
+    private boolean useUnlockCode(PeerRecord peer, RegisterPeer command) {
+        return peer.getUnlock().equals(command.getInvite())
+                && state.invites().use(command.getInvite(), command.getName(), true);
     }
 
     private Outcome registered(RegisterPeer command, boolean created) {

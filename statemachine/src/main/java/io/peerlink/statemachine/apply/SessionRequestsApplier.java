@@ -44,6 +44,9 @@ final class SessionRequestsApplier {
         if (!command.getToken().isEmpty() && state.tokens().valid(command.getPeer(), command.getToken()) == null) {
             return new Outcome.Refused(Rejection.BAD_TOKEN);
         }
+        if (command.hasJwt() && !Callers.isValid(state, command.getPeer(), command.getJwt())) {
+            return new Outcome.Refused(Rejection.BAD_TOKEN);
+        }
         ledger.use(state.clockMs(), state.taskQueue());
         settle(ledger, command.getLowestUnsettled());
         requests.beginCommand();

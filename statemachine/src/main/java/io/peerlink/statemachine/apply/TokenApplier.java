@@ -1,6 +1,9 @@
 package io.peerlink.statemachine.apply;
 
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.CreateToken;
+import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.log.v1.RevokeToken;
 import io.peerlink.log.v1.TokenGrant;
 import io.peerlink.statemachine.Outcome;
@@ -9,6 +12,7 @@ import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tokens;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Creates and revokes API tokens. Creating one also deletes the peer's expired tokens. */
 final class TokenApplier {
@@ -29,7 +33,7 @@ final class TokenApplier {
         String peer = command.getCaller().getPeer();
         TokenGrant grant = command.getToken();
         long expiresAtMs = grant.getTtlMs() <= 0 ? 0 : state.clockMs() + Math.min(grant.getTtlMs(), TTL_MS_MAX);
-        TokenView parent = state.tokens().valid(peer, command.getCaller().getToken());
+        TokenView parent = parent(command.getCaller());
         if (parent != null) {
             if ((grant.getScopes() & ~parent.scopes()) != 0) {
                 return new Outcome.Refused(Rejection.NOT_PERMITTED);
@@ -43,6 +47,15 @@ final class TokenApplier {
             return new Outcome.Refused(Rejection.TOO_MANY_TOKENS);
         }
         return new Outcome.TokenCreated(state.tokens().add(peer, grant, expiresAtMs));
+    }
+
+    /** The credential whose scopes and expiry bound a new token; null for a key. */
+    private @Nullable TokenView parent(Caller caller) {
+        if (caller.hasJwt()) {
+            JwtGrant jwt = caller.getJwt();
+            return new TokenView(ByteString.EMPTY, jwt.getScopes(), "", 0, jwt.getExpiresAtMs());
+        }
+        return state.tokens().valid(caller.getPeer(), caller.getToken());
     }
 
     Outcome revoke(RevokeToken command) {

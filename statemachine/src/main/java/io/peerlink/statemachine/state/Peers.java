@@ -37,7 +37,7 @@ public final class Peers {
     }
 
     /** A new peer under a name that is free. */
-    public void add(String name, ByteString publicKey) {
+    public void add(String name, ByteString publicKey, String issuer) {
         byte[] key = KeyCodec.name(name);
         transaction.put(
                 Tables.NAMES,
@@ -48,14 +48,25 @@ public final class Peers {
                 key,
                 PeerRecord.newBuilder()
                         .setPublicKey(publicKey)
+                        .setIssuer(issuer)
                         .setCreatedAtMs(clockMs)
                         .build());
         transaction.put(Tables.CURSORS, key, CursorRecord.getDefaultInstance());
     }
 
-    /** Gives a registered peer another key, and returns how often it has changed. */
+    /** The issuer whose JWTs can act as the peer; empty if it has none or is locked. */
+    public static String activeIssuer(PeerRecord peer) {
+        return peer.getUnlock().isEmpty() ? peer.getIssuer() : "";
+    }
+
+    /** Returns a locked name to the issuer that owns it. */
+    public void unlockForIssuer(String name) {
+        store(name, changed(name, ByteString.EMPTY));
+    }
+
+    /** Gives a registered peer another key, and returns how often it has changed. An issuer loses the name. */
     public int setKey(String name, ByteString publicKey) {
-        PeerRecord.Builder record = changed(name, publicKey);
+        PeerRecord.Builder record = changed(name, publicKey).clearIssuer();
         store(name, record);
         return record.getKeyChanges();
     }
@@ -78,6 +89,9 @@ public final class Peers {
     private PeerRecord.Builder changed(String name, ByteString publicKey) {
         tokens.removeIf(name, any -> true);
         PeerRecord.Builder record = known(name);
+        if (!record.getIssuer().isEmpty()) {
+            tokens.issuerAccessChanged();
+        }
         return record.setPublicKey(publicKey)
                 .setKeyChanges(record.getKeyChanges() + 1)
                 .clearUnlock()

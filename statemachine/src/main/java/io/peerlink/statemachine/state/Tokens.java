@@ -77,7 +77,12 @@ public final class Tokens {
         return kept;
     }
 
-    /** Whether this entry created or deleted a token. */
+    /** Records that an issuer's JWTs started or stopped working for a name, which the edge must see like a token change. */
+    void issuerAccessChanged() {
+        changed = true;
+    }
+
+    /** Whether this entry created or deleted a token, or changed an issuer's access. */
     public boolean hasChanged() {
         return changed;
     }

@@ -5,6 +5,7 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.RunningHash;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.Tokens;
@@ -184,6 +185,12 @@ public final class SnapshotStateView implements StateView {
     @Override
     public Optional<TokenView> token(String peer, ByteString hash) {
         return askWritten(rows -> Optional.ofNullable(Tokens.find(rows, peer, hash)));
+    }
+
+    @Override
+    public Optional<String> issuerOf(String peer) {
+        return askWritten(rows ->
+                Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer))).map(Peers::activeIssuer));
     }
 
     @Override

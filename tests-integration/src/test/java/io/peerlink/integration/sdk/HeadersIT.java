@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.Receipt;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.RawSession;
 import io.peerlink.integration.support.SdkFixture;
@@ -60,6 +62,27 @@ final class HeadersIT extends SdkFixture {
                         .equals(values))
                 .isTrue();
         assertThat(bob.history("burst-alice", 0, 1_000).join().more()).isTrue();
+    }
+
+    @Test
+    void aMessageWithoutReceiptsHasAStatusAndNoReceipt() {
+        PeerLinkClient alice = connect("quiet-alice");
+        PeerLinkClient bob = connect("quiet-bob");
+        alice.tokens().create(Set.of(), Optional.empty(), "").join();
+        MessageId quiet = alice.send(OutgoingMessage.text("quiet-bob", "1").withoutReceipts())
+                .id();
+        alice.send(OutgoingMessage.text("quiet-bob", "2"));
+        List<Receipt> receipts = new CopyOnWriteArrayList<>();
+        alice.onReceipt(receipts::add);
+        alice.subscribeToReceipts();
+
+        bob.subscribe(received::add);
+
+        await().until(() -> !receipts.isEmpty());
+        assertThat(receipts).extracting(Receipt::fromSequence).containsExactly(2L);
+        assertThat(alice.status(quiet).join().recipients())
+                .extracting(recipient -> recipient.state())
+                .containsExactly(MessageStatus.State.DELIVERED);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
+import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.grpc.GrpcServices;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
@@ -60,6 +61,7 @@ final class VirtualRouter {
                         .toList(),
                 sessions,
                 new ApiTokens(replica),
+                JwtIssuers.none(replica),
                 ClientLimits.of(config, replica),
                 new FreeSpace(Path.of("."), 0),
                 new EdgeMeters(new SimpleMeterRegistry()),

@@ -181,6 +181,17 @@ final class ArchitectureTest {
                 .resideInAPackage("com.google.crypto.tink.."));
     }
 
+    /** A router without a JWT issuer never loads these classes, and so never loads Nimbus. */
+    @Test
+    void onlyTheJwtVerifierSeesNimbus() {
+        check(noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.edge\\.auth\\.(JwtVerifier|JwtKey|JwksCache)")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("com.nimbusds.."));
+    }
+
     @Test
     void serverUsesTheProtocolButNotTheSdk() {
         check(noClasses()

@@ -62,6 +62,7 @@ public final class ShellProcess implements AutoCloseable {
         builder.environment().put("LC_ALL", "C");
         builder.environment().remove("PEERLINK_ID");
         builder.environment().remove("PEERLINK_TOKEN");
+        builder.environment().remove("PEERLINK_OPERATOR_TOKEN");
         builder.environment().remove("PEERLINK_CA");
         return builder;
     }

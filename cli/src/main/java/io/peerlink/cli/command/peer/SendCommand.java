@@ -86,6 +86,9 @@ public final class SendCommand implements Callable<Integer> {
     @Option(names = "--reply-to", paramLabel = "ID", description = "the message that this one answers, such as bob/17")
     private @Nullable String replyTo;
 
+    @Option(names = "--no-receipts", description = "get no receipts for this message; peerlink status still works")
+    private boolean noReceipts;
+
     @Option(names = "--encrypt", description = "encrypt end to end (direct messages only)")
     private boolean encrypt;
 
@@ -97,7 +100,10 @@ public final class SendCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        OutgoingMessage bare = message();
+        if (noReceipts && waitFor != WaitFor.SENT) {
+            throw new IllegalArgumentException("give either --wait or --no-receipts, not both");
+        }
+        OutgoingMessage bare = noReceipts ? message().withoutReceipts() : message();
         for (Map.Entry<String, String> header : headers.entrySet()) {
             bare = bare.withHeader(header.getKey(), header.getValue());
         }

@@ -8,12 +8,25 @@ import com.google.protobuf.Message;
  *
  * @param method the full method name, such as {@code peerlink.v1.Administration/LockPeer}; the proof signs it
  * @param proof a serialized {@code OperatorProof}, not yet verified; empty if the client sent none
+ * @param bearerToken not yet verified; empty if the client sent none
  * @param channelBinding the SHA-256 hash of the router's certificate on this connection; empty without TLS
  * @param from the client's address, for the audit log
  * @param relayedBy the router that issued and redeemed the proof's challenge, if it is not this one; otherwise empty
  */
 public record OperatorCall<Q extends Message>(
-        String method, Q request, ByteString proof, ByteString channelBinding, String from, String relayedBy) {
+        String method,
+        Q request,
+        ByteString proof,
+        String bearerToken,
+        ByteString channelBinding,
+        String from,
+        String relayedBy) {
+
+    /** Omits the credentials. */
+    @Override
+    public String toString() {
+        return method + " from " + from;
+    }
 
     /** The method name without its service. */
     String name() {

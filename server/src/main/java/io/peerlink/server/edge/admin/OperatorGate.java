@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Authenticates and audits administrative calls.
  *
- * <p>An operator signs a single-use challenge and the request with a listed key. No proof is needed if no operators are
+ * <p>An operator signs a single-use challenge and the request with a listed key, or presents a token signed with
+ * that key. No proof is needed if no operators are
  * listed and the router listens only on loopback. The gate writes each admitted change to the audit log before and
  * after it runs, and a rate-limited sample of denied calls. Thread-safe.
  */
@@ -45,6 +46,7 @@ public final class OperatorGate {
     private final EdgeObserver observer;
     private final boolean proofNeeded;
     private final OperatorChallenges challenges;
+    private final OperatorTokens tokens;
 
     /**
      * Looks up names of hosts: not on an event loop.
@@ -62,6 +64,7 @@ public final class OperatorGate {
         this.audit = audit;
         this.refused = new DeniedCallAuditor(audit);
         this.challenges = new OperatorChallenges(random, System::nanoTime);
+        this.tokens = new OperatorTokens(config, operators);
         this.observer = observer;
         this.proofNeeded = operators.isKept() || config.listensBeyondLoopback();
     }
@@ -169,11 +172,15 @@ public final class OperatorGate {
     }
 
     private String proven(OperatorCall<?> call) {
+        // Even where no proof is needed: a client must not conclude from a response that a bad token is good.
+        if (call.proof().isEmpty() && !call.bearerToken().isEmpty()) {
+            return tokens.verify(call.bearerToken(), System.currentTimeMillis());
+        }
         if (!proofNeeded) {
             return ServerConfig.NO_OPERATOR;
         }
         if (call.proof().isEmpty()) {
-            throw refusal("this call needs an operator's key");
+            throw refusal("this call needs an operator's key or token");
         }
         OperatorProof proof;
         try {

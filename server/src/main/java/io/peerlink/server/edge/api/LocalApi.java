@@ -156,6 +156,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                 method,
                 request,
                 call.operatorProof(),
+                call.bearerToken(),
                 call.channelBinding(),
                 String.valueOf(call.remote()),
                 call.relayedBy());

@@ -59,6 +59,6 @@ public final class ApiTokens {
         ByteString hash = hash(token);
         return state.read(view -> view.token(peer, hash))
                 .filter(found -> !found.hasExpired(nowMs))
-                .map(found -> new Principal(peer, found.scopes(), hash, found.expiresAtMs(), 0));
+                .map(found -> new Principal(peer, found.scopes(), hash, "", found.expiresAtMs(), 0));
     }
 }

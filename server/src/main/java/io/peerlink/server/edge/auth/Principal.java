@@ -6,18 +6,32 @@ import com.google.protobuf.ByteString;
  * An authenticated peer and what its credential permits.
  *
  * @param scopes a bit set of {@link Scope}s
- * @param tokenHash the SHA-256 of the API token; empty if the peer proved its key
+ * @param tokenHash the SHA-256 of the API token; empty for a key or a JWT
+ * @param issuer the configured name of the JWT's issuer; empty for a key or an API token
  * @param expiresAtMs when the token expires; 0 for never
  * @param incarnation of the peer's session; 0 outside a session
  */
-public record Principal(String peer, int scopes, ByteString tokenHash, long expiresAtMs, long incarnation) {
+public record Principal(
+        String peer, int scopes, ByteString tokenHash, String issuer, long expiresAtMs, long incarnation) {
     /** A peer that proved its key, which permits everything. */
     public static Principal ofKey(String peer) {
-        return new Principal(peer, Scope.ALL, ByteString.EMPTY, 0, 0);
+        return new Principal(peer, Scope.ALL, ByteString.EMPTY, "", 0, 0);
+    }
+
+    public static Principal ofJwt(String peer, String issuer, int scopes, long expiresAtMs) {
+        return new Principal(peer, scopes, ByteString.EMPTY, issuer, expiresAtMs, 0);
+    }
+
+    public boolean isKey() {
+        return tokenHash.isEmpty() && !isJwt();
+    }
+
+    public boolean isJwt() {
+        return !issuer.isEmpty();
     }
 
     public Principal inSession(long sessionIncarnation) {
-        return new Principal(peer, scopes, tokenHash, expiresAtMs, sessionIncarnation);
+        return new Principal(peer, scopes, tokenHash, issuer, expiresAtMs, sessionIncarnation);
     }
 
     public boolean has(Scope scope) {

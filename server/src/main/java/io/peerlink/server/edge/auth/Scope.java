@@ -4,7 +4,7 @@ import io.peerlink.protocol.v1.TokenScope;
 import java.util.Arrays;
 import java.util.List;
 
-/** A permission of an API token. A set of scopes is stored as a bit set, so the bits are permanent. */
+/** A permission of an API token or a JWT. A set of scopes is stored as a bit set, so the bits are permanent. */
 public enum Scope {
     SEND(1, TokenScope.SCOPE_SEND),
     RECEIVE(2, TokenScope.SCOPE_RECEIVE),
@@ -19,6 +19,10 @@ public enum Scope {
     Scope(int bit, TokenScope wire) {
         this.bit = bit;
         this.wire = wire;
+    }
+
+    int bit() {
+        return bit;
     }
 
     public boolean isIn(int scopes) {

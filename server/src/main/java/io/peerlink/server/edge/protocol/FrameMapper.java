@@ -6,6 +6,7 @@ import io.peerlink.log.v1.AdvanceCursor;
 import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.CloseSession;
 import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.log.v1.OpenSession;
 import io.peerlink.log.v1.PeerRequest;
 import io.peerlink.log.v1.RegisterPeer;
@@ -97,13 +98,13 @@ public final class FrameMapper {
     }
 
     public Command openSession(Principal caller, Attach attach) {
-        return Command.newBuilder()
-                .setOpenSession(OpenSession.newBuilder()
-                        .setPeer(caller.peer())
-                        .setToken(caller.tokenHash())
-                        .setPublicKey(caller.tokenHash().isEmpty() ? attach.getPublicKey() : ByteString.EMPTY)
-                        .setResumeIncarnation(attach.getResumeIncarnation()))
-                .build();
+        OpenSession.Builder open = OpenSession.newBuilder()
+                .setPeer(caller.peer())
+                .setToken(caller.tokenHash())
+                .setPublicKey(caller.isKey() ? attach.getPublicKey() : ByteString.EMPTY)
+                .setResumeIncarnation(attach.getResumeIncarnation());
+        jwt(caller).ifPresent(open::setJwt);
+        return Command.newBuilder().setOpenSession(open).build();
     }
 
     public Command closeSession(String peer, long incarnation) {
@@ -163,13 +164,14 @@ public final class FrameMapper {
     }
 
     private static CommandWriter writer(Principal session, Requests frame) {
-        return new CommandWriter(SessionRequests.newBuilder()
+        SessionRequests.Builder header = SessionRequests.newBuilder()
                 .setPeer(session.peer())
                 .setIncarnation(session.incarnation())
                 .setToken(session.tokenHash())
                 .setFirstSequence(frame.getFirstSequence())
-                .setLowestUnsettled(frame.getLowestUnsettled())
-                .build());
+                .setLowestUnsettled(frame.getLowestUnsettled());
+        jwt(session).ifPresent(header::setJwt);
+        return new CommandWriter(header.build());
     }
 
     /** The command for a request without a session. A send has at most one body. */
@@ -194,11 +196,23 @@ public final class FrameMapper {
     }
 
     static Caller caller(Principal principal) {
-        return Caller.newBuilder()
+        Caller.Builder caller = Caller.newBuilder()
                 .setPeer(principal.peer())
                 .setToken(principal.tokenHash())
-                .setIncarnation(principal.incarnation())
-                .build();
+                .setIncarnation(principal.incarnation());
+        jwt(principal).ifPresent(caller::setJwt);
+        return caller.build();
+    }
+
+    private static Optional<JwtGrant> jwt(Principal principal) {
+        if (!principal.isJwt()) {
+            return Optional.empty();
+        }
+        return Optional.of(JwtGrant.newBuilder()
+                .setIssuer(principal.issuer())
+                .setScopes(principal.scopes())
+                .setExpiresAtMs(principal.expiresAtMs())
+                .build());
     }
 
     /** The response to a request without a session. Throws {@link RouterException} if it was rejected. */

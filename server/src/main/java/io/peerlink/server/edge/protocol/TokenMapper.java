@@ -1,17 +1,21 @@
 package io.peerlink.server.edge.protocol;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Admission;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.CreateToken;
+import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.RevokeToken;
 import io.peerlink.log.v1.TokenGrant;
 import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.TokenInfo;
 import io.peerlink.protocol.v1.TokenScope;
+import io.peerlink.server.config.ServerConfig.Registration;
 import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.StateView.TokenView;
 import java.time.Duration;
 
@@ -31,6 +35,18 @@ public final class TokenMapper {
                 .setLabel("registration");
         return Command.newBuilder()
                 .setRegisterPeer(mapper.registration(name, inviteCode).setToken(grant))
+                .build();
+    }
+
+    /** Registers a JWT's name for its issuer, which needs no invite, or recovers the locked name with its code. */
+    public static Command register(Principal jwt, ByteString unlockCode, Registration policy) {
+        return Command.newBuilder()
+                .setRegisterPeer(RegisterPeer.newBuilder()
+                        .setName(jwt.peer())
+                        .setIssuer(jwt.issuer())
+                        .setAdmission(
+                                policy == Registration.CLOSED ? Admission.ADMISSION_NOBODY : Admission.ADMISSION_OPEN)
+                        .setInvite(unlockCode.isEmpty() ? ByteString.EMPTY : Signatures.sha256(unlockCode)))
                 .build();
     }
 

@@ -27,7 +27,7 @@ public final class AccountHandler {
 
     /** Replaces the caller's identity key and ends the peer's other sessions. The signatures cover the session token. */
     public CompletableFuture<RotateKeyResponse> rotateKey(Principal session, String token, RotateKeyRequest request) {
-        if (!session.tokenHash().isEmpty()) {
+        if (!session.isKey()) {
             throw new RouterException(
                     ErrorCode.NOT_PERMITTED, "a token cannot rotate the key", "attach with the current key");
         }

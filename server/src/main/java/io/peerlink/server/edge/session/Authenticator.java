@@ -1,16 +1,18 @@
 package io.peerlink.server.edge.session;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Authenticates the unary calls of peers, by the token of an attached session or by an API token. Any thread. */
+/** Authenticates the unary calls of peers, by the token of an attached session, an API token or a JWT. Any thread. */
 public final class Authenticator {
     private final EdgeContext context;
 
@@ -37,8 +39,17 @@ public final class Authenticator {
         if (credentials.apiToken().isEmpty()) {
             return CompletableFuture.completedFuture(context.sessions()
                     .principalOf(credentials.sessionToken())
+                    .filter(session -> !session.hasExpired(context.batcher().clockMs()))
                     .orElseThrow(() ->
                             new RouterException(ErrorCode.UNAUTHENTICATED, "no attached session has this token", "")));
+        }
+        if (context.issuers().handles(credentials.apiToken())) {
+            return new JwtLogin(context, credentials.remote())
+                    .authenticate(credentials.apiToken(), Optional.empty(), ByteString.EMPTY)
+                    .thenApply(caller -> {
+                        context.limits().connections().attached(credentials.remote(), caller.peer());
+                        return caller;
+                    });
         }
         try {
             return CompletableFuture.supplyAsync(() -> verify(credentials), context.work());

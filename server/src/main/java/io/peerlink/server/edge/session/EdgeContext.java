@@ -4,6 +4,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.auth.ApiTokens;
+import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.format.ClusterFormat;
@@ -33,6 +34,7 @@ public record EdgeContext(
         Supplier<List<String>> members,
         SessionRegistry sessions,
         ApiTokens tokens,
+        JwtIssuers issuers,
         ClientLimits limits,
         FreeSpace freeSpace,
         EdgeObserver observer,

@@ -186,6 +186,10 @@ public final class PeerStream implements SessionListener {
             end(ErrorMapper.notLeader(context.leadership().otherLeaderAddress()));
             return;
         }
+        if (context.issuers().handles(waiting.attach().getToken())) {
+            attachWithJwt(waiting);
+            return;
+        }
         Optional<Principal> caller;
         try {
             caller = authenticate(waiting.name(), waiting.attach());
@@ -200,6 +204,21 @@ public final class PeerStream implements SessionListener {
         }
     }
 
+    private void attachWithJwt(StreamState.AwaitingLeader waiting) {
+        Attach attach = waiting.attach();
+        var unused = new JwtLogin(context, remote)
+                .authenticate(attach.getToken(), Optional.of(waiting.name()), attach.getInviteCodeBytes())
+                .thenAccept(caller -> {
+                    if (move(waiting, new StreamState.Attaching(caller))) {
+                        open(caller, attach);
+                    }
+                })
+                .exceptionally(failure -> {
+                    end(ErrorMapper.error(failure));
+                    return null;
+                });
+    }
+
     /** A key's signature was verified before, and the state machine checks that the key is the registered one. */
     private Optional<Principal> authenticate(String name, Attach attach) {
         return attach.getToken().isEmpty()
@@ -211,7 +230,7 @@ public final class PeerStream implements SessionListener {
 
     private void open(Principal caller, Attach attach) {
         String name = caller.peer();
-        boolean byKey = caller.tokenHash().isEmpty();
+        boolean byKey = caller.isKey();
         Optional<AttachLimit> beyond = byKey
                 ? context.limits().attaches().admit(remote, name, attach.getPublicKey())
                 : context.limits().attaches().admitPeer(remote, name);

@@ -141,7 +141,7 @@ public final class SessionRegistry {
         });
     }
 
-    /** Ends the sessions whose API token has expired. */
+    /** Ends the sessions whose API token or JWT has expired. */
     public void endExpired(long nowMs) {
         end(session -> session.hasExpired(nowMs), Rejection.BAD_TOKEN);
     }

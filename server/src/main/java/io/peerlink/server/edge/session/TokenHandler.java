@@ -11,7 +11,6 @@ import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.CommandFuture;
-import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.Permissions;
@@ -30,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * with, {@link RouterException}. Any thread.
  */
 public final class TokenHandler {
-    /** Registrations share one lane of the log's queue, so that many names cannot crowd out peers. No name has a "~". */
-    private static final String REGISTRATIONS = "~registrations";
-
     private final EdgeContext context;
     private final FrameMapper mapper;
     private final UnaryAdmission admission;
@@ -47,16 +43,11 @@ public final class TokenHandler {
         context.leadership().requireServing();
         String name = Names.canonical(request.getName())
                 .orElseThrow(() -> new RouterException(mapper.error(Rejection.BAD_NAME)));
-        admission.requireRoom(REGISTRATIONS);
-        context.limits().attaches().admitAddress(remote).ifPresent(exceeded -> {
-            context.observer().attachLimited(exceeded);
-            throw new RouterException(
-                    ErrorMapper.error(exceeded, context.config().limits()));
-        });
+        UnaryAdmission.admitRegistration(context, remote);
         String token = ApiTokens.generate(name, context.random());
         return issue(
                 token,
-                REGISTRATIONS,
+                UnaryAdmission.REGISTRATIONS,
                 TokenMapper.register(mapper, name, request.getInviteCodeBytes(), token),
                 "retry; if the name is then taken, ask an operator to lock it and give you the code");
     }

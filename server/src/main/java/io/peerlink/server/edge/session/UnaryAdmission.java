@@ -6,6 +6,8 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.Formats;
+import java.net.SocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a unary call may submit a command.
@@ -14,6 +16,9 @@ import io.peerlink.statemachine.Formats;
  * instead, with a retryable {@link RouterException}.
  */
 final class UnaryAdmission {
+    /** Registrations share one lane of the log's queue, so that many names cannot crowd out peers. No name has a "~". */
+    static final String REGISTRATIONS = "~registrations";
+
     private final EdgeContext context;
     private final FrameMapper mapper;
 
@@ -23,7 +28,7 @@ final class UnaryAdmission {
     }
 
     /** Checks the cluster format, and that the log has room for this source. */
-    void requireRoom(String source) {
+    private static void requireRoom(EdgeContext context, String source) {
         if (context.format().inForce() < Formats.TOKENS_AND_HEADERS) {
             throw new RouterException(ErrorMapper.upgradePending(Formats.TOKENS_AND_HEADERS, context.format()));
         }
@@ -35,9 +40,19 @@ final class UnaryAdmission {
         }
     }
 
-    /** Like {@link #requireRoom}, and charges the peer's rate limits. Returns the peer's quota. */
+    /** Checks that the log can take a registration, and charges it to the client's address. */
+    static void admitRegistration(EdgeContext context, @Nullable SocketAddress remote) {
+        requireRoom(context, REGISTRATIONS);
+        context.limits().attaches().admitAddress(remote).ifPresent(exceeded -> {
+            context.observer().attachLimited(exceeded);
+            throw new RouterException(
+                    ErrorMapper.error(exceeded, context.config().limits()));
+        });
+    }
+
+    /** Checks the cluster format and the room in the log, and charges the peer's rate limits. Returns the peer's quota. */
     PeerQuota admit(String peer, long messages, long otherRequests) {
-        requireRoom(peer);
+        requireRoom(context, peer);
         PeerQuota quota = context.limits().sends().of(peer);
         quota.refusal().ifPresent(rejection -> {
             throw new RouterException(mapper.error(rejection));

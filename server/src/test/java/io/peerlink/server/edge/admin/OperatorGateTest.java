@@ -11,6 +11,7 @@ import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.GetChallengeResponse;
 import io.peerlink.protocol.v1.LockPeerRequest;
 import io.peerlink.protocol.v1.OperatorProof;
+import io.peerlink.protocol.v1.OperatorToken;
 import io.peerlink.server.audit.AuditLog;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.OperatorList;
@@ -27,6 +28,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -125,10 +127,55 @@ final class OperatorGateTest {
                         LOCK.getFullMethodName(),
                         REQUEST,
                         good,
+                        "",
                         ByteString.copyFromUtf8("another certificate"),
                         FROM,
                         ""),
                 "does not match the call");
+    }
+
+    @Test
+    void acceptsATokenOnlyForThisClusterAndWithinItsLifetime() throws Exception {
+        String cluster = gate.challenge().getClusterId();
+        Duration hour = Duration.ofHours(1);
+        OperatorToken good = token(keys, cluster, Duration.ZERO, hour.multipliedBy(12));
+        KeyPair stranger = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+
+        assertThat(gate.require(bearingToken(good))).isEqualTo("ann");
+        assertThat(bearingToken(good).toString()).doesNotContain("plo_");
+        refused(bearingToken(token(keys, "other", Duration.ZERO, hour)), "another cluster");
+        refused(bearingToken(token(keys, cluster, hour.negated(), Duration.ZERO)), "has expired");
+        refused(bearingToken(token(keys, cluster, hour, hour.multipliedBy(2))), "in the future");
+        refused(
+                bearingToken(token(
+                        keys, cluster, Duration.ZERO, hour.multipliedBy(12).plusMillis(1))),
+                "too long");
+        refused(bearingToken(token(stranger, cluster, Duration.ZERO, hour)), "not among this router's operators");
+        refused(
+                bearingToken(good.toBuilder()
+                        .setExpiresAtMs(good.getExpiresAtMs() - 1)
+                        .build()),
+                "signature");
+        refused(
+                bearingToken(
+                        good.toBuilder().setIssuedAtMs(good.getIssuedAtMs() + 1).build()),
+                "signature");
+        refused(
+                bearingToken(token(keys, "other", Duration.ZERO, hour).toBuilder()
+                        .setClusterId(cluster)
+                        .build()),
+                "signature");
+        refused(bearing("plo_!"), "malformed");
+    }
+
+    @Test
+    void verifiesABearerTokenEvenIfNoProofIsNeeded() throws Exception {
+        gate = gate("registration = open");
+
+        refused(bearing("plk_alice_" + "A".repeat(43)), "not an operator token");
+        refused(
+                bearingToken(token(keys, gate.challenge().getClusterId(), Duration.ZERO, Duration.ofHours(1))),
+                "not among");
     }
 
     @Test
@@ -308,6 +355,9 @@ final class OperatorGateTest {
         assertThat(gate.require(call(REQUEST, proof(gate.challenge(), keys, LOCK, REQUEST))))
                 .isEqualTo("ann");
         GetChallengeResponse before = gate.challenge();
+        OperatorCall<?> withToken =
+                bearingToken(token(keys, before.getClusterId(), Duration.ZERO, Duration.ofHours(1)));
+        assertThat(gate.require(withToken)).isEqualTo("ann");
 
         Files.writeString(list, "");
         operators.look();
@@ -316,6 +366,7 @@ final class OperatorGateTest {
                 .as("an empty list is no open door")
                 .isTrue();
         refused(call(REQUEST, ByteString.EMPTY), "needs an operator's key");
+        refused(withToken, "not among this router's operators");
         refused(call(REQUEST, proof(before, keys, LOCK, REQUEST)), "not among this router's operators");
     }
 
@@ -331,11 +382,39 @@ final class OperatorGateTest {
     }
 
     private static OperatorCall<?> call(LockPeerRequest request, ByteString proof) {
-        return new OperatorCall<>(LOCK.getFullMethodName(), request, proof, CERTIFICATE, FROM, "");
+        return new OperatorCall<>(LOCK.getFullMethodName(), request, proof, "", CERTIFICATE, FROM, "");
     }
 
     private static OperatorCall<?> relayed(ByteString proof, String by) {
-        return new OperatorCall<>(LOCK.getFullMethodName(), REQUEST, proof, CERTIFICATE, FROM, by);
+        return new OperatorCall<>(LOCK.getFullMethodName(), REQUEST, proof, "", CERTIFICATE, FROM, by);
+    }
+
+    private static OperatorCall<?> bearing(String token) {
+        return new OperatorCall<>(LOCK.getFullMethodName(), REQUEST, ByteString.EMPTY, token, CERTIFICATE, FROM, "");
+    }
+
+    /** Signs a token as cluster.proto describes it. The times are relative to now. */
+    private static OperatorToken token(KeyPair by, String clusterId, Duration issued, Duration expires)
+            throws GeneralSecurityException {
+        long now = System.currentTimeMillis();
+        OperatorToken.Builder token = OperatorToken.newBuilder()
+                .setPublicKey(ByteString.copyFrom(by.getPublic().getEncoded()))
+                .setClusterId(clusterId)
+                .setIssuedAtMs(now + issued.toMillis())
+                .setExpiresAtMs(now + expires.toMillis());
+        Signature signature = Signature.getInstance("Ed25519");
+        signature.initSign(by.getPrivate());
+        signature.update(Signatures.fields(
+                ByteString.copyFromUtf8("peerlink-operator-token-v1"),
+                token.getClusterIdBytes(),
+                token.getPublicKey(),
+                ByteString.copyFromUtf8(Long.toString(token.getIssuedAtMs())),
+                ByteString.copyFromUtf8(Long.toString(token.getExpiresAtMs()))));
+        return token.setSignature(ByteString.copyFrom(signature.sign())).build();
+    }
+
+    private static OperatorCall<?> bearingToken(OperatorToken token) {
+        return bearing("plo_" + Base64.getUrlEncoder().withoutPadding().encodeToString(token.toByteArray()));
     }
 
     private static ByteString proof(

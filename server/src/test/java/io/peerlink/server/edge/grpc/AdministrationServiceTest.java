@@ -26,6 +26,7 @@ import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.auth.ApiTokens;
+import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.session.EdgeContext;
@@ -233,6 +234,7 @@ final class AdministrationServiceTest {
                 List::of,
                 new SessionRegistry(config.limits(), new Random(1)),
                 new ApiTokens(proof),
+                JwtIssuers.none(proof),
                 ClientLimits.of(config, proof),
                 new FreeSpace(directory, 0),
                 new EdgeMeters(new SimpleMeterRegistry()),

@@ -12,6 +12,7 @@ import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.auth.ApiTokens;
+import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.limits.AttachRateLimiter;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.ConnectionLimiter;
@@ -88,6 +89,7 @@ public abstract class EdgeFixture {
             () -> List.of("n4:7401"),
             new SessionRegistry(config.limits(), new Random(1)),
             new ApiTokens(registered),
+            JwtIssuers.none(registered),
             new ClientLimits(
                     new PeerQuotas(config.limits(), clock),
                     new ConnectionLimiter(config.connections()),

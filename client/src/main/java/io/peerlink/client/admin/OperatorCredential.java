@@ -1,0 +1,36 @@
+package io.peerlink.client.admin;
+
+import io.grpc.Channel;
+import io.grpc.Metadata;
+import io.grpc.stub.AbstractStub;
+import io.grpc.stub.MetadataUtils;
+import io.peerlink.client.identity.Identity;
+import java.time.Duration;
+import java.util.Optional;
+
+/** How an administrative call authenticates: with a key, with a token, or not at all. */
+record OperatorCredential(Optional<Identity> key, Optional<OperatorToken> token) {
+    private static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    static OperatorCredential of(Optional<Identity> key) {
+        return new OperatorCredential(key, Optional.empty());
+    }
+
+    static OperatorCredential of(OperatorToken token) {
+        return new OperatorCredential(Optional.empty(), Optional.of(token));
+    }
+
+    /** Returns a stub that authenticates its next call. With a key, this blocks to get a challenge over the channel. */
+    <S extends AbstractStub<S>> S applyTo(S stub, Channel channel, Duration timeout) {
+        if (key.isPresent()) {
+            return stub.withInterceptors(OperatorProofs.challenged(key.get(), channel, timeout));
+        }
+        if (token.isEmpty()) {
+            return stub;
+        }
+        Metadata headers = new Metadata();
+        headers.put(AUTHORIZATION, "Bearer " + token.get().secret());
+        return stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+}

@@ -1,0 +1,93 @@
+package io.peerlink.server.config;
+
+import io.peerlink.protocol.v1.TokenScope;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.PublicKey;
+import java.util.List;
+import java.util.Optional;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * An application or identity provider whose JWTs authenticate peers: one entry of {@code access.issuers}.
+ *
+ * @param name identifies the issuer in replicated state, as the owner of the names that it registers
+ * @param iss the required {@code iss} claim
+ * @param audience must be among the values of the {@code aud} claim
+ * @param nameClaim the claim that holds the peer's name
+ * @param scopeClaim the claim that can narrow {@code scopes}; empty to ignore the JWT's scopes
+ * @param scopes the most that a JWT of this issuer can grant
+ */
+public record Issuer(
+        String name,
+        String iss,
+        String audience,
+        List<JwtAlgorithm> algorithms,
+        Keys keys,
+        String nameClaim,
+        String scopeClaim,
+        List<TokenScope> scopes) {
+    public Issuer {
+        algorithms = List.copyOf(algorithms);
+        scopes = List.copyOf(scopes);
+    }
+
+    /** Where the issuer's verification keys come from. */
+    public sealed interface Keys {}
+
+    /** A public key in the configuration. */
+    public record StaticKey(PublicKey key) implements Keys {}
+
+    /** A JSON Web Key Set that routers download. */
+    public record Jwks(URI url) implements Keys {}
+
+    /** A shared secret. It is read on demand, so that the configuration never holds it. */
+    public record SecretFile(Path file) implements Keys {
+        private static final int BYTES_MAX = 4_096;
+
+        /**
+         * Reads the secret: the file's bytes without trailing line breaks.
+         *
+         * @throws IOException if the file is unreadable, not private, or too short for one of the algorithms
+         */
+        public SecretKey read(List<JwtAlgorithm> algorithms) throws IOException {
+            if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > BYTES_MAX) {
+                throw new IOException(file + " must be a readable file of at most 4 KiB");
+            }
+            Optional<String> exposure = FilePermissions.exposure(file);
+            if (exposure.isPresent()) {
+                throw new IOException(file + " " + exposure.get());
+            }
+            byte[] bytes = Files.readAllBytes(file);
+            int length = bytes.length;
+            while (length > 0 && (bytes[length - 1] == '\n' || bytes[length - 1] == '\r')) {
+                length--;
+            }
+            if (length == 0) {
+                throw new IOException(file + " is empty");
+            }
+            SecretKey secret = new SecretKeySpec(bytes, 0, length, "HMAC");
+            for (JwtAlgorithm algorithm : algorithms) {
+                if (algorithm.usesSecret() && !algorithm.accepts(secret)) {
+                    throw new IOException(file + " is too short: " + algorithm.requirement());
+                }
+            }
+            return secret;
+        }
+    }
+
+    /** Returns why a router could not use this issuer's secret file, if it has one. */
+    public Optional<String> fileFault() {
+        try {
+            if (keys instanceof SecretFile secret) {
+                secret.read(algorithms);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("issuer \"" + name + "\": " + e.getMessage());
+        }
+    }
+}

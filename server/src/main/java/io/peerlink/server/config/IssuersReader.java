@@ -1,0 +1,197 @@
+package io.peerlink.server.config;
+
+import com.typesafe.config.Config;
+import io.peerlink.protocol.v1.TokenScope;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Validates one entry of {@code access.issuers}. Messages never quote a key or a URL, which could hold a secret. */
+final class IssuersReader {
+    private static final List<String> SOURCES = List.of("key", "secret-file", "jwks-url");
+    private static final List<String> KEYS = List.of(
+            "name",
+            "iss",
+            "audience",
+            "algorithms",
+            "key",
+            "secret-file",
+            "jwks-url",
+            "name-claim",
+            "scope-claim",
+            "scopes");
+    private static final List<TokenScope> ALL_SCOPES =
+            List.of(TokenScope.SCOPE_SEND, TokenScope.SCOPE_RECEIVE, TokenScope.SCOPE_MANAGE);
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
+    private static final Pattern PEM_ARMOUR = Pattern.compile("-----(BEGIN|END) PUBLIC KEY-----|\\s");
+
+    private final Config entry;
+    private final List<String> problems;
+
+    private IssuersReader(Config entry, List<String> problems) {
+        this.entry = entry;
+        this.problems = problems;
+    }
+
+    /** Returns the issuers, and adds whatever is wrong with them to {@code problems}. */
+    static List<Issuer> read(List<? extends Config> entries, List<String> problems) {
+        List<Issuer> issuers = new ArrayList<>();
+        for (Config entry : entries) {
+            IssuersReader reader = new IssuersReader(entry, problems);
+            try {
+                reader.issuer(issuers).ifPresent(issuers::add);
+            } catch (com.typesafe.config.ConfigException e) {
+                problems.add("peerlink.access.issuers: " + e.getMessage());
+            }
+        }
+        return issuers;
+    }
+
+    private Optional<Issuer> issuer(List<Issuer> earlier) {
+        entry.root().keySet().stream()
+                .filter(key -> !KEYS.contains(key))
+                .forEach(key -> problem("unknown key " + key + "; the valid keys of an issuer are " + KEYS));
+        String name = entry.getString("name");
+        if (!ServerConfig.ID.matcher(name).matches()) {
+            problem("name \"" + name + "\" must match " + ServerConfig.ID.pattern());
+        }
+        String iss = nonEmpty("iss");
+        if (earlier.stream()
+                .anyMatch(other -> other.name().equals(name) || other.iss().equals(iss))) {
+            problem("\"" + name + "\" has the same name or iss as another issuer");
+        }
+        String audience = nonEmpty("audience");
+        List<JwtAlgorithm> algorithms = algorithms();
+        String nameClaim = entry.hasPath("name-claim") ? nonEmpty("name-claim") : "sub";
+        String scopeClaim = entry.hasPath("scope-claim") ? entry.getString("scope-claim") : "scope";
+        List<TokenScope> scopes = entry.hasPath("scopes") ? scopes() : ALL_SCOPES;
+        return keys(algorithms)
+                .map(keys -> new Issuer(name, iss, audience, algorithms, keys, nameClaim, scopeClaim, scopes));
+    }
+
+    private List<JwtAlgorithm> algorithms() {
+        List<JwtAlgorithm> algorithms = new ArrayList<>();
+        for (String alg : nonEmptyList("algorithms")) {
+            JwtAlgorithm.named(alg)
+                    .ifPresentOrElse(
+                            algorithms::add,
+                            () -> problem("algorithm \"" + alg + "\" must be one of "
+                                    + Stream.of(JwtAlgorithm.values())
+                                            .map(JwtAlgorithm::alg)
+                                            .toList()));
+        }
+        return algorithms;
+    }
+
+    private List<TokenScope> scopes() {
+        List<TokenScope> scopes = new ArrayList<>();
+        for (String scope : nonEmptyList("scopes")) {
+            switch (scope) {
+                case "send" -> scopes.add(TokenScope.SCOPE_SEND);
+                case "receive" -> scopes.add(TokenScope.SCOPE_RECEIVE);
+                case "manage" -> scopes.add(TokenScope.SCOPE_MANAGE);
+                default -> problem("scope \"" + scope + "\" must be send, receive or manage");
+            }
+        }
+        return scopes;
+    }
+
+    private Optional<Issuer.Keys> keys(List<JwtAlgorithm> algorithms) {
+        if (SOURCES.stream().filter(entry::hasPath).count() != 1) {
+            problem("an issuer needs exactly one of " + SOURCES);
+            return Optional.empty();
+        }
+        boolean secret = entry.hasPath("secret-file");
+        algorithms.stream()
+                .filter(algorithm -> algorithm.usesSecret() != secret)
+                .forEach(algorithm ->
+                        problem(algorithm.alg() + (secret ? " needs key or jwks-url" : " needs secret-file")));
+        if (secret) {
+            return secretFile();
+        }
+        return entry.hasPath("key") ? staticKey(algorithms) : jwks();
+    }
+
+    private Optional<Issuer.Keys> secretFile() {
+        try {
+            return Optional.of(new Issuer.SecretFile(Path.of(nonEmpty("secret-file"))));
+        } catch (InvalidPathException e) {
+            problem("secret-file is not a path: " + e.getReason());
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Issuer.Keys> staticKey(List<JwtAlgorithm> algorithms) {
+        String base64 = PEM_ARMOUR.matcher(entry.getString("key")).replaceAll("");
+        Optional<PublicKey> key = Stream.of("RSA", "EC", "Ed25519")
+                .flatMap(type -> decode(type, base64).stream())
+                .findFirst();
+        if (key.isEmpty()) {
+            problem(
+                    "key must be an RSA, EC or Ed25519 public key in PEM or Base64, as \"openssl pkey -pubout\" prints it");
+            return Optional.empty();
+        }
+        algorithms.stream()
+                .filter(algorithm -> !algorithm.usesSecret() && !algorithm.accepts(key.get()))
+                .forEach(algorithm -> problem(algorithm.requirement()));
+        return Optional.of(new Issuer.StaticKey(key.get()));
+    }
+
+    private static Optional<PublicKey> decode(String type, String base64) {
+        try {
+            return Optional.of(KeyFactory.getInstance(type)
+                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(base64))));
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Issuer.Keys> jwks() {
+        URI url;
+        try {
+            url = new URI(entry.getString("jwks-url"));
+        } catch (URISyntaxException e) {
+            problem("jwks-url is not a URL: " + e.getReason());
+            return Optional.empty();
+        }
+        if (url.getHost() == null || url.getUserInfo() != null || url.getPort() > 65_535) {
+            problem("jwks-url needs a host and a valid port, and must not contain a user or a password");
+        } else if (!"https".equals(url.getScheme())
+                && !("http".equals(url.getScheme())
+                        && LOOPBACK.matcher(url.getHost()).matches())) {
+            problem("jwks-url must use https, or http with localhost, 127.x.x.x or [::1]");
+        }
+        return Optional.of(new Issuer.Jwks(url));
+    }
+
+    private String nonEmpty(String key) {
+        String value = entry.getString(key);
+        if (value.isEmpty()) {
+            problem(key + " must not be empty");
+        }
+        return value;
+    }
+
+    private List<String> nonEmptyList(String key) {
+        List<String> values = entry.getStringList(key);
+        if (values.isEmpty()) {
+            problem(key + " must not be empty");
+        }
+        return values;
+    }
+
+    private void problem(String what) {
+        problems.add(ConfigLoader.at(entry.origin()) + "peerlink.access.issuers: " + what);
+    }
+}

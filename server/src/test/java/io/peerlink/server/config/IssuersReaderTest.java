@@ -1,0 +1,110 @@
+package io.peerlink.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Validation of {@code access.issuers}. No test contacts a URL. */
+final class IssuersReaderTest {
+    private static final String BASE = "name = shop, iss = shop, audience = peerlink, ";
+    private static final String JWKS = "algorithms = [RS256], jwks-url = \"https://shop.invalid/keys\"";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void readsAPemKeyAndAppliesTheDefaults() throws Exception {
+        String pem = "-----BEGIN PUBLIC KEY-----\n" + key("EC", 256) + "\n-----END PUBLIC KEY-----\n";
+
+        Issuer issuer = load(BASE + "algorithms = [ES256], key = \"\"\"" + pem + "\"\"\"")
+                .get(0);
+
+        assertThat(issuer.keys()).isInstanceOf(Issuer.StaticKey.class);
+        assertThat(issuer.nameClaim()).isEqualTo("sub");
+        assertThat(issuer.scopeClaim()).isEqualTo("scope");
+        assertThat(issuer.scopes()).hasSize(3);
+    }
+
+    @Test
+    void refusesIncompleteOrUnsafeEntries() throws Exception {
+        refused("name = shop, iss = shop, " + JWKS, "audience");
+        refused(BASE + JWKS + ", iss = \"\"", "iss must not be empty");
+        refused(BASE + JWKS + ", algorithms = []", "algorithms must not be empty");
+        refused(BASE + JWKS + ", algorithms = [none]", "must be one of");
+        refused(BASE + JWKS + ", algorithms = [RS256, HS256]", "HS256 needs secret-file");
+        refused(BASE + JWKS + ", scopes = [admin]", "must be send, receive or manage");
+        refused(BASE + JWKS + ", secret = hunter2", "unknown key secret");
+        refused(BASE + JWKS + ", secret-file = s", "exactly one of");
+        refused(BASE + JWKS + " }, { " + BASE + JWKS + ", name = other", "the same name or iss");
+        refused(BASE + "algorithms = [RS256], secret-file = s", "RS256 needs key or jwks-url");
+        refused(BASE + "algorithms = [RS256], key = hunter2", "key must be");
+        refused(BASE + "algorithms = [RS256], key = \"" + key("RSA", 1024) + "\"", "at least 2048 bits");
+        refused(BASE + "algorithms = [ES384], key = \"" + key("EC", 256) + "\"", "a P-384 key");
+    }
+
+    @Test
+    void acceptsPlainHttpOnlyOnLoopback() throws IOException {
+        for (String url : List.of("http://localhost:1/k", "http://127.0.0.1:1/k", "http://[::1]:1/k")) {
+            assertThat(load(BASE + JWKS + ", jwks-url = \"" + url + "\"")).hasSize(1);
+        }
+        for (String url : List.of(
+                "http://shop.invalid/k",
+                "http://127.0.0.1.shop.invalid/k",
+                "file:/k",
+                "https://a:hunter2@shop.invalid/k",
+                "a b")) {
+            refused(BASE + JWKS + ", jwks-url = \"" + url + "\"", "jwks-url");
+        }
+    }
+
+    @Test
+    void aSecretMustBePresentPrivateAndLongEnough() throws IOException {
+        Path file = directory.resolve("secret");
+        Issuer issuer = load(BASE + "algorithms = [HS256], secret-file = \"" + file + "\"")
+                .get(0);
+        assertThat(issuer.fileFault().orElseThrow()).contains("readable file");
+
+        Files.writeString(file, "s".repeat(31) + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThat(issuer.fileFault().orElseThrow()).contains("world-readable");
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        assertThat(issuer.fileFault().orElseThrow())
+                .contains("at least 32 bytes")
+                .doesNotContain("sssss");
+
+        Files.writeString(file, "s".repeat(32) + "\n");
+        assertThat(issuer.fileFault()).isEmpty();
+    }
+
+    private void refused(String entry, String problem) {
+        assertThatThrownBy(() -> load(entry))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("access.issuers", problem)
+                .hasMessageNotContaining("hunter2");
+    }
+
+    private List<Issuer> load(String entry) throws IOException {
+        Path file = Files.writeString(directory.resolve("n1.conf"), "peerlink.access.issuers = [ { " + entry + " } ]");
+        return ConfigLoader.load(Optional.of(file), Map.of()).access().issuers();
+    }
+
+    private static String key(String type, int bits) throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(type);
+        generator.initialize(bits);
+        return Base64.getEncoder()
+                .encodeToString(generator.generateKeyPair().getPublic().getEncoded());
+    }
+}

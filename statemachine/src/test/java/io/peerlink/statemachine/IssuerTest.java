@@ -1,0 +1,196 @@
+package io.peerlink.statemachine;
+
+import static io.peerlink.statemachine.TokenCommands.createToken;
+import static io.peerlink.statemachine.TokenCommands.submit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Admission;
+import io.peerlink.log.v1.Batch;
+import io.peerlink.log.v1.Caller;
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.JwtGrant;
+import io.peerlink.log.v1.OpenSession;
+import io.peerlink.log.v1.RegisterPeer;
+import io.peerlink.log.v1.Request;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Names that a JWT issuer owns. The issuer "shop" owns carol, and keys own alice and bob. */
+final class IssuerTest {
+    private static final Outcome BAD_TOKEN = new Outcome.Refused(Rejection.BAD_TOKEN);
+    private static final Outcome NAME_TAKEN = new Outcome.Refused(Rejection.NAME_TAKEN);
+    private static final int SCOPES = 5;
+
+    private final Scenario scenario;
+    private final long expiresAtMs;
+
+    IssuerTest(@TempDir Path directory) {
+        scenario = new Scenario(directory).peers("alice", "bob");
+        scenario.one(register("carol", "shop", ByteString.EMPTY));
+        expiresAtMs = scenario.timeMs + 60_000;
+    }
+
+    @AfterEach
+    void close() {
+        scenario.close();
+    }
+
+    @Test
+    void anIssuerActsOnlyAsItsOwnNames() {
+        scenario.one(TokenCommands.register("dave", "t", Admission.ADMISSION_OPEN, ByteString.EMPTY));
+        scenario.ask("alice", Commands.createGroup("team"));
+
+        for (String name : List.of("alice", "carol", "dave", "team")) {
+            assertThat(scenario.one(register(name, "forum", ByteString.EMPTY))).isEqualTo(NAME_TAKEN);
+            assertThat(scenario.one(submit(caller(name, "forum"), send("no")))).isEqualTo(BAD_TOKEN);
+            assertThat(scenario.one(submit(caller(name, ""), send("no")))).isEqualTo(BAD_TOKEN);
+            assertThat(scenario.one(open(name, "forum"))).isInstanceOf(Outcome.Refused.class);
+        }
+        assertThat(scenario.one(register("carol", "shop", ByteString.EMPTY))).isEqualTo(new Outcome.Registered(false));
+        scenario.one(submit(caller("carol", "shop"), send("yes")));
+        assertThat(scenario.bodies("bob")).containsExactly("yes");
+    }
+
+    @Test
+    void noKeyOrTokenTakesAnIssuersName() {
+        scenario.one(Commands.createInvite("code", "", 1_000));
+
+        var outcomes = scenario.apply(
+                        Commands.register("carol", Commands.key("thief")),
+                        Commands.register(
+                                "carol", Commands.key("thief"), Admission.ADMISSION_OPEN, Commands.hash("code")),
+                        TokenCommands.register("carol", "t", Admission.ADMISSION_OPEN, Commands.hash("code")),
+                        Commands.open("carol", ByteString.EMPTY, 0))
+                .outcomes();
+
+        assertThat(outcomes).allMatch(Outcome.Refused.class::isInstance);
+        assertThat(scenario.view().issuerOf("carol")).contains("shop");
+    }
+
+    @Test
+    void aLockStopsCommandsThatFollowItInTheLog() {
+        scenario.one(open("carol", "shop"));
+
+        var outcomes = scenario.apply(
+                        inSession(1, "early"),
+                        Commands.lock("carol", "code", 1_000),
+                        submit(caller("carol", "shop"), send("late")),
+                        open("carol", "shop"),
+                        createToken(caller("carol", "shop"), "t", 1, 0),
+                        inSession(2, "late"),
+                        register("carol", "shop", ByteString.EMPTY))
+                .outcomes();
+
+        assertThat(outcomes.subList(2, 7)).allMatch(Outcome.Refused.class::isInstance);
+        assertThat(scenario.bodies("bob")).containsExactly("early");
+    }
+
+    @Test
+    void aLockIsReadableBeforeItsOutcomeIsReported() {
+        List<String> seen = new ArrayList<>();
+        scenario.machine.apply(
+                new LogPosition(1, 100),
+                Batch.newBuilder()
+                        .setFormat(Formats.NEWEST)
+                        .addCommands(Commands.lock("carol", "code", 1_000))
+                        .build(),
+                outcomes -> seen.add(scenario.view().issuerOf("carol").orElseThrow()));
+
+        assertThat(seen).containsExactly("");
+    }
+
+    @Test
+    void theCodeReturnsANameOnlyToTheIssuerThatOwnedIt() {
+        scenario.apply(Commands.lock("carol", "c", 1_000), Commands.lock("alice", "a", 1_000));
+
+        assertThat(scenario.one(register("alice", "shop", Commands.hash("a")))).isEqualTo(NAME_TAKEN);
+        assertThat(scenario.one(register("carol", "forum", Commands.hash("c")))).isEqualTo(NAME_TAKEN);
+        assertThat(scenario.one(register("carol", "shop", Commands.hash("c"))))
+                .isEqualTo(new Outcome.Registered(false));
+        assertThat(scenario.one(open("carol", "shop"))).isInstanceOf(Outcome.SessionOpened.class);
+    }
+
+    @Test
+    void aKeyThatRecoversTheNameTakesItFromTheIssuer() {
+        scenario.one(Commands.lock("carol", "code", 1_000));
+
+        scenario.one(
+                Commands.register("carol", Commands.key("carol"), Admission.ADMISSION_OPEN, Commands.hash("code")));
+
+        assertThat(scenario.one(open("carol", "shop"))).isEqualTo(BAD_TOKEN);
+        assertThat(scenario.one(register("carol", "shop", ByteString.EMPTY))).isEqualTo(NAME_TAKEN);
+    }
+
+    @Test
+    void anExpiredJwtStopsItsSessionWithoutUsingASequence() {
+        scenario.one(open("carol", "shop"));
+        scenario.timeMs = expiresAtMs;
+
+        assertThat(scenario.apply(
+                                inSession(1, "late"),
+                                open("carol", "shop"),
+                                submit(caller("carol", "shop"), send("late")))
+                        .outcomes())
+                .containsOnly(BAD_TOKEN);
+
+        Command.Builder renewed = inSession(1, "renewed").toBuilder();
+        renewed.getSessionRequestsBuilder().getJwtBuilder().setExpiresAtMs(expiresAtMs + 60_000);
+        scenario.one(renewed.build());
+        assertThat(scenario.bodies("bob")).containsExactly("renewed");
+    }
+
+    @Test
+    void aJwtCannotCreateATokenWithMoreScopesOrALaterExpiry() {
+        Caller carol = caller("carol", "shop");
+
+        assertThat(scenario.one(createToken(carol, "wider", 3, 0)))
+                .isEqualTo(new Outcome.Refused(Rejection.NOT_PERMITTED));
+        scenario.apply(createToken(carol, "endless", 1, 0), createToken(carol, "longer", SCOPES, 600_000));
+
+        assertThat(scenario.view().tokens("carol"))
+                .extracting(StateView.TokenView::expiresAtMs)
+                .containsExactly(expiresAtMs, expiresAtMs);
+    }
+
+    private static Command register(String name, String issuer, ByteString code) {
+        return Command.newBuilder()
+                .setRegisterPeer(RegisterPeer.newBuilder()
+                        .setName(name)
+                        .setIssuer(issuer)
+                        .setInvite(code))
+                .build();
+    }
+
+    private Command open(String peer, String issuer) {
+        return Command.newBuilder()
+                .setOpenSession(OpenSession.newBuilder().setPeer(peer).setJwt(jwt(issuer)))
+                .build();
+    }
+
+    private Command inSession(long sequence, String body) {
+        Command.Builder command = Commands.requests("carol", 1, sequence, 0, List.of(send(body))).toBuilder();
+        command.getSessionRequestsBuilder().setJwt(jwt("shop"));
+        return command.build();
+    }
+
+    private Caller caller(String peer, String issuer) {
+        return Caller.newBuilder().setPeer(peer).setJwt(jwt(issuer)).build();
+    }
+
+    private JwtGrant jwt(String issuer) {
+        return JwtGrant.newBuilder()
+                .setIssuer(issuer)
+                .setScopes(SCOPES)
+                .setExpiresAtMs(expiresAtMs)
+                .build();
+    }
+
+    private static Request send(String body) {
+        return Commands.send("bob", body, 600_000);
+    }
+}
