@@ -121,8 +121,8 @@ public final class ClientBuilder {
      *
      * <p>The client calls the supplier on the callback executor before every attach. When the JWT expires, the router
      * ends the session, and the client resumes it with the supplier's next JWT; no message is lost or doubled. If the
-     * supplier throws, the client retries. If the router rejects its JWT, the client closes with BAD_TOKEN, so a supplier
-     * that caches must renew its JWT before the expiry.
+     * supplier throws, the client retries. If routers reject three JWTs in a row, the client closes with BAD_TOKEN, so a
+     * supplier that caches must renew its JWT before the expiry.
      *
      * @param name the peer's name, as the JWT states it
      * @param supplier returns a valid JWT; it may block

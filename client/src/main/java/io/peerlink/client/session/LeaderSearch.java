@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 final class LeaderSearch implements Connection.Events {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderSearch.class);
     private static final int CANDIDATES_MAX = 8;
+    private static final int JWT_REFUSALS_MAX = 3;
     /** RFC 8305 (Happy Eyeballs) recommends as much. */
     private static final long HEAD_START_NANOS = 250_000_000;
     /** How long the configured addresses have to work before advertised ones are tried, too. */
@@ -82,6 +83,7 @@ final class LeaderSearch implements Connection.Events {
     private String exceptRouter = "";
     private boolean active;
     private boolean awaitingJwt;
+    private int jwtRefusals;
     private boolean headStart;
     private boolean redirected;
     private boolean heardThisRound;
@@ -404,6 +406,7 @@ final class LeaderSearch implements Connection.Events {
             return;
         }
         history.attached(attached);
+        jwtRefusals = 0;
         clusterId = challenge.getClusterId();
         endpoints.learn(attached.getRouterAddressesList());
         candidates.remove(candidate.connection.address());
@@ -423,11 +426,18 @@ final class LeaderSearch implements Connection.Events {
             failedConfigured.remove(candidate.connection.address());
             owner.onIncarnationForgotten();
             openIfAbsent(candidate.connection.address());
-        } else if (Handshake.isFinal(failure.code())) {
+        } else if (Handshake.isFinal(failure.code()) && !triesAnotherJwt(failure.code())) {
             refuse(failure);
         } else {
             followHint(error.getLeaderAddress());
         }
+    }
+
+    /** A JWT can expire on its way to the router, and the supplier's next one may be valid. */
+    private boolean triesAnotherJwt(ErrorCode code) {
+        return code == ErrorCode.BAD_TOKEN
+                && settings.credential() instanceof Credential.Jwt
+                && ++jwtRefusals < JWT_REFUSALS_MAX;
     }
 
     private void followHint(String leaderAddress) {

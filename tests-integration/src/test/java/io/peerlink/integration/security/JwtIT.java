@@ -12,6 +12,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
@@ -68,7 +69,7 @@ final class JwtIT {
     private static final TestIssuer FORUM = new TestIssuer("forum");
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne().with(SHOP.config()).with(FORUM.config());
+    static final TestCluster CLUSTER = TestCluster.ofThree().with(SHOP.config()).with(FORUM.config());
 
     private final List<RawSession> connections = new ArrayList<>();
 
@@ -85,7 +86,9 @@ final class JwtIT {
     void disconnectAndCheckTheLog() throws IOException {
         connections.forEach(RawSession::close);
         // Every JWT starts with the encoding of {".
-        assertThat(Files.readString(CLUSTER.leader().log())).doesNotContain("eyJ");
+        for (LocalRouter router : CLUSTER.routers()) {
+            assertThat(Files.readString(router.log())).doesNotContain("eyJ");
+        }
     }
 
     @Test
@@ -97,6 +100,19 @@ final class JwtIT {
         var received = bob.send(Frames.subscribe(1)).next().getDeliveries().getDeliveries(0);
         assertThat(received.getMessages().getSender()).isEqualTo("first-alice");
         assertFails(() -> registerWithToken("first-bob"), ErrorCode.NAME_TAKEN);
+    }
+
+    @Test
+    void aFollowerRelaysAJwtAndAllRoutersAgreeOnTheOwner() {
+        try (RawSession follower = RawSession.open(CLUSTER.follower().clientAddress())) {
+            follower.challenge("relayed");
+            follower.send(Frames.frame(Attach.newBuilder().setToken(SHOP.valid("relayed"))));
+
+            assertThat(follower.next().hasAttached()).isTrue();
+        }
+
+        assertGetsNothing("relayed", FORUM.valid("relayed"));
+        CLUSTER.awaitEqualDigests();
     }
 
     @Test
@@ -169,7 +185,7 @@ final class JwtIT {
 
     @Test
     void aSessionEndsWhenItsJwtExpires() {
-        String jwt = SHOP.valid("expiring", Duration.ofSeconds(4));
+        String jwt = SHOP.valid("expiring", Duration.ofSeconds(8));
 
         attach("expiring", jwt).assertEndsWith(ErrorCode.BAD_TOKEN);
 
@@ -179,22 +195,22 @@ final class JwtIT {
     @Test
     void theSdkResumesWithAFreshJwtAndLosesNothing() {
         AtomicInteger calls = new AtomicInteger();
-        Supplier<String> supplier = () -> {
-            if (calls.incrementAndGet() == 2) {
-                throw new IllegalStateException("the identity provider is down");
-            }
-            return SHOP.valid("sdk", Duration.ofSeconds(3));
+        Supplier<String> supplier = () -> switch (calls.incrementAndGet()) {
+            case 1 -> SHOP.valid("sdk", Duration.ofSeconds(4));
+            case 2 -> throw new IllegalStateException("the identity provider is down");
+            case 3 -> SHOP.expired("sdk");
+            default -> SHOP.valid("sdk");
         };
         List<String> sent = new ArrayList<>();
         List<String> received = new CopyOnWriteArrayList<>();
 
         try (PeerLinkClient client = client("sdk", supplier).build().connect()) {
             client.subscribe(message -> received.add(message.text()));
-            while (calls.get() < 4) {
+            do {
                 String text = "message " + sent.size();
                 sent.add(text);
                 client.send(OutgoingMessage.text("sdk", text));
-            }
+            } while (calls.get() < 4);
             await().atMost(TestCluster.PATIENCE).until(() -> received.size() >= sent.size());
         }
 
