@@ -48,6 +48,7 @@
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.5.0</jline.version>
     <config.version>1.4.10</config.version>
+    <vertx.version>5.2.3</vertx.version>
     <tink.version>1.24.0</tink.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
@@ -68,6 +69,7 @@
     <dependencies>
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>${protobuf.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
 
       <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-statemachine</artifactId><version>${project.version}</version></dependency>

@@ -24,6 +24,8 @@
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
     <!-- Plants bugs into routers and clients, so that the torture harness is tested too. -->
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><version>4.0.27</version><scope>test</scope></dependency>
+    <!-- Checks HTTP responses against the OpenAPI description. -->
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version><scope>test</scope></dependency>
     <!-- For benchmarks/micro. -->
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
     <!-- For benchmarks/beside-nats, which uses no NATS keys and so needs no Bouncy Castle. -->

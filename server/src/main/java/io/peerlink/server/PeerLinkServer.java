@@ -23,6 +23,7 @@ import io.peerlink.server.edge.relay.RelayEndpoint;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionRegistry;
+import io.peerlink.server.edge.web.WebServer;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.format.ClusterFormatLog;
 import io.peerlink.server.format.FormatRaiser;
@@ -50,9 +51,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -128,7 +129,9 @@ public final class PeerLinkServer implements AutoCloseable {
         part("work", work::shutdownNow);
         ThreadPoolExecutor queries = workThreads("query", QUERY_THREADS);
         part("query", queries::shutdownNow);
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "timer"));
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "timer"));
+        // Most long polls end early, and their timeouts would otherwise stay queued for up to a minute.
+        timer.setRemoveOnCancelPolicy(true);
         part("timer", timer::shutdownNow);
 
         RouterMeters meters = part("metrics", new RouterMeters(config, raft));
@@ -183,6 +186,9 @@ public final class PeerLinkServer implements AutoCloseable {
         data.noteUsed();
         batcher.start();
         edge.start();
+        if (config.web().port() > 0) {
+            part("web", WebServer.start(context, api, tls, meters.web()));
+        }
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
         // Closes before the adapters, so that relayed sessions get GoingAway.
         each(timer, RelayApi.CHECK_MS, part("relay", relay)::checkLeader);

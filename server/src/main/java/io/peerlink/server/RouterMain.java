@@ -107,6 +107,11 @@ public final class RouterMain {
                                 .map(tls -> " --ca " + tls.clients().authority())
                                 .orElse(config.listensBeyondLoopback() ? " --insecure" : "")
                         + " shell --id alice");
+                if (config.web().port() > 0) {
+                    System.out.println("HTTP API: " + (config.tls().isPresent() ? "https://" : "http://")
+                            + new ServerConfig.HostPort(
+                                    config.self().client().host(), config.web().port()) + "/v1");
+                }
                 System.out.flush();
             }
         } catch (StartRefusedException e) {
@@ -139,6 +144,7 @@ public final class RouterMain {
                 Map<String, String> environment = new HashMap<>(System.getenv());
                 environment.putIfAbsent("PEERLINK_DATA_DIR", "data/dev");
                 environment.putIfAbsent("PEERLINK_HTTP_PORT", "7481");
+                environment.putIfAbsent("PEERLINK_WEB_PORT", "7421");
                 return Optional.of(ConfigLoader.load(Optional.empty(), environment));
             }
             tell("error: " + USAGE);

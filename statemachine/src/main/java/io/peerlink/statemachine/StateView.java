@@ -93,6 +93,9 @@ public interface StateView {
      */
     Optional<HistoryPage> history(String viewer, String conversation, long beforeSequence, int messagesMax);
 
+    /** The sequences in {@code first..last} that the peer sent, ascending; empty if one of the messages is no longer stored. */
+    Optional<List<Long>> sentBy(String sender, String conversation, long first, long last);
+
     /** Groups the peer is a member of, by name. */
     List<String> groupsOf(String peer, String afterGroup, int groupsMax);
 

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * that start what users start. Not thread-safe.
  */
 public final class LocalCluster implements AutoCloseable {
-    /** For clients, for routers and for HTTP. */
-    private static final int PORTS = 3;
+    /** The ports of {@link LocalRouter.Addresses}. */
+    private static final int PORTS = 4;
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
     /** A digest reads the whole state. */
@@ -49,6 +49,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<LocalRouter> routers = new ArrayList<>();
     private RouterTrust trust = RouterTrust.plainText();
     private Optional<Identity> operator = Optional.empty();
+    private boolean web;
 
     private LocalCluster(Path home, Path directory, String extraConfig) {
         this.home = home;
@@ -104,6 +105,13 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
+    /** Enables the HTTP API on all routers, including those prepared later, from their next start. */
+    public LocalCluster withWeb() {
+        web = true;
+        routers.forEach(LocalRouter::enableWeb);
+        return this;
+    }
+
     /** Asks the routers so from now on: their configuration must fit. */
     public LocalCluster trusting(RouterTrust routersTrust) {
         trust = routersTrust;
@@ -126,7 +134,8 @@ public final class LocalCluster implements AutoCloseable {
                 LocalRouter.Addresses here = new LocalRouter.Addresses(
                         host + ":" + ports.get(PORTS * i),
                         host + ":" + ports.get(PORTS * i + 1),
-                        host + ":" + ports.get(PORTS * i + 2));
+                        host + ":" + ports.get(PORTS * i + 2),
+                        host + ":" + ports.get(PORTS * i + 3));
                 addresses.append(String.format(
                         "    { id = \"%s\", client = \"%s\", raft = \"%s\" }%n",
                         ids.get(i), here.client(), here.raft()));
@@ -153,6 +162,9 @@ public final class LocalCluster implements AutoCloseable {
                 + "\"\n  http { bind = \"" + place.host() + "\", port = " + httpPort + " }\n  routers = [\n" + addresses
                 + "  ]\n" + UNLIMITED + extraConfig + "\n}\n";
         Files.writeString(router.config(), config);
+        if (web) {
+            router.enableWeb();
+        }
         routers.add(router);
         return router;
     }

@@ -24,8 +24,10 @@ public final class LocalRouter {
     private final RouterPlacement place;
     private @Nullable Process process;
 
-    /** Where it listens: host:port for clients, for routers and for HTTP. */
-    record Addresses(String client, String raft, String http) {}
+    private boolean web;
+
+    /** The router's addresses as host:port: for gRPC clients, routers, monitoring and the HTTP API. */
+    record Addresses(String client, String raft, String http, String web) {}
 
     LocalRouter(String id, Addresses addresses, Path directory, Path startScript, RouterPlacement place) {
         this.id = id;
@@ -65,6 +67,16 @@ public final class LocalRouter {
         return addresses.http();
     }
 
+    /** Enables the HTTP API from the next start. */
+    void enableWeb() {
+        web = true;
+    }
+
+    /** The address of the HTTP API, as host:port; see {@link LocalCluster#withWeb}. */
+    public String webAddress() {
+        return addresses.web();
+    }
+
     /** Its data directory. */
     public Path data() {
         return data;
@@ -101,6 +113,12 @@ public final class LocalRouter {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(place.environment());
+        if (web) {
+            builder.environment()
+                    .put(
+                            "PEERLINK_WEB_PORT",
+                            webAddress().substring(webAddress().lastIndexOf(':') + 1));
+        }
         builder.environment()
                 .put(
                         "PEERLINK_STARTED_BY",

@@ -15,6 +15,7 @@ import io.peerlink.server.config.ServerConfig.Retention;
 import io.peerlink.server.config.ServerConfig.RouterAddress;
 import io.peerlink.server.config.ServerConfig.Tls;
 import io.peerlink.server.config.ServerConfig.TlsVersion;
+import io.peerlink.server.config.ServerConfig.Web;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -37,6 +38,8 @@ final class ConfigReader {
     private static final Pattern HOST = Pattern.compile(
             "[A-Za-z0-9_]([A-Za-z0-9._-]{0,253})|\\[?[0-9a-fA-F.]*:[0-9a-fA-F:.]+(%[A-Za-z0-9._-]+)?]?");
 
+    private static final Pattern ORIGIN =
+            Pattern.compile("\\*|[a-z][a-z0-9+.-]*://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?/?");
     private static final Pattern NUMBER = Pattern.compile("[0-9.\\s]+");
     private static final List<String> ROUTER_KEYS = List.of("id", "client", "raft");
     private static final List<String> TLS_FILES =
@@ -77,6 +80,7 @@ final class ConfigReader {
                 routers,
                 host("bind-host", true),
                 new Http(host("http.bind", false), (int) number("http.port", 0, 65_535)),
+                web(),
                 raft(),
                 limits(),
                 connections(),
@@ -101,6 +105,30 @@ final class ConfigReader {
                             + " true on a trusted network");
         }
         return read;
+    }
+
+    private Web web() {
+        List<String> origins = texts("web.origins", ORIGIN, "an origin such as https://app.example.com, or *");
+        return new Web(
+                (int) number("web.port", 0, 65_535),
+                // Browsers omit the default port.
+                origins.stream()
+                        .map(origin -> origin.replaceFirst("/$", "")
+                                .replaceFirst("^(http:.*):80$", "$1")
+                                .replaceFirst("^(https:.*):443$", "$1"))
+                        .toList(),
+                texts("web.hosts", HOST, "a host name without a port"));
+    }
+
+    /** A list of strings of one form, in lower case. */
+    private List<String> texts(String key, Pattern form, String expected) {
+        List<String> texts = value(key, config::getStringList, List.<String>of(), "a list of strings").stream()
+                .map(text -> text.toLowerCase(Locale.ROOT))
+                .toList();
+        texts.stream()
+                .filter(text -> !form.matcher(text).matches())
+                .forEach(text -> problem(key, "\"" + text + "\" must be " + expected));
+        return texts;
     }
 
     private Optional<Tls> tls() {

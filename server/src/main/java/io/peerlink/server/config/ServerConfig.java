@@ -28,6 +28,7 @@ public record ServerConfig(
         List<RouterAddress> routers,
         String bindHost,
         Http http,
+        Web web,
         Raft raft,
         Limits limits,
         Connections connections,
@@ -69,7 +70,12 @@ public record ServerConfig(
 
     /** Whether other machines can reach one of its ports. A host that cannot be resolved counts as reachable. */
     public boolean listensBeyondLoopback() {
-        return !isLoopback(bindHost(self().client())) || !isLoopback(bindHost(self().raft()));
+        return !servesOnlyLoopback() || !isLoopback(bindHost(self().raft()));
+    }
+
+    /** Whether only this machine can reach the client port and the web port. */
+    public boolean servesOnlyLoopback() {
+        return isLoopback(bindHost(self().client()));
     }
 
     /** Who may register, AUTO resolved. Looks up a host's name: not on an event loop. */
@@ -127,6 +133,20 @@ public record ServerConfig(
      * @param port 0: not served
      */
     public record Http(String bind, int port) {}
+
+    /**
+     * The HTTP API. It listens on the same address as the client port.
+     *
+     * @param port 0 if it is disabled
+     * @param origins browser origins that may use it, in lower case; {@code *} allows all
+     * @param hosts host names, in lower case, that it accepts on loopback in addition to loopback names
+     */
+    public record Web(int port, List<String> origins, List<String> hosts) {
+        public Web {
+            origins = List.copyOf(origins);
+            hosts = List.copyOf(hosts);
+        }
+    }
 
     /** The replicated log. */
     public record Raft(

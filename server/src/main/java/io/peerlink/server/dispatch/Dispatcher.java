@@ -17,6 +17,7 @@ public final class Dispatcher implements AutoCloseable {
 
     private final LinearizableReads reads;
     private final ConcurrentHashMap<String, Set<InboxPump>> online = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, Set<Runnable>> watchers = new ConcurrentHashMap<>();
     private final AtomicInteger stalledPumps = new AtomicInteger();
     private final ExecutorService executor;
 
@@ -57,9 +58,22 @@ public final class Dispatcher implements AutoCloseable {
         });
     }
 
+    /** Runs a non-blocking task on a pump thread whenever the peer's inbox grows, until {@link #unwatch}. */
+    public void watch(String peer, Runnable task) {
+        watchers.compute(peer, (name, tasks) -> {
+            Set<Runnable> all = tasks == null ? new CopyOnWriteArraySet<>() : tasks;
+            all.add(task);
+            return all;
+        });
+    }
+
+    public void unwatch(String peer, Runnable task) {
+        watchers.computeIfPresent(peer, (name, tasks) -> tasks.remove(task) && tasks.isEmpty() ? null : tasks);
+    }
+
     /** Takes note of what an entry changed. Called on the apply thread: only hands off. */
     public void onApplied(List<Effect> effects) {
-        if (!effects.isEmpty() && !online.isEmpty()) {
+        if (!effects.isEmpty() && !(online.isEmpty() && watchers.isEmpty())) {
             execute(() -> effects.forEach(this::wake));
         }
     }
@@ -72,6 +86,7 @@ public final class Dispatcher implements AutoCloseable {
     private void wake(Effect effect) {
         if (effect instanceof Effect.InboxAppended appended) {
             online.getOrDefault(appended.peer(), Set.of()).forEach(pump -> pump.headMoved(appended.head()));
+            watchers.getOrDefault(appended.peer(), Set.of()).forEach(Runnable::run);
         } else if (effect instanceof Effect.MessagesEnded ended) {
             online.getOrDefault(ended.peer(), Set.of()).forEach(InboxPump::messagesEnded);
         }

@@ -118,6 +118,9 @@ public final class Doctor {
         if (http.port() > 0) {
             port("http port", new HostPort(http.bind(), http.port()), http.bind(), running);
         }
+        if (config.web().port() > 0) {
+            port("web port", new HostPort(client.host(), config.web().port()), config.bindHost(client), running);
+        }
     }
 
     private void port(String what, HostPort address, String bindHost, boolean running) {

@@ -9,6 +9,7 @@ import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.EdgeObserver;
+import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.admin.RouterLoad;
 import io.peerlink.server.edge.relay.RelayObserver;
 import io.peerlink.server.edge.session.SessionRegistry;
@@ -124,6 +125,11 @@ public final class RouterMeters implements AutoCloseable {
     /** Counts what sessions do. */
     public EdgeObserver edge() {
         return edge;
+    }
+
+    /** Registers the metrics of the web port. Call it at most once. */
+    public WebObserver web() {
+        return new WebMeters(registry);
     }
 
     /** The router's log, measured. */

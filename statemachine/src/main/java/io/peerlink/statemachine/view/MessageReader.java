@@ -6,7 +6,9 @@ import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds messages, row by row. Belongs to one call. */
@@ -98,6 +100,20 @@ final class MessageReader {
         Found found = new Found(conversation, cacheKey.first(), run);
         last = found;
         return found;
+    }
+
+    Optional<List<Long>> sentBy(String sender, String conversation, long from, long to) {
+        List<Long> sequences = new ArrayList<>();
+        for (long sequence = from; sequence <= to; sequence++) {
+            Found found = find(conversation, sequence);
+            if (found == null) {
+                return Optional.empty();
+            }
+            if (found.sender(sequence).equals(sender)) {
+                sequences.add(sequence);
+            }
+        }
+        return Optional.of(sequences);
     }
 
     /** The row that holds the message, or null if there is no such message (any more). */

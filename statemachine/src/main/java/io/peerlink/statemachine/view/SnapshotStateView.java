@@ -141,6 +141,11 @@ public final class SnapshotStateView implements StateView {
     }
 
     @Override
+    public Optional<List<Long>> sentBy(String sender, String conversation, long first, long last) {
+        return ask(rows -> new MessageReader(rows, runs).sentBy(sender, conversation, first, last));
+    }
+
+    @Override
     public List<String> groupsOf(String peer, String afterGroup, int groupsMax) {
         return ask(rows -> AccessReader.namesBehind(rows, Tables.MEMBERSHIPS, peer, afterGroup, groupsMax));
     }

@@ -20,7 +20,7 @@ final class ArchitectureTest {
             .importPackages("io.peerlink");
 
     /** One package for each client protocol. Everything else below {@code server.edge} is the core. */
-    private static final String[] ADAPTERS = {"io.peerlink.server.edge.grpc.."};
+    private static final String[] ADAPTERS = {"io.peerlink.server.edge.grpc..", "io.peerlink.server.edge.web.."};
 
     @Test
     void theImportFoundTheModules() {
@@ -153,7 +153,8 @@ final class ArchitectureTest {
                 .resideInAnyPackage(ADAPTERS)
                 .orShould()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.grpc..", "..io.netty..", "com.google.rpc..", "com.sun.net.httpserver..")
+                .resideInAnyPackage(
+                        "io.grpc..", "io.vertx..", "..io.netty..", "com.google.rpc..", "com.sun.net.httpserver..")
                 .orShould()
                 .dependOnClassesThat()
                 .haveNameMatching("io\\.peerlink\\.protocol\\..*Grpc(\\$.*)?"));
@@ -226,7 +227,7 @@ final class ArchitectureTest {
                 .resideInAPackage("io.peerlink.server.edge..")
                 .and()
                 .haveNameNotMatching(
-                        ".*\\.edge\\.\\w+\\.(FrameMapper|MetadataMapper|TokenMapper|CommandFuture|TokenHandler|SubmitHandler|RequestMapper|GroupChangeMapper|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
+                        ".*\\.edge\\.\\w+\\.(FrameMapper|MetadataMapper|TokenMapper|CommandFuture|TokenHandler|SubmitHandler|InboxHandler|RequestMapper|GroupChangeMapper|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.peerlink.log.."));

@@ -70,6 +70,7 @@ public final class TestCluster
     private boolean failed;
     private boolean leftAsItIs;
     private boolean tls;
+    private boolean web;
     private @Nullable ClusterCertificates certificates;
 
     private TestCluster(int size, String config) {
@@ -105,6 +106,12 @@ public final class TestCluster
         return this;
     }
 
+    /** Enables the HTTP API on every router. */
+    public TestCluster withWeb() {
+        web = true;
+        return this;
+    }
+
     /** Lists an operator, who then asks routers how they are. */
     public TestCluster operatedBy(Identity who) {
         operator = Optional.of(who);
@@ -135,6 +142,9 @@ public final class TestCluster
         prepared = LocalCluster.prepare(Distribution.home(), directory, Collections.nCopies(size, place), whole)
                 .trusting(trust());
         operator.ifPresent(prepared::operatedBy);
+        if (web) {
+            prepared.withWeb();
+        }
         cluster = prepared;
         Thread hook = new Thread(prepared::close, "kill-routers");
         Runtime.getRuntime().addShutdownHook(hook);

@@ -10,6 +10,7 @@ import io.peerlink.server.edge.admin.ClusterHandler;
 import io.peerlink.server.edge.admin.OperatorCall;
 import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.inbox.InboxHandler;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PeerQueries;
@@ -66,7 +67,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         this.mapper = new FrameMapper(context.config(), context.freeSpace()::isLow);
         this.authenticator = new Authenticator(context);
         this.queries = new QueryHandler(reads, context.queries());
-        bindPeerOperations();
+        bindPeerOperations(reads);
         if (cluster == null) {
             this.admin = null;
         } else {
@@ -77,12 +78,17 @@ public final class LocalApi implements ClientApi, BackupApi {
         }
     }
 
-    private void bindPeerOperations() {
-        SubmitHandler submissions = new SubmitHandler(context, mapper);
+    private void bindPeerOperations(LinearizableReads reads) {
+        SubmitHandler submissions = new SubmitHandler(context, mapper, reads);
+        InboxHandler inbox = new InboxHandler(context, mapper, queries, reads);
         AccountHandler accounts = new AccountHandler(context);
         TokenHandler tokens = new TokenHandler(context, mapper);
 
         peer(Operations.SUBMIT, (caller, request, call) -> submissions.submit(caller, request));
+        peer(
+                Operations.RECEIVE,
+                (caller, request, call) -> inbox.receive(caller, request, call.closed(), () -> authenticate(call)));
+        peer(Operations.ACKNOWLEDGE, (caller, request, call) -> inbox.acknowledge(caller, request));
 
         query(Operations.GET_STATUS, PeerQueries::getStatus);
         query(Operations.LIST_PENDING, PeerQueries::listPending);
@@ -97,6 +103,9 @@ public final class LocalApi implements ClientApi, BackupApi {
                 Operations.ROTATE_KEY,
                 (caller, request, call) -> accounts.rotateKey(caller, call.sessionToken(), request));
         bind(Operations.REGISTER, (request, call) -> tokens.register(request, call.remote()));
+        peer(
+                Operations.GET_SELF,
+                (caller, request, call) -> CompletableFuture.completedFuture(PeerQueries.getSelf(caller)));
         peer(Operations.CREATE_TOKEN, (caller, request, call) -> tokens.create(caller, request));
         query(Operations.LIST_TOKENS, (caller, view, request) -> PeerQueries.listTokens(caller, view));
         peer(Operations.REVOKE_TOKEN, (caller, request, call) -> tokens.revoke(caller, request));
@@ -128,13 +137,15 @@ public final class LocalApi implements ClientApi, BackupApi {
     private <Q extends Message, R extends Message> void peer(Operation<Q, R> operation, PeerHandler<Q, R> handler) {
         bind(
                 operation,
-                (request, call) -> authenticator
-                        .authenticate(
-                                new Authenticator.Credentials(call.sessionToken(), call.bearerToken(), call.remote()))
-                        .thenCompose(caller -> {
-                            call.onAuthenticated().accept(caller.peer());
-                            return handler.handle(caller, request, call);
-                        }));
+                (request, call) -> authenticate(call).thenCompose(caller -> {
+                    call.onAuthenticated().accept(caller.peer());
+                    return handler.handle(caller, request, call);
+                }));
+    }
+
+    private CompletableFuture<Principal> authenticate(CallContext call) {
+        return authenticator.authenticate(
+                new Authenticator.Credentials(call.sessionToken(), call.bearerToken(), call.remote()));
     }
 
     /** Binds a linearizable read for authenticated peers. */

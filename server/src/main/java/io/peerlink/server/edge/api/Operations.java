@@ -5,6 +5,8 @@ import static io.peerlink.server.edge.api.Operation.Trait.OPERATOR;
 import static io.peerlink.server.edge.api.Operation.Trait.READ_ONLY;
 
 import com.google.protobuf.Message;
+import io.peerlink.protocol.v1.AcknowledgeRequest;
+import io.peerlink.protocol.v1.AcknowledgeResponse;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
@@ -23,6 +25,8 @@ import io.peerlink.protocol.v1.GetPeerKeysRequest;
 import io.peerlink.protocol.v1.GetPeerKeysResponse;
 import io.peerlink.protocol.v1.GetRouterRequest;
 import io.peerlink.protocol.v1.GetRouterResponse;
+import io.peerlink.protocol.v1.GetSelfRequest;
+import io.peerlink.protocol.v1.GetSelfResponse;
 import io.peerlink.protocol.v1.GetStateHashRequest;
 import io.peerlink.protocol.v1.GetStateHashResponse;
 import io.peerlink.protocol.v1.GetStatusRequest;
@@ -45,6 +49,8 @@ import io.peerlink.protocol.v1.ListTokensRequest;
 import io.peerlink.protocol.v1.ListTokensResponse;
 import io.peerlink.protocol.v1.LockPeerRequest;
 import io.peerlink.protocol.v1.LockPeerResponse;
+import io.peerlink.protocol.v1.ReceiveRequest;
+import io.peerlink.protocol.v1.ReceiveResponse;
 import io.peerlink.protocol.v1.RegisterRequest;
 import io.peerlink.protocol.v1.RevokeInviteRequest;
 import io.peerlink.protocol.v1.RevokeInviteResponse;
@@ -68,6 +74,17 @@ public final class Operations {
 
     public static final Operation<SubmitRequest, SubmitResponse> SUBMIT = define(
             "Router/Submit", SubmitRequest.getDefaultInstance(), SubmitResponse.getDefaultInstance(), LEADER_ONLY);
+    public static final Operation<ReceiveRequest, ReceiveResponse> RECEIVE = define(
+            "Router/Receive",
+            ReceiveRequest.getDefaultInstance(),
+            ReceiveResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE = define(
+            "Router/Acknowledge",
+            AcknowledgeRequest.getDefaultInstance(),
+            AcknowledgeResponse.getDefaultInstance(),
+            LEADER_ONLY);
     public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS = define(
             "Queries/GetStatus",
             GetStatusRequest.getDefaultInstance(),
@@ -126,6 +143,12 @@ public final class Operations {
             RegisterRequest.getDefaultInstance(),
             CreateTokenResponse.getDefaultInstance(),
             LEADER_ONLY);
+    public static final Operation<GetSelfRequest, GetSelfResponse> GET_SELF = define(
+            "Accounts/GetSelf",
+            GetSelfRequest.getDefaultInstance(),
+            GetSelfResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
     public static final Operation<CreateTokenRequest, CreateTokenResponse> CREATE_TOKEN = define(
             "Accounts/CreateToken",
             CreateTokenRequest.getDefaultInstance(),

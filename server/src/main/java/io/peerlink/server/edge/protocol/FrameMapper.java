@@ -318,7 +318,7 @@ public final class FrameMapper {
                 .build();
     }
 
-    private static Receipt receipt(ReceiptView view) {
+    public static Receipt receipt(ReceiptView view) {
         return Receipt.newBuilder()
                 .setKind(receiptKind(view.state()))
                 .setPeer(view.peer())

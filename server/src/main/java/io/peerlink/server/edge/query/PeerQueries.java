@@ -5,6 +5,7 @@ import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
 import io.peerlink.protocol.v1.GetPeerKeysRequest;
 import io.peerlink.protocol.v1.GetPeerKeysResponse;
+import io.peerlink.protocol.v1.GetSelfResponse;
 import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.GroupRole;
@@ -33,6 +34,7 @@ import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.HistoryPage;
@@ -59,7 +61,7 @@ public final class PeerQueries {
 
     public static GetStatusResponse getStatus(Principal principal, StateView view, GetStatusRequest request) {
         String caller = principal.has(Scope.SEND) ? principal.peer() : Permissions.require(principal, Scope.RECEIVE);
-        String conversation = conversation(request.getConversation());
+        String conversation = conversation(caller, view, request.getConversation());
         MessageStatus status = view.status(
                         caller,
                         conversation,
@@ -69,6 +71,7 @@ public final class PeerQueries {
                         pageSize(request.getPageSize()))
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_MESSAGE, "you have no message with this id"));
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
+                .setConversation(conversation)
                 .setSender(status.sender())
                 .setSentAtMs(status.sentAtMs())
                 .setExpiresAtMs(status.expiresAtMs())
@@ -116,7 +119,7 @@ public final class PeerQueries {
         String caller = Permissions.require(principal, Scope.RECEIVE);
         HistoryPage page = view.history(
                         caller,
-                        conversation(request.getConversation()),
+                        conversation(caller, view, request.getConversation()),
                         request.getBeforeSequence(),
                         pageSize(request.getPageSize()))
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_CONVERSATION, "you have no conversation with this id"));
@@ -218,10 +221,20 @@ public final class PeerQueries {
         return response.build();
     }
 
-    private static String conversation(String text) {
-        return RequestMapper.conversation(text)
+    public static GetSelfResponse getSelf(Principal caller) {
+        return GetSelfResponse.newBuilder()
+                .setName(caller.peer())
+                .addAllScopes(Scope.toWire(caller.scopes()))
+                .setExpiresAtMs(caller.expiresAtMs())
+                .build();
+    }
+
+    /** The id of the conversation that the caller means by an id, a group's name or another peer's name. */
+    public static String conversation(String caller, StateView view, String text) {
+        String id = RequestMapper.conversation(text)
                 .orElseThrow(() -> refusal(
                         ErrorCode.BAD_ID, "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id"));
+        return Conversations.isDirect(id) || view.inboxState(id).isEmpty() ? id : Conversations.direct(caller, id);
     }
 
     private static String name(String text) {

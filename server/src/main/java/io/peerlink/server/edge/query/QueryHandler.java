@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs peers' queries as linearizable reads.
@@ -36,21 +37,39 @@ public final class QueryHandler {
      */
     public <T extends MessageLite> CompletableFuture<T> run(
             String caller, Function<StateView, T> query, Consumer<Runnable> onClose) {
+        return run(caller, query, onClose, reads::awaitReadIndex);
+    }
+
+    /** Like {@link #run}, but reads the applied state without confirming the leadership, as a session's pump does. */
+    public <T extends MessageLite> CompletableFuture<T> runOnApplied(
+            String caller, Function<StateView, T> query, Consumer<Runnable> onClose) {
+        return run(caller, query, onClose, () -> CompletableFuture.completedFuture(null));
+    }
+
+    private <T extends MessageLite> CompletableFuture<T> run(
+            String caller,
+            Function<StateView, T> query,
+            Consumer<Runnable> onClose,
+            Supplier<CompletableFuture<Void>> barrier) {
         QueryLimiter.Query permit = limiter.begin(caller)
                 .orElseThrow(() -> overloaded("too many concurrent queries (limit " + QueryLimiter.PER_PEER_MAX + ")"));
         onClose.accept(permit::release);
-        return read(caller, permit, query)
+        return read(caller, permit, query, barrier)
                 .whenComplete(
                         (response, failure) -> permit.answered(response == null ? 0 : response.getSerializedSize()));
     }
 
-    private <T> CompletableFuture<T> read(String caller, QueryLimiter.Query permit, Function<StateView, T> query) {
+    private <T> CompletableFuture<T> read(
+            String caller,
+            QueryLimiter.Query permit,
+            Function<StateView, T> query,
+            Supplier<CompletableFuture<Void>> barrier) {
         Executor executor = task -> threads.execute(caller, task);
         try {
             return CompletableFuture.supplyAsync(
                             () -> {
                                 requireWanted(permit);
-                                return reads.awaitReadIndex();
+                                return barrier.get();
                             },
                             executor)
                     .thenCompose(proof -> proof)

@@ -140,11 +140,7 @@ public final class PeerStream implements SessionListener {
             return;
         }
         if (!context.sessions().hasRoom()) {
-            end(ErrorMapper.error(
-                    ErrorCode.OVERLOADED,
-                    "too many sessions on this router"
-                            + ErrorMapper.limit(context.config().limits().sessions(), "limits.sessions"),
-                    "try again later"));
+            end(context.sessions().full());
             return;
         }
         // One that resumes may take its own place.

@@ -7,10 +7,13 @@ import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.Rejection;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -29,6 +32,8 @@ public final class SessionRegistry {
     private final AtomicLong turns = new AtomicLong();
     private final ConcurrentHashMap<String, PeerStream> byToken = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SessionKey, PeerStream> byKey = new ConcurrentHashMap<>();
+    /** Long polls that are waiting. They count as sessions and end for the same reasons. */
+    private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
     /** How many each has. */
     private final ConcurrentHashMap<String, Integer> byPeer = new ConcurrentHashMap<>();
 
@@ -48,6 +53,8 @@ public final class SessionRegistry {
         }
     }
 
+    private record Poll(Principal caller, CompletableFuture<?> result) {}
+
     /**
      * @param random makes the tokens, so it must be unpredictable; any thread
      */
@@ -62,7 +69,7 @@ public final class SessionRegistry {
     }
 
     boolean hasRoom() {
-        return byToken.size() < sessionsMax;
+        return byToken.size() + polls.size() < sessionsMax;
     }
 
     /** Whether the peer may have one more. */
@@ -106,6 +113,34 @@ public final class SessionRegistry {
         return Optional.of(token);
     }
 
+    /** Tracks a waiting long poll until it completes. Throws {@link RouterException} if a session limit is reached. */
+    public void addPoll(Principal caller, CompletableFuture<?> result) {
+        if (!hasRoom()) {
+            throw new RouterException(full());
+        }
+        if (!hasRoomFor(caller.peer())) {
+            throw new RouterException(tooMany());
+        }
+        Poll poll = new Poll(caller, result);
+        polls.add(poll);
+        byPeer.merge(caller.peer(), 1, Integer::sum);
+        result.whenComplete((response, failure) -> {
+            polls.remove(poll);
+            release(caller.peer());
+        });
+    }
+
+    private void release(String peer) {
+        byPeer.computeIfPresent(peer, (any, count) -> count == 1 ? null : count - 1);
+    }
+
+    Error full() {
+        return ErrorMapper.error(
+                ErrorCode.OVERLOADED,
+                "too many sessions on this router" + ErrorMapper.limit(sessionsMax, "limits.sessions"),
+                "try again later");
+    }
+
     Error tooMany() {
         return ErrorMapper.error(
                 ErrorCode.TOO_MANY_SESSIONS,
@@ -121,7 +156,7 @@ public final class SessionRegistry {
 
     void remove(SessionKey key, String token, PeerStream stream) {
         if (byToken.remove(token, stream)) {
-            byPeer.computeIfPresent(key.peer(), (any, count) -> count == 1 ? null : count - 1);
+            release(key.peer());
         }
         byKey.remove(key, stream);
     }
@@ -139,6 +174,11 @@ public final class SessionRegistry {
                 stream.end(ErrorMapper.error(reason));
             }
         });
+        polls.forEach(poll -> {
+            if (matches.test(poll.caller())) {
+                poll.result().completeExceptionally(new RouterException(ErrorMapper.error(reason)));
+            }
+        });
     }
 
     /** Ends the sessions whose API token or JWT has expired. */
@@ -153,5 +193,7 @@ public final class SessionRegistry {
     /** Sends everybody away. */
     public void goAway(String reason, Optional<String> leaderAddress) {
         List.copyOf(byToken.values()).forEach(stream -> stream.goAway(reason, leaderAddress));
+        polls.forEach(
+                poll -> poll.result().completeExceptionally(new RouterException(ErrorMapper.notLeader(leaderAddress))));
     }
 }

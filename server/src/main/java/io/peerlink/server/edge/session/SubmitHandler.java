@@ -2,7 +2,9 @@ package io.peerlink.server.edge.session;
 
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.MarkRead;
 import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.Send;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
 import io.peerlink.server.edge.auth.Principal;
@@ -13,7 +15,11 @@ import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.PeerQueries;
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -26,8 +32,10 @@ public final class SubmitHandler {
     private final EdgeContext context;
     private final FrameMapper mapper;
     private final UnaryAdmission admission;
+    private final LinearizableReads reads;
 
-    public SubmitHandler(EdgeContext context, FrameMapper mapper) {
+    public SubmitHandler(EdgeContext context, FrameMapper mapper, LinearizableReads reads) {
+        this.reads = reads;
         this.context = context;
         this.mapper = mapper;
         this.admission = new UnaryAdmission(context, mapper);
@@ -35,6 +43,33 @@ public final class SubmitHandler {
 
     /** Completes once the request is committed. Throws, or fails with, {@link RouterException}. */
     public CompletableFuture<SubmitResponse> submit(Principal caller, SubmitRequest submit) {
+        Request request = submit.getRequest();
+        if (request.hasMarkRead()) {
+            return CompletableFuture.supplyAsync(() -> withConversationId(caller, submit), context.work())
+                    .thenCompose(resolved -> execute(caller, resolved));
+        }
+        return execute(
+                caller, Conversations.isDirect(request.getSend().getTo()) ? withRecipient(caller, submit) : submit);
+    }
+
+    /** Reads the state, because a name can be a peer or a group. */
+    private SubmitRequest withConversationId(Principal caller, SubmitRequest submit) {
+        SubmitRequest.Builder resolved = submit.toBuilder();
+        MarkRead.Builder mark = resolved.getRequestBuilder().getMarkReadBuilder();
+        mark.setConversation(reads.read(view -> PeerQueries.conversation(caller.peer(), view, mark.getConversation())));
+        return resolved.build();
+    }
+
+    private SubmitRequest withRecipient(Principal caller, SubmitRequest submit) {
+        SubmitRequest.Builder resolved = submit.toBuilder();
+        Send.Builder send = resolved.getRequestBuilder().getSendBuilder();
+        send.setTo(RequestMapper.conversation(send.getTo())
+                .flatMap(id -> Conversations.otherSide(id, caller.peer()))
+                .orElseThrow(() -> new RouterException(mapper.error(Rejection.UNKNOWN_CONVERSATION))));
+        return resolved.build();
+    }
+
+    private CompletableFuture<SubmitResponse> execute(Principal caller, SubmitRequest submit) {
         Request request = submit.getRequest();
         String peer = Permissions.require(caller, Permissions.scopeOf(request));
         validate(submit);

@@ -6,6 +6,7 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A session is throttled by not reading from its stream. A unary call has already been read, so it is refused
  * instead, with a retryable {@link RouterException}.
  */
-final class UnaryAdmission {
+public final class UnaryAdmission {
     /** Registrations share one lane of the log's queue, so that many names cannot crowd out peers. No name has a "~". */
     static final String REGISTRATIONS = "~registrations";
 
     private final EdgeContext context;
     private final FrameMapper mapper;
 
-    UnaryAdmission(EdgeContext context, FrameMapper mapper) {
+    public UnaryAdmission(EdgeContext context, FrameMapper mapper) {
         this.context = context;
         this.mapper = mapper;
     }
@@ -37,6 +38,14 @@ final class UnaryAdmission {
                     ErrorCode.OVERLOADED,
                     "too many commands are waiting for the log (raft.waiting-bytes)",
                     "retry shortly");
+        }
+    }
+
+    /** Like {@link #admit}, but charges the separate allowance for frames without requests. */
+    public void admitAcknowledgement(String peer) {
+        requireRoom(context, peer);
+        if (context.limits().sends().of(peer).otherFrame() > 0) {
+            throw new RouterException(mapper.error(Rejection.RATE_LIMITED));
         }
     }
 

@@ -188,7 +188,7 @@ public abstract class EdgeFixture {
         }
     }
 
-    private static final class NoReads implements LinearizableReads {
+    static final class NoReads implements LinearizableReads {
         @Override
         public CompletableFuture<Void> awaitReadIndex() {
             throw new AssertionError("nothing is read");

@@ -121,7 +121,8 @@ final class UpgradePendingTest extends EdgeFixture {
                                 RevokeTokenRequest.newBuilder()
                                         .setId("0".repeat(16))
                                         .build()),
-                        () -> new SubmitHandler(context, mapper).submit(bob, SubmitRequest.getDefaultInstance())))
+                        () -> new SubmitHandler(context, mapper, new NoReads())
+                                .submit(bob, SubmitRequest.getDefaultInstance())))
                 .allSatisfy(call -> assertThatThrownBy(call).hasMessageStartingWith("UPGRADE_PENDING"));
         assertThat(batcher.appendNext()).isFalse();
     }

@@ -1,0 +1,122 @@
+package io.peerlink.server.edge.inbox;
+
+import io.peerlink.protocol.v1.InboxItem;
+import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.Receipt;
+import io.peerlink.protocol.v1.ReceiveResponse;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.StateView.InboxEntry;
+import io.peerlink.statemachine.StateView.InboxFilter;
+import io.peerlink.statemachine.StateView.InboxPage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads one page of an inbox as items with their own cursors.
+ *
+ * <p>The inbox stores a receipt as a range that can span other senders' messages. A client without a session cannot
+ * tell which of them are its own, so this class splits the range into one item per message.
+ */
+final class InboxPageReader {
+    private static final long BODY_BYTES_MAX = 256 * 1024;
+    /** The longest range that is split. A page also ends once it has split this many sequences. */
+    private static final int SPLIT_MAX = 1_000;
+
+    private final StateView view;
+    private final String peer;
+    private final ReceiveResponse.Builder response = ReceiveResponse.newBuilder();
+    private InboxCursor cursor;
+    private long split;
+    private long repeatedBytes;
+    private boolean more;
+
+    /** Starts after the cursor, or after the acknowledged entries if there is none. */
+    InboxPageReader(StateView view, String peer, boolean receiptsOnly, Optional<InboxCursor> after) {
+        this.view = view;
+        this.peer = peer;
+        after.ifPresent(given -> given.verify(peer, view));
+        this.cursor = after.orElseGet(() -> InboxCursor.start(peer, receiptsOnly, view.epoch())
+                .at(view.inboxState(peer).map(StateView.InboxState::cursor).orElse(0L), 0));
+    }
+
+    ReceiveResponse read(int entriesMax) {
+        InboxFilter filter = cursor.receiptsOnly() ? InboxFilter.RECEIPTS : InboxFilter.ALL;
+        InboxPage page = view.continueInbox(peer, cursor.sequence(), filter, entriesMax, BODY_BYTES_MAX);
+        more = page.more();
+        for (InboxEntry entry : page.entries()) {
+            add(entry);
+            if (isFull()) {
+                return response.setCursor(cursor.toString()).build();
+            }
+        }
+        if (page.upToSequence() > cursor.sequence()) {
+            cursor = cursor.at(page.upToSequence(), 0);
+        }
+        return response.setCursor(cursor.toString()).build();
+    }
+
+    /** Whether the inbox has entries after a page without items, which happens when many entries were skipped. */
+    boolean hasMore() {
+        return more;
+    }
+
+    private boolean isFull() {
+        return split >= SPLIT_MAX || repeatedBytes >= BODY_BYTES_MAX;
+    }
+
+    private void add(InboxEntry entry) {
+        if (entry instanceof InboxEntry.MessagesEntry run) {
+            Messages messages = FrameMapper.messages(run.messages());
+            Messages shared = messages.toBuilder().clearBodies().build();
+            for (int i = 0; i < messages.getBodiesCount(); i++) {
+                cursor = cursor.at(run.inboxSequence() + i, messages.getSentAtMs());
+                item().setMessage(shared.toBuilder()
+                        .setFirstSequence(messages.getFirstSequence() + i)
+                        .addBodies(messages.getBodies(i)));
+                // Each item repeats the headers of the run, which the state's byte limit counts only once.
+                repeatedBytes += shared.getSerializedSize();
+                if (isFull()) {
+                    return;
+                }
+            }
+        } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
+            addReceipt(receipt.inboxSequence(), FrameMapper.receipt(receipt.receipt()));
+        } else if (entry instanceof InboxEntry.GapEntry gap) {
+            cursor = cursor.at(gap.lastSequence(), 0);
+            item().getGapBuilder().setFirst(gap.inboxSequence()).setLast(gap.lastSequence());
+        }
+    }
+
+    private void addReceipt(long inboxSequence, Receipt range) {
+        List<Receipt> receipts = perMessage(range);
+        for (int i = 0; i < receipts.size(); i++) {
+            // A client that stops in the middle of the entry must read all of it again.
+            if (i == receipts.size() - 1) {
+                cursor = cursor.at(inboxSequence, range.getAtMs());
+            }
+            item().setReceipt(receipts.get(i));
+        }
+    }
+
+    private List<Receipt> perMessage(Receipt range) {
+        long length = range.getUpToSequence() - range.getFromSequence() + 1;
+        if (length == 1 || length > SPLIT_MAX) {
+            return List.of(range);
+        }
+        split += length;
+        return view.sentBy(peer, range.getConversation(), range.getFromSequence(), range.getUpToSequence())
+                .filter(sequences -> !sequences.isEmpty())
+                .map(sequences -> sequences.stream()
+                        .map(sequence -> range.toBuilder()
+                                .setFromSequence(sequence)
+                                .setUpToSequence(sequence)
+                                .build())
+                        .toList())
+                .orElse(List.of(range));
+    }
+
+    private InboxItem.Builder item() {
+        return response.addItemsBuilder().setCursor(cursor.toString());
+    }
+}

@@ -1,0 +1,99 @@
+package io.peerlink.server.edge.web.http;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/** The fields of a request's JSON body. A field that is null counts as absent. Bad input throws {@link Problem}. */
+public final class JsonFields {
+    private final JsonObject object;
+
+    private JsonFields(JsonObject object) {
+        this.object = object;
+    }
+
+    /** Parses a body that may have only these fields. An empty body has none. */
+    public static JsonFields parse(ByteString body, List<String> known) {
+        JsonObject object = body.isEmpty()
+                ? new JsonObject()
+                : JsonParser.parseString(JsonInput.requireObject(body)).getAsJsonObject();
+        for (String name : object.keySet()) {
+            if (!known.contains(name)) {
+                throw Problem.badRequest("unknown field " + Problem.quote(name), Parameters.expected(known));
+            }
+        }
+        return new JsonFields(object);
+    }
+
+    private Optional<JsonElement> find(String name) {
+        return Optional.ofNullable(object.get(name)).filter(value -> !value.isJsonNull());
+    }
+
+    public Optional<String> optionalText(String name) {
+        return find(name).map(value -> text(name, value, "a string"));
+    }
+
+    public String text(String name) {
+        return optionalText(name).orElseThrow(() -> Problem.badRequest("the field " + name + " is missing", ""));
+    }
+
+    public Optional<List<String>> texts(String name) {
+        return find(name).map(value -> {
+            if (!value.isJsonArray()) {
+                throw wrongType(name, "an array of strings");
+            }
+            return value.getAsJsonArray().asList().stream()
+                    .map(element -> text(name, element, "an array of strings"))
+                    .toList();
+        });
+    }
+
+    public boolean flag(String name) {
+        return find(name)
+                .map(value -> {
+                    if (value instanceof JsonPrimitive primitive && primitive.isBoolean()) {
+                        return primitive.getAsBoolean();
+                    }
+                    throw wrongType(name, "true or false");
+                })
+                .orElse(false);
+    }
+
+    public Optional<Long> number(String name) {
+        return find(name).map(value -> {
+            if (value instanceof JsonPrimitive primitive && primitive.isNumber()) {
+                return Parameters.parseNumber(name, primitive.getAsString());
+            }
+            throw wrongType(name, "a number");
+        });
+    }
+
+    public Optional<Duration> duration(String name) {
+        return find(name).map(value -> Parameters.parseDuration(name, text(name, value, "a string such as \"30s\"")));
+    }
+
+    public ByteString base64(String name) {
+        try {
+            return ByteString.copyFrom(Base64.getDecoder().decode(text(name)));
+        } catch (IllegalArgumentException e) {
+            throw wrongType(name, "base64");
+        }
+    }
+
+    private static String text(String name, JsonElement value, String expected) {
+        if (value instanceof JsonPrimitive primitive && primitive.isString()) {
+            return primitive.getAsString();
+        }
+        throw wrongType(name, expected);
+    }
+
+    private static Problem wrongType(String name, String expected) {
+        return Problem.badRequest("the field " + name + " must be " + expected, "");
+    }
+}

@@ -1,0 +1,111 @@
+package io.peerlink.server.edge.web.http;
+
+import com.google.gson.JsonObject;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import java.util.concurrent.CompletionException;
+
+/**
+ * An error with its HTTP status, rendered as an RFC 9457 problem document.
+ *
+ * <p>The core's errors get their status from their code. The adapter throws this class where HTTP has a more specific
+ * status than the code implies.
+ */
+public final class Problem extends RuntimeException {
+    private final int status;
+    private final Error error;
+
+    private Problem(int status, Error error) {
+        super(error.getMessage(), null, false, false);
+        this.status = status;
+        this.error = error;
+    }
+
+    public Problem(int status, ErrorCode code, String message, String hint) {
+        this(status, ErrorMapper.error(code, message, hint));
+    }
+
+    public static Problem badRequest(String message, String hint) {
+        return new Problem(400, ErrorCode.BAD_REQUEST, message, hint);
+    }
+
+    public static Problem of(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof Problem problem) {
+            return problem;
+        }
+        Error error = ErrorMapper.error(failure);
+        return new Problem(statusOf(error.getCode()), error);
+    }
+
+    /** Quotes client input for a message. */
+    public static String quote(String text) {
+        return '"' + ErrorMapper.printable(text) + '"';
+    }
+
+    public Error error() {
+        return error;
+    }
+
+    int status() {
+        return status;
+    }
+
+    JsonObject toJson() {
+        JsonObject document = new JsonObject();
+        document.addProperty("type", "about:blank");
+        document.addProperty("title", HttpResponseStatus.valueOf(status).reasonPhrase());
+        document.addProperty("status", status);
+        document.addProperty("detail", error.getMessage());
+        document.addProperty("code", error.getCode().name());
+        document.addProperty("hint", error.getHint());
+        document.addProperty("retryable", error.getRetryable());
+        return document;
+    }
+
+    private static int statusOf(ErrorCode code) {
+        return switch (code) {
+            case UNAUTHENTICATED, BAD_TOKEN, OPERATOR_NEEDED, BAD_SIGNATURE, WRONG_KEY -> 401;
+            case NOT_PERMITTED,
+                    NOT_A_MEMBER,
+                    BANNED,
+                    NOT_INVITED,
+                    ROLE_TOO_LOW,
+                    READ_ONLY,
+                    REGISTRATION_CLOSED,
+                    INVITE_NEEDED,
+                    INVITE_INVALID -> 403;
+            case UNKNOWN_NAME,
+                    UNKNOWN_MESSAGE,
+                    UNKNOWN_CONVERSATION,
+                    UNKNOWN_TOKEN,
+                    UNKNOWN_ROUTER,
+                    NOT_REGISTERED,
+                    PEER_NOT_A_MEMBER -> 404;
+            case NAME_TAKEN,
+                    GROUP_EXISTS,
+                    ALREADY_A_MEMBER,
+                    ROUTER_EXISTS,
+                    CHANGE_REFUSED,
+                    LAST_OWNER,
+                    NOT_DELIVERED,
+                    GROUP_FULL,
+                    TOO_MANY_GROUPS,
+                    TOO_MANY_BLOCKED,
+                    TOO_MANY_INVITED,
+                    TOO_MANY_BANNED,
+                    TOO_MANY_TOKENS -> 409;
+            case CLUSTER_CHANGED -> 410;
+            case BODY_TOO_LARGE -> 413;
+            case IDEMPOTENCY_CONFLICT -> 422;
+            case RATE_LIMITED, FANOUT_LIMITED, TOO_MANY_SESSIONS, INBOX_FULL, INBOX_BYTES_FULL -> 429;
+            case INTERNAL -> 500;
+            case NOT_LEADER, OVERLOADED, SHUTTING_DOWN, UPGRADE_PENDING, ROUTER_UNREACHABLE -> 503;
+            case OUTCOME_UNKNOWN -> 504;
+            case STORAGE_LOW -> 507;
+            default -> 400;
+        };
+    }
+}

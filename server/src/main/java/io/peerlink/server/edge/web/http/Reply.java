@@ -1,0 +1,28 @@
+package io.peerlink.server.edge.web.http;
+
+import com.google.gson.JsonObject;
+
+/**
+ * A successful response.
+ *
+ * @param json the body; empty for none
+ */
+public record Reply(int status, String json) {
+    public static final Reply NO_CONTENT = new Reply(204, "");
+    /** The handler has taken over the response as an event stream. */
+    public static final Reply STREAMING = new Reply(200, "");
+    /** The handler has upgraded the connection to a WebSocket. */
+    public static final Reply UPGRADED = new Reply(101, "");
+
+    public static Reply ok(JsonObject body) {
+        return new Reply(200, body.toString());
+    }
+
+    public static Reply created(JsonObject body) {
+        return new Reply(201, body.toString());
+    }
+
+    boolean isStream() {
+        return equals(STREAMING) || equals(UPGRADED);
+    }
+}

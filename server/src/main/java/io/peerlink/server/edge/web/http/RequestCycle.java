@@ -1,0 +1,248 @@
+package io.peerlink.server.edge.web.http;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes one request from its head to its response: the browser checks, the route, the body, the handler, and the JSON
+ * or problem document. Runs on the connection's event loop.
+ */
+final class RequestCycle {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RequestCycle.class);
+    private static final int JSON_BYTES_MAX = 16 * 1024;
+    private static final String BEARER = "Bearer ";
+    /** The name under which operators' connections share the memory budget. No peer's name has a "~". */
+    private static final String OPERATORS = "~operators";
+
+    private final RequestRouter.Services services;
+    private final HttpServerRequest request;
+    private final HttpServerResponse response;
+    private final WebConnection connection;
+    private final long startNanos = System.nanoTime();
+    private String label = "other";
+    private @Nullable Exchange exchange;
+    private boolean responded;
+
+    RequestCycle(RequestRouter.Services services, HttpServerRequest request) {
+        this.services = services;
+        this.request = request;
+        this.response = request.response();
+        this.connection = WebConnection.of(request);
+        // Browsers must neither cache a response nor run anything in it.
+        response.putHeader("Cache-Control", "no-store")
+                .putHeader("X-Content-Type-Options", "nosniff")
+                .putHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+        // A client that disconnects is no error.
+        request.exceptionHandler(failure -> {});
+    }
+
+    /** Serves the request with one of the routes that match its path. */
+    void serve(RoutingContext routing, List<Route> candidates) {
+        guarded(() -> {
+            services.browsers().check(request);
+            Optional<Route> match = candidates.stream()
+                    .filter(route -> route.method().equals(request.method()))
+                    .findFirst();
+            if (match.isPresent()) {
+                begin(routing, match.get());
+            } else {
+                otherMethod(candidates);
+            }
+        });
+    }
+
+    private void otherMethod(List<Route> candidates) {
+        String methods = candidates.stream().map(route -> route.method().name()).collect(Collectors.joining(", "));
+        response.putHeader("Allow", methods);
+        if (!request.method().equals(HttpMethod.OPTIONS)) {
+            throw new Problem(405, ErrorCode.BAD_REQUEST, "this path does not support the method", "use " + methods);
+        }
+        BrowserPolicy.allowPreflight(request, methods);
+        respond(204, "", "");
+    }
+
+    private void begin(RoutingContext routing, Route route) {
+        label = route.operation();
+        String token = bearerToken();
+        if (route.access() == Route.Access.PEER) {
+            Exchange.requireToken(token);
+        } else if (route.access() == Route.Access.OPERATOR && token.isEmpty() && isForwarded()) {
+            // A loopback router trusts local callers, and a local proxy makes everyone look local.
+            throw new Problem(
+                    401,
+                    ErrorCode.OPERATOR_NEEDED,
+                    "a request through a proxy needs an operator token",
+                    "create one with: peerlink operator token NAME");
+        }
+        Parameters query = new Parameters(queryOf(routing), route.query());
+        InetSocketAddress client = ForwardedFor.client(
+                connection.remote(),
+                request.headers().getAll("X-Forwarded-For"),
+                services.context().limits().proxies()::contains);
+        Consumer<ByteString> handle = body -> {
+            JsonFields fields = JsonFields.parse(route.rawBody() ? ByteString.EMPTY : body, route.fields());
+            run(
+                    route,
+                    new Exchange(
+                            services, routing, connection, new Exchange.Input(client, token, query, body, fields)));
+        };
+        if (request.canUpgradeToWebSocket() && !hasBody()) {
+            // Vert.x can upgrade only a request that has not been read to its end.
+            handle.accept(ByteString.EMPTY);
+        } else {
+            readBody(route, handle);
+        }
+    }
+
+    private static MultiMap queryOf(RoutingContext routing) {
+        try {
+            return routing.queryParams();
+        } catch (RuntimeException e) {
+            throw Problem.badRequest("the query string has an invalid percent-encoding", "");
+        }
+    }
+
+    private String bearerToken() {
+        String value = Exchange.header(request, "Authorization").orElse("");
+        return value.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? value.substring(BEARER.length()).strip()
+                : "";
+    }
+
+    private boolean isForwarded() {
+        return Stream.of("X-Forwarded-For", "Forwarded", "X-Real-IP").anyMatch(request.headers()::contains);
+    }
+
+    private boolean hasBody() {
+        return request.headers().contains("Transfer-Encoding") || declaredLength() > 0;
+    }
+
+    /** The decoder has already refused a length that is not a number. */
+    private long declaredLength() {
+        return Long.parseLong(Objects.requireNonNullElse(request.getHeader("Content-Length"), "0"));
+    }
+
+    private void readBody(Route route, Consumer<ByteString> next) {
+        int bytesMax = route.rawBody() ? services.context().config().limits().bodyBytes() : JSON_BYTES_MAX;
+        if (declaredLength() > bytesMax) {
+            throw tooLarge(route, bytesMax);
+        }
+        if (Exchange.header(request, "Content-Encoding")
+                .filter(name -> !name.equalsIgnoreCase("identity"))
+                .isPresent()) {
+            throw new Problem(415, ErrorCode.BAD_REQUEST, "Content-Encoding is not supported", "send the plain body");
+        }
+        if (request.headers().contains("Expect", "100-continue", true)) {
+            response.writeContinue();
+        }
+        connection.awaitBody();
+        Buffer body = Buffer.buffer();
+        request.handler(chunk -> guarded(() -> {
+            if (body.length() + chunk.length() > bytesMax) {
+                throw tooLarge(route, bytesMax);
+            }
+            body.appendBuffer(chunk);
+        }));
+        request.endHandler(end -> guarded(() -> next.accept(UnsafeByteOperations.unsafeWrap(body.getBytes()))));
+        request.resume();
+    }
+
+    private static Problem tooLarge(Route route, int bytesMax) {
+        return route.rawBody()
+                ? new Problem(
+                        413,
+                        ErrorCode.BODY_TOO_LARGE,
+                        "the message body is too large" + ErrorMapper.limit(bytesMax, "limits.body-bytes"),
+                        "store the content elsewhere and send a reference")
+                : new Problem(413, ErrorCode.BODY_TOO_LARGE, "the JSON body is too large (limit 16 KiB)", "");
+    }
+
+    private void run(Route route, Exchange started) {
+        exchange = started;
+        connection.process();
+        response.closeHandler(closed -> started.close());
+        route.handler().apply(started).whenComplete((reply, failure) -> {
+            if (failure != null) {
+                refuse(failure);
+            } else if (reply.isStream()) {
+                services.observer().responded(label, reply.status(), System.nanoTime() - startNanos);
+            } else {
+                if (route.access() == Route.Access.OPERATOR) {
+                    connection.authenticated(OPERATORS);
+                }
+                respond(reply.status(), "application/json", reply.json());
+            }
+        });
+    }
+
+    private void guarded(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            refuse(e);
+        }
+    }
+
+    /** Responds with a problem document. */
+    void refuse(Throwable failure) {
+        if (response.closed() || response.headWritten()) {
+            return;
+        }
+        Problem problem = Problem.of(failure);
+        if (problem.status() == 500) {
+            LOGGER.error("{} failed", label, failure);
+        }
+        if (problem.status() == 401) {
+            response.putHeader("WWW-Authenticate", "Bearer");
+        }
+        if (problem.error().getRetryable()) {
+            response.putHeader("Retry-After", "1");
+        }
+        respond(problem.status(), "application/problem+json", problem.toJson().toString());
+    }
+
+    private void respond(int status, String contentType, String json) {
+        if (responded || response.closed()) {
+            return;
+        }
+        responded = true;
+        services.observer().responded(label, status, System.nanoTime() - startNanos);
+        if (request.isEnded() || request.decoderResult().isFailure() || !hasBody()) {
+            connection.awaitRequest();
+        } else {
+            connection.discardBody();
+            request.handler(chunk -> connection.consumed()).endHandler(end -> connection.awaitRequest());
+        }
+        request.resume();
+        Buffer body = Buffer.buffer(json.isEmpty() ? "" : json + "\n");
+        if (!json.isEmpty()) {
+            response.putHeader("Content-Type", contentType);
+        }
+        Exchange finished = exchange;
+        connection
+                .holdDuring(response.setStatusCode(status).end(body), body.length())
+                .onComplete(written -> {
+                    if (finished != null) {
+                        finished.close();
+                    }
+                });
+    }
+}

@@ -1,0 +1,86 @@
+package io.peerlink.server.edge.web.http;
+
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.CallRefusalReason;
+import io.peerlink.server.edge.WebObserver;
+import io.peerlink.server.edge.api.ClientApi;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Dispatches requests to routes, and answers all others with a problem document. One instance per event loop. */
+public final class RequestRouter {
+    private final Services services;
+    private final Router router;
+
+    /** What every request needs. */
+    public record Services(EdgeContext context, ClientApi api, BrowserPolicy browsers, WebObserver observer) {}
+
+    public RequestRouter(Vertx vertx, Services services, List<Route> routes) {
+        this.services = services;
+        this.router = Router.router(vertx);
+        routes.stream()
+                .collect(Collectors.groupingBy(Route::path, LinkedHashMap::new, Collectors.toList()))
+                .forEach((path, candidates) -> router.route(
+                                path.replace('{', ':').replace("}", ""))
+                        .handler(routing -> cycle(routing.request()).serve(routing, candidates)));
+        router.errorHandler(
+                404,
+                routing -> cycle(routing.request())
+                        .refuse(new Problem(404, ErrorCode.BAD_REQUEST, "no such path", "see /v1/openapi.json")));
+        router.errorHandler(
+                400,
+                routing -> cycle(routing.request())
+                        .refuse(Problem.badRequest("the URL or the Host header is malformed", "")));
+        router.errorHandler(
+                500,
+                routing -> cycle(routing.request())
+                        .refuse(Objects.requireNonNullElseGet(routing.failure(), IllegalStateException::new)));
+    }
+
+    private RequestCycle cycle(HttpServerRequest request) {
+        return new RequestCycle(services, request);
+    }
+
+    /** Defers a request while earlier responses are unsent, so that pipelined responses cannot pile up. */
+    public void handle(HttpServerRequest request) {
+        WebConnection connection = WebConnection.of(request);
+        if (connection.isWritable()) {
+            router.handle(request);
+            return;
+        }
+        request.pause();
+        connection.onWritabilityChanged(() -> {
+            if (connection.isWritable()) {
+                connection.onWritabilityChanged(() -> {});
+                router.handle(request);
+            }
+        });
+    }
+
+    /** Answers a request that the HTTP decoder refused. Vert.x then closes the connection. */
+    public void handleInvalid(HttpServerRequest request) {
+        Throwable cause = request.decoderResult().cause();
+        String limit =
+                ErrorMapper.limit(services.context().config().connections().headerBytes(), "connections.header-bytes");
+        Problem problem;
+        if (cause instanceof TooLongHttpHeaderException) {
+            services.context().observer().callRefused(CallRefusalReason.HEADERS_TOO_LARGE);
+            problem = new Problem(431, ErrorCode.BAD_REQUEST, "the headers are too large" + limit, "");
+        } else if (cause instanceof TooLongHttpLineException) {
+            problem = new Problem(414, ErrorCode.BAD_REQUEST, "the URL is too long" + limit, "");
+        } else {
+            problem = Problem.badRequest("the request is not valid HTTP/1.1", "");
+        }
+        request.response().putHeader("Connection", "close");
+        cycle(request).refuse(problem);
+    }
+}

@@ -1,0 +1,59 @@
+package io.peerlink.server.edge.web.http;
+
+import io.vertx.core.http.HttpMethod;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * One operation of the HTTP API.
+ *
+ * @param path the OpenAPI path template, such as {@code /v1/groups/{group}}
+ * @param query the query parameters that it accepts
+ * @param fields the fields that its JSON body may have
+ * @param rawBody whether the body is a message instead of JSON
+ */
+public record Route(
+        HttpMethod method,
+        String path,
+        Access access,
+        List<String> query,
+        List<String> fields,
+        boolean rawBody,
+        Function<Exchange, CompletableFuture<Reply>> handler) {
+
+    /** Who may call a route. The core verifies the credential; the adapter only refuses a missing one early. */
+    public enum Access {
+        /** Anyone, or the handler decides. */
+        PUBLIC,
+        PEER,
+        OPERATOR
+    }
+
+    /** A route for peers, without parameters. {@code operation} is the method and the path, as in {@code GET /v1/me}. */
+    public static Route of(String operation, Function<Exchange, CompletableFuture<Reply>> handler) {
+        int space = operation.indexOf(' ');
+        HttpMethod method = HttpMethod.valueOf(operation.substring(0, space));
+        return new Route(method, operation.substring(space + 1), Access.PEER, List.of(), List.of(), false, handler);
+    }
+
+    public Route withAccess(Access who) {
+        return new Route(method, path, who, query, fields, rawBody, handler);
+    }
+
+    public Route withQuery(String... names) {
+        return new Route(method, path, access, List.of(names), fields, rawBody, handler);
+    }
+
+    public Route withFields(String... names) {
+        return new Route(method, path, access, query, List.of(names), rawBody, handler);
+    }
+
+    public Route withRawBody() {
+        return new Route(method, path, access, query, fields, true, handler);
+    }
+
+    public String operation() {
+        return method.name() + " " + path;
+    }
+}

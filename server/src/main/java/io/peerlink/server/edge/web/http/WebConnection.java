@@ -1,0 +1,268 @@
+package io.peerlink.server.edge.web.http;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.ConnectionCloseReason;
+import io.peerlink.server.edge.auth.Signatures;
+import io.peerlink.server.edge.limits.InboundBufferLimiter;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.impl.HttpServerConnection;
+import java.net.InetSocketAddress;
+import java.security.cert.CertificateEncodingException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deadlines and the memory of one connection to the web port.
+ *
+ * <p>It is the first handler of the channel, so it sees bytes before any decoder buffers them. Unprocessed requests and
+ * unsent responses count towards the budget that the web port shares with the gRPC port. Unless a method says
+ * otherwise, call it on the connection's event loop.
+ */
+public final class WebConnection extends ChannelInboundHandlerAdapter implements Executor {
+    private static final AttributeKey<WebConnection> KEY = AttributeKey.valueOf("peerlink.connection");
+    private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
+    /** How long the rest of a refused request is discarded. Closing at once could destroy the response in transit. */
+    private static final Duration LINGER = Duration.ofSeconds(5);
+    /** Three heartbeats. */
+    private static final Duration STREAM_SILENCE_MAX = Duration.ofMinutes(1);
+
+    private final EdgeContext context;
+    private final ServerConfig.Connections limits;
+    private final Channel channel;
+    private final InetSocketAddress remote;
+    private final InboundBufferLimiter.Connection budget;
+    private final long retireAtNanos;
+    private volatile @Nullable String peer;
+    private Phase phase = Phase.RECEIVING;
+    private long deadlineNanos;
+    private long receivedBytes;
+    private long heldBytes;
+    private long holdingSinceNanos;
+    private Runnable onWritabilityChanged = () -> {};
+    private @Nullable ByteString channelBinding;
+
+    private enum Phase {
+        IDLE,
+        RECEIVING,
+        PROCESSING,
+        STREAMING
+    }
+
+    private WebConnection(EdgeContext context, Channel channel, InetSocketAddress remote) {
+        this.context = context;
+        this.limits = context.config().connections();
+        this.channel = channel;
+        this.remote = remote;
+        this.budget = context.limits()
+                .buffers()
+                .open(() -> Optional.ofNullable(peer), bytes -> abort(ConnectionCloseReason.HALF_REQUESTS));
+        double jitter = ThreadLocalRandom.current().nextDouble(0.9, 1.1);
+        this.retireAtNanos = System.nanoTime() + (long) (limits.age().toNanos() * jitter);
+        enter(Phase.RECEIVING, limits.handshakeTimeout());
+    }
+
+    /** Installs the handler on an accepted channel, or returns false if a limit refuses the connection. */
+    static boolean admit(EdgeContext context, Channel channel) {
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
+            return false;
+        }
+        WebConnection connection = new WebConnection(context, channel, remote);
+        Optional<ConnectionCloseReason> refusal =
+                context.limits().connections().admit(remote, () -> connection.abort(ConnectionCloseReason.UNATTACHED));
+        if (refusal.isPresent()) {
+            connection.budget.close();
+            context.observer().turnedAway(refusal.get());
+            return false;
+        }
+        channel.attr(KEY).set(connection);
+        channel.pipeline().addFirst(connection);
+        channel.closeFuture().addListener(closed -> {
+            context.limits().connections().closed(remote);
+            connection.budget.close();
+        });
+        return true;
+    }
+
+    static WebConnection of(HttpServerRequest request) {
+        Channel channel = ((HttpServerConnection) request.connection())
+                .channelHandlerContext()
+                .channel();
+        return channel.attr(KEY).get();
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext handler) {
+        long period =
+                Math.min(limits.handshakeTimeout().toNanos(), limits.idle().toNanos()) / 4;
+        var timer =
+                channel.eventLoop().scheduleWithFixedDelay(this::checkDeadlines, period, period, TimeUnit.NANOSECONDS);
+        channel.closeFuture().addListener(closed -> timer.cancel(false));
+        handler.fireChannelActive();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext handler, Object message) {
+        if (phase == Phase.IDLE) {
+            enter(Phase.RECEIVING, limits.handshakeTimeout());
+        }
+        receivedBytes += ((ByteBuf) message).readableBytes();
+        handler.fireChannelRead(message);
+        account();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext handler) {
+        handler.fireChannelWritabilityChanged();
+        // Later, because a write in progress can cause this event.
+        execute(() -> onWritabilityChanged.run());
+    }
+
+    private void checkDeadlines() {
+        long now = System.nanoTime();
+        if (phase != Phase.PROCESSING && now - deadlineNanos >= 0) {
+            abort(phase == Phase.RECEIVING ? ConnectionCloseReason.HANDSHAKE_TIMEOUT : ConnectionCloseReason.IDLE);
+        } else if (now - retireAtNanos >= 0 && (phase == Phase.STREAMING || (phase == Phase.IDLE && heldBytes == 0))) {
+            abort(ConnectionCloseReason.AGE);
+        }
+    }
+
+    private void enter(Phase next, Duration limit) {
+        phase = next;
+        deadlineNanos = System.nanoTime() + limit.toNanos();
+    }
+
+    void awaitBody() {
+        enter(Phase.RECEIVING, BODY_TIMEOUT);
+    }
+
+    void discardBody() {
+        enter(Phase.RECEIVING, LINGER);
+    }
+
+    void process() {
+        phase = Phase.PROCESSING;
+    }
+
+    void awaitRequest() {
+        enter(Phase.IDLE, limits.idle());
+        consumed();
+    }
+
+    /** A stream has shown that its client is alive. */
+    public void streamProgressed() {
+        enter(Phase.STREAMING, STREAM_SILENCE_MAX);
+    }
+
+    /** The bytes received so far are no longer buffered. */
+    public void consumed() {
+        receivedBytes = 0;
+        account();
+    }
+
+    /** Charges bytes to the budget, or releases them if the number is negative. */
+    public void hold(long bytes) {
+        heldBytes += bytes;
+        account();
+    }
+
+    /** Charges the bytes of a write to the budget until it completes. */
+    public Future<Void> holdDuring(Future<Void> write, long bytes) {
+        hold(bytes);
+        return write.andThen(done -> hold(-bytes));
+    }
+
+    private void account() {
+        long bytes = receivedBytes + heldBytes;
+        if (bytes == 0 || holdingSinceNanos == 0) {
+            holdingSinceNanos = bytes == 0 ? 0 : System.nanoTime();
+        }
+        budget.holds(bytes, holdingSinceNanos);
+    }
+
+    /** A credential was verified, so the limits for unattached connections no longer apply. Any thread. */
+    public void authenticated(String name) {
+        if (peer == null) {
+            peer = name;
+            context.limits().connections().attached(remote, name);
+        }
+    }
+
+    public boolean isWritable() {
+        return channel.isWritable();
+    }
+
+    /** Replaces the task that runs after the connection has become writable or unwritable. */
+    public void onWritabilityChanged(Runnable task) {
+        onWritabilityChanged = task;
+    }
+
+    public void setReading(boolean reading) {
+        channel.config().setAutoRead(reading);
+    }
+
+    InetSocketAddress remote() {
+        return remote;
+    }
+
+    /** The SHA-256 of the certificate that this connection presented; empty without TLS. */
+    ByteString channelBinding() {
+        if (channelBinding == null) {
+            SslHandler tls = channel.pipeline().get(SslHandler.class);
+            try {
+                channelBinding = tls == null
+                        ? ByteString.EMPTY
+                        : Signatures.sha256(ByteString.copyFrom(tls.engine()
+                                .getSession()
+                                .getLocalCertificates()[0]
+                                .getEncoded()));
+            } catch (CertificateEncodingException e) {
+                throw new IllegalStateException("cannot encode the server certificate", e);
+            }
+        }
+        return channelBinding;
+    }
+
+    /** Runs a task on the event loop, or drops it if the router is stopping. Any thread. */
+    @Override
+    public void execute(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException e) {
+            // The event loop has closed its connections.
+        }
+    }
+
+    public CompletableFuture<Void> delay(Duration time) {
+        CompletableFuture<Void> elapsed = new CompletableFuture<>();
+        channel.eventLoop().schedule(() -> elapsed.complete(null), time.toNanos(), TimeUnit.NANOSECONDS);
+        return elapsed;
+    }
+
+    /** Closes the socket without waiting for pending writes. Any thread. */
+    public void abort(ConnectionCloseReason reason) {
+        context.observer().turnedAway(reason);
+        if (channel.isRegistered()) {
+            execute(() -> {
+                ChannelHandlerContext first = channel.pipeline().firstContext();
+                if (first != null) {
+                    first.close();
+                }
+            });
+        }
+    }
+}

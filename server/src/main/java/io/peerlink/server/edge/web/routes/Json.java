@@ -1,0 +1,73 @@
+package io.peerlink.server.edge.web.routes;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.ByteString;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Builds response objects. Field names and value formats follow the command line's JSON output. */
+final class Json {
+    private Json() {}
+
+    /** An object from alternating names and values. An empty {@link Optional} omits its field. */
+    static JsonObject object(Object... namesAndValues) {
+        JsonObject object = new JsonObject();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            String name = (String) namesAndValues[i];
+            Object value = namesAndValues[i + 1];
+            if (value instanceof Optional<?> optional) {
+                optional.ifPresent(present -> object.add(name, element(present)));
+            } else {
+                object.add(name, element(value));
+            }
+        }
+        return object;
+    }
+
+    private static JsonElement element(Object value) {
+        if (value instanceof JsonElement element) {
+            return element;
+        }
+        if (value instanceof Number number) {
+            return new JsonPrimitive(number);
+        }
+        return value instanceof Boolean flag ? new JsonPrimitive(flag) : new JsonPrimitive((String) value);
+    }
+
+    static <T> JsonArray array(List<T> values, Function<T, Object> toJson) {
+        JsonArray array = new JsonArray(values.size());
+        values.forEach(value -> array.add(element(toJson.apply(value))));
+        return array;
+    }
+
+    /** An ISO 8601 time, or null for 0. */
+    static JsonElement time(long epochMs) {
+        return epochMs == 0
+                ? JsonNull.INSTANCE
+                : new JsonPrimitive(Instant.ofEpochMilli(epochMs).toString());
+    }
+
+    static JsonElement orNull(String text) {
+        return text.isEmpty() ? JsonNull.INSTANCE : new JsonPrimitive(text);
+    }
+
+    static Optional<String> ifNotEmpty(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    }
+
+    static String base64(ByteString bytes) {
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    static String lowerCase(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

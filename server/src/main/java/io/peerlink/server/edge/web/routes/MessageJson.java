@@ -1,0 +1,109 @@
+package io.peerlink.server.edge.web.routes;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.GetStatusResponse;
+import io.peerlink.protocol.v1.InboxItem;
+import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.Receipt;
+import io.peerlink.protocol.v1.RecipientState;
+import io.peerlink.protocol.v1.RecipientStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Renders messages, receipts and states as JSON. */
+final class MessageJson {
+    private static final String TEXT = "text/plain; charset=utf-8";
+
+    private MessageJson() {}
+
+    static String id(String conversation, long sequence) {
+        return conversation + "/" + sequence;
+    }
+
+    /** One object for each message of a run. */
+    static List<JsonObject> messages(Messages run) {
+        return IntStream.range(0, run.getBodiesCount())
+                .mapToObj(index -> message(Optional.empty(), run, index))
+                .toList();
+    }
+
+    private static JsonObject message(Optional<String> type, Messages run, int index) {
+        ByteString body = run.getBodies(index);
+        JsonObject headers = new JsonObject();
+        run.getHeadersList().forEach(header -> headers.addProperty(header.getName(), header.getValue()));
+        boolean text = body.isValidUtf8();
+        return Json.object(
+                "type",
+                type,
+                "id",
+                id(run.getConversation(), run.getFirstSequence() + index),
+                "sender",
+                run.getSender(),
+                "group",
+                Json.ifNotEmpty(run.getGroup()),
+                "sent_at",
+                Json.time(run.getSentAtMs()),
+                "expires_at",
+                Json.time(run.getExpiresAtMs()),
+                "headers",
+                headers.isEmpty() ? Optional.empty() : Optional.of(headers),
+                "in_reply_to",
+                Json.ifNotEmpty(run.getInReplyTo()),
+                "content_type",
+                Json.ifNotEmpty(run.getContentType()).orElse(TEXT),
+                text ? "text" : "body_base64",
+                text ? body.toStringUtf8() : Json.base64(body));
+    }
+
+    static JsonObject item(InboxItem item) {
+        JsonObject object = switch (item.getKindCase()) {
+            case MESSAGE -> message(Optional.of("received"), item.getMessage(), 0);
+            case RECEIPT -> receipt(item.getReceipt());
+            case GAP, KIND_NOT_SET ->
+                Json.object(
+                        "type",
+                        "gap",
+                        "count",
+                        item.getGap().getLast() - item.getGap().getFirst() + 1);
+        };
+        object.addProperty("cursor", item.getCursor());
+        return object;
+    }
+
+    private static JsonObject receipt(Receipt receipt) {
+        String conversation = receipt.getConversation();
+        boolean range = receipt.getFromSequence() < receipt.getUpToSequence();
+        return Json.object(
+                "type", Json.lowerCase(receipt.getKind()),
+                "id", id(conversation, receipt.getUpToSequence()),
+                "first_id", Json.ifNotEmpty(range ? id(conversation, receipt.getFromSequence()) : ""),
+                "peer", receipt.getPeer(),
+                "at", Json.time(receipt.getAtMs()));
+    }
+
+    static JsonObject status(GetStatusResponse status, long sequence) {
+        return Json.object(
+                "id", id(status.getConversation(), sequence),
+                "sender", status.getSender(),
+                "sent_at", Json.time(status.getSentAtMs()),
+                "expires_at", Json.time(status.getExpiresAtMs()),
+                "log_term", status.getLogTerm(),
+                "log_index", status.getLogIndex(),
+                "recipients", Json.array(status.getRecipientsList(), MessageJson::recipient),
+                "more", status.getMore());
+    }
+
+    private static JsonObject recipient(RecipientStatus recipient) {
+        return Json.object(
+                "peer", recipient.getPeer(),
+                "state", state(recipient.getState()),
+                "at", Json.time(recipient.getAtMs()),
+                "delivered_at", Json.time(recipient.getDeliveredAtMs()));
+    }
+
+    static String state(RecipientState state) {
+        return state.name().replace("STATE_", "");
+    }
+}

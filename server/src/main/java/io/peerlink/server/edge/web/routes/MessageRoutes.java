@@ -1,0 +1,142 @@
+package io.peerlink.server.edge.web.routes;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.peerlink.protocol.v1.AcceptedSends;
+import io.peerlink.protocol.v1.GetHistoryRequest;
+import io.peerlink.protocol.v1.GetStatusRequest;
+import io.peerlink.protocol.v1.ListPendingRequest;
+import io.peerlink.protocol.v1.MarkRead;
+import io.peerlink.protocol.v1.RecipientState;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Parameters;
+import io.peerlink.server.edge.web.http.Problem;
+import io.peerlink.server.edge.web.http.Reply;
+import io.peerlink.server.edge.web.http.Route;
+import io.peerlink.statemachine.Conversations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Sending, history, status and read marks. */
+final class MessageRoutes {
+    private static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(30);
+    /** Below the idle timeout of common proxies. The core has the same limit for long polls. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+
+    private MessageRoutes() {}
+
+    static List<Route> all() {
+        return List.of(
+                Route.of("POST /v1/conversations/{name}/messages", MessageRoutes::send)
+                        .withQuery("ttl", "in_reply_to", "receipts", "wait", "timeout")
+                        .withRawBody(),
+                Route.of("GET /v1/conversations/{name}/messages", MessageRoutes::history)
+                        .withQuery("before", "limit"),
+                Route.of("GET /v1/conversations/{name}/messages/{n}/status", MessageRoutes::status)
+                        .withQuery("after", "limit"),
+                Route.of("POST /v1/conversations/{name}/read", MessageRoutes::markRead)
+                        .withFields("up_to"),
+                Route.of("GET /v1/pending", MessageRoutes::pending).withQuery("peer", "limit"));
+    }
+
+    /** Executes a request that has no result. */
+    static CompletableFuture<Reply> submit(Exchange exchange, Request.Builder request) {
+        return exchange.call(
+                        Operations.SUBMIT,
+                        SubmitRequest.newBuilder().setRequest(request).build())
+                .thenApply(done -> Reply.NO_CONTENT);
+    }
+
+    static Duration waitTime(Parameters query, String name, Duration otherwise) {
+        Duration time = query.duration(name).orElse(otherwise);
+        if (time.compareTo(WAIT_MAX) > 0) {
+            throw Problem.badRequest(name + " must be at most 60s", "repeat the request to wait longer");
+        }
+        return time;
+    }
+
+    private static CompletableFuture<Reply> send(Exchange exchange) {
+        SubmitRequest request = SendRequest.of(exchange);
+        Optional<RecipientState> wanted = exchange.query()
+                .oneOf("wait", "sent", "delivered", "read")
+                .map(state -> RecipientState.valueOf("STATE_" + state.toUpperCase(Locale.ROOT)))
+                .filter(state -> state != RecipientState.STATE_SENT);
+        Duration timeout = waitTime(exchange.query(), "timeout", TIMEOUT_DEFAULT);
+        CompletableFuture<SubmitResponse> submitted =
+                request.getIdempotencyKey().isEmpty()
+                        ? exchange.call(Operations.SUBMIT, request)
+                        : exchange.callIdempotent(Operations.SUBMIT, () -> request);
+        return submitted.thenCompose(response -> {
+            AcceptedSends sent = response.getSent();
+            JsonObject body = Json.object(
+                    "id", MessageJson.id(sent.getConversation(), sent.getFirstMessageSequence()),
+                    "to",
+                            Conversations.otherSide(sent.getConversation(), exchange.peer())
+                                    .orElse(sent.getConversation()),
+                    "recipients", sent.getRecipients());
+            if (wanted.isEmpty()) {
+                return CompletableFuture.completedFuture(Reply.created(body));
+            }
+            return StateWait.await(exchange, sent, wanted.get(), timeout).thenApply(state -> {
+                body.addProperty("state", MessageJson.state(state));
+                return Reply.created(body);
+            });
+        });
+    }
+
+    private static CompletableFuture<Reply> history(Exchange exchange) {
+        GetHistoryRequest request = GetHistoryRequest.newBuilder()
+                .setConversation(exchange.path("name"))
+                .setBeforeSequence(exchange.query().number("before").orElse(0L))
+                .setPageSize(exchange.query().pageSize())
+                .build();
+        return exchange.call(Operations.GET_HISTORY, request).thenApply(page -> {
+            JsonArray messages = new JsonArray();
+            page.getMessagesList().forEach(run -> MessageJson.messages(run).forEach(messages::add));
+            return Reply.ok(Json.object("messages", messages, "more", page.getMore()));
+        });
+    }
+
+    private static CompletableFuture<Reply> status(Exchange exchange) {
+        long sequence = Parameters.parseNumber("the message number", exchange.path("n"));
+        GetStatusRequest request = GetStatusRequest.newBuilder()
+                .setConversation(exchange.path("name"))
+                .setSequence(sequence)
+                .setAfterPeer(exchange.query().text("after").orElse(""))
+                .setPageSize(exchange.query().pageSize())
+                .build();
+        return exchange.call(Operations.GET_STATUS, request)
+                .thenApply(status -> Reply.ok(MessageJson.status(status, sequence)));
+    }
+
+    private static CompletableFuture<Reply> markRead(Exchange exchange) {
+        MarkRead.Builder mark = MarkRead.newBuilder()
+                .setConversation(exchange.path("name"))
+                .setUpToSequence(exchange.fields().number("up_to").orElse(0L));
+        return submit(exchange, Request.newBuilder().setMarkRead(mark));
+    }
+
+    private static CompletableFuture<Reply> pending(Exchange exchange) {
+        ListPendingRequest request = ListPendingRequest.newBuilder()
+                .setPeer(exchange.query().text("peer").orElse(""))
+                .setPageSize(exchange.query().pageSize())
+                .build();
+        return exchange.call(Operations.LIST_PENDING, request)
+                .thenApply(page -> Reply.ok(Json.object(
+                        "messages",
+                                Json.array(
+                                        page.getOldestList(),
+                                        message -> Json.object(
+                                                "id", MessageJson.id(message.getConversation(), message.getSequence()),
+                                                "sender", message.getSender())),
+                        "waiting", page.getCount(),
+                        "more", page.getMore())));
+    }
+}

@@ -1,0 +1,53 @@
+package io.peerlink.server.edge.web.routes;
+
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.web.http.Reply;
+import io.peerlink.server.edge.web.http.Route;
+import io.peerlink.server.edge.web.http.Route.Access;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** The table of all routes. A test keeps it in step with {@code openapi.json}. */
+public final class Routes {
+    /** As on the gRPC port. It also covers the base64 expansion of the largest frame. */
+    private static final int MESSAGE_BYTES_BESIDE_BODY = 2 * 1024 * 1024;
+
+    private Routes() {}
+
+    /** The router tries paths in this order, so the most frequent ones come first. */
+    public static List<Route> all() {
+        Reply description = new Reply(200, openApi());
+        return Stream.of(
+                        MessageRoutes.all(),
+                        InboxRoutes.all(),
+                        List.of(
+                                Route.of("GET /v1/ws", WebSocketSession::open).withAccess(Access.PUBLIC),
+                                Route.of(
+                                                "GET /v1/openapi.json",
+                                                exchange -> CompletableFuture.completedFuture(description))
+                                        .withAccess(Access.PUBLIC)),
+                        GroupRoutes.all(),
+                        AccountRoutes.all(),
+                        OperatorRoutes.all())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    public static int webSocketMessageBytesMax(ServerConfig config) {
+        return config.limits().bodyBytes() + MESSAGE_BYTES_BESIDE_BODY;
+    }
+
+    private static String openApi() {
+        try (InputStream file = Objects.requireNonNull(Routes.class.getResourceAsStream("openapi.json"))) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

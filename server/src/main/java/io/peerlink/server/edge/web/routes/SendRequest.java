@@ -1,0 +1,88 @@
+package io.peerlink.server.edge.web.routes;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.Header;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.Send;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Parameters;
+import io.peerlink.server.edge.web.http.Problem;
+import io.vertx.core.MultiMap;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Translates an HTTP request into a send. Bad input throws {@link Problem}; the core validates the rest. */
+final class SendRequest {
+    private static final String HEADER_PREFIX = "peerlink-header-";
+    /** What curl and Python's urllib declare when the caller names no type. */
+    private static final String FORM = "application/x-www-form-urlencoded";
+
+    private SendRequest() {}
+
+    static SubmitRequest of(Exchange exchange) {
+        Parameters query = exchange.query();
+        Send.Builder send = Send.newBuilder()
+                .setTo(exchange.path("name"))
+                .addBodies(exchange.body())
+                .setContentType(contentType(exchange))
+                .setTtlMs(query.duration("ttl").map(SendRequest::ttlMs).orElse(0L))
+                .setInReplyTo(query.text("in_reply_to").orElse(""))
+                .setNoReceipts(
+                        query.oneOf("receipts", "all", "none").orElse("all").equals("none"))
+                .addAllHeaders(headers(exchange.request().headers()));
+        Optional<String> key = exchange.header("Idempotency-Key");
+        if (key.filter(String::isEmpty).isPresent()) {
+            throw Problem.badRequest("the header Idempotency-Key is empty", "give it a value, or omit it");
+        }
+        return SubmitRequest.newBuilder()
+                .setRequest(Request.newBuilder().setSend(send))
+                .setIdempotencyKey(key.orElse(""))
+                .build();
+    }
+
+    /** In the protocol 0 selects the default, so an explicit zero becomes a value that the core refuses. */
+    static long ttlMs(Duration ttl) {
+        return Math.max(1, ttl.toMillis());
+    }
+
+    private static String contentType(Exchange exchange) {
+        String declared = exchange.header("Content-Type").orElse("");
+        if (!declared.isEmpty() && !declared.equalsIgnoreCase(FORM)) {
+            return declared;
+        }
+        if (!exchange.body().isValidUtf8()) {
+            throw new Problem(
+                    400,
+                    ErrorCode.BAD_CONTENT_TYPE,
+                    "the body has no content type and is not UTF-8 text",
+                    "set Content-Type, for example to application/octet-stream");
+        }
+        return "";
+    }
+
+    /** Sorted by name, so that a repeat matches its idempotency key even if a proxy reorders the headers. */
+    private static List<Header> headers(MultiMap all) {
+        return all.entries().stream()
+                .filter(header -> header.getKey().regionMatches(true, 0, HEADER_PREFIX, 0, HEADER_PREFIX.length()))
+                .map(header -> Header.newBuilder()
+                        .setName(header.getKey()
+                                .substring(HEADER_PREFIX.length())
+                                .toLowerCase(Locale.ROOT))
+                        .setValue(decode(header.getValue()))
+                        .build())
+                .sorted(Comparator.comparing(Header::getName))
+                .toList();
+    }
+
+    /** Netty reads header bytes as Latin-1, which Python and browsers send. curl sends UTF-8. */
+    private static String decode(String latin1) {
+        ByteString bytes = ByteString.copyFrom(latin1, StandardCharsets.ISO_8859_1);
+        return bytes.isValidUtf8() ? bytes.toStringUtf8() : latin1;
+    }
+}

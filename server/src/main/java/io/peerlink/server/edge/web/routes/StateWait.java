@@ -1,0 +1,99 @@
+package io.peerlink.server.edge.web.routes;
+
+import io.peerlink.protocol.v1.AcceptedSends;
+import io.peerlink.protocol.v1.GetStatusRequest;
+import io.peerlink.protocol.v1.GetStatusResponse;
+import io.peerlink.protocol.v1.RecipientState;
+import io.peerlink.protocol.v1.RecipientStatus;
+import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Problem;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Waits until a message has reached a state for all of its recipients.
+ *
+ * <p>It polls the status with a growing delay, which also works across a failover and for a message without receipts.
+ * States never regress, so each poll resumes at the first recipient that was still behind.
+ */
+final class StateWait {
+    private static final Duration DELAY_MIN = Duration.ofMillis(5);
+    private static final Duration DELAY_MAX = Duration.ofMillis(250);
+    /** From the worst to the best. The result is the worst state of any recipient. */
+    private static final List<RecipientState> ORDER = List.of(
+            RecipientState.STATE_SENT,
+            RecipientState.STATE_EXPIRED,
+            RecipientState.STATE_LEFT,
+            RecipientState.STATE_DELIVERED,
+            RecipientState.STATE_READ);
+
+    private final Exchange exchange;
+    private final RecipientState wanted;
+    private final long deadlineNanos;
+    private final GetStatusRequest.Builder request;
+    private final CompletableFuture<RecipientState> result = new CompletableFuture<>();
+    private RecipientState worstSettled = RecipientState.STATE_READ;
+    private Duration delay = DELAY_MIN;
+
+    private StateWait(Exchange exchange, AcceptedSends sent, RecipientState wanted, Duration timeout) {
+        this.exchange = exchange;
+        this.wanted = wanted;
+        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+        this.request = GetStatusRequest.newBuilder()
+                .setConversation(sent.getConversation())
+                .setSequence(sent.getFirstMessageSequence());
+    }
+
+    /** Never fails: the message is sent whatever happens to the wait, and a client must not send it again. */
+    static CompletableFuture<RecipientState> await(
+            Exchange exchange, AcceptedSends sent, RecipientState wanted, Duration timeout) {
+        if (sent.getRecipients() == 0) {
+            return CompletableFuture.completedFuture(RecipientState.STATE_SENT);
+        }
+        StateWait wait = new StateWait(exchange, sent, wanted, timeout);
+        wait.poll();
+        return wait.result;
+    }
+
+    private void poll() {
+        exchange.call(Operations.GET_STATUS, request.build()).whenComplete((status, failure) -> {
+            if (failure == null) {
+                inspect(status);
+            } else if (Problem.of(failure).error().getRetryable() && !isTimeUp()) {
+                pollLater();
+            } else {
+                result.complete(RecipientState.STATE_SENT);
+            }
+        });
+    }
+
+    private void inspect(GetStatusResponse status) {
+        for (RecipientStatus recipient : status.getRecipientsList()) {
+            RecipientState state = recipient.getState();
+            boolean behind = state == RecipientState.STATE_SENT
+                    || (state == RecipientState.STATE_DELIVERED && wanted == RecipientState.STATE_READ);
+            if (behind && !isTimeUp()) {
+                pollLater();
+                return;
+            }
+            worstSettled = ORDER.indexOf(state) < ORDER.indexOf(worstSettled) ? state : worstSettled;
+            request.setAfterPeer(recipient.getPeer());
+        }
+        if (status.getMore() && worstSettled != RecipientState.STATE_SENT) {
+            poll();
+        } else {
+            result.complete(worstSettled);
+        }
+    }
+
+    private boolean isTimeUp() {
+        return System.nanoTime() - deadlineNanos >= 0;
+    }
+
+    private void pollLater() {
+        exchange.connection().delay(delay).thenRun(this::poll);
+        delay = Duration.ofNanos(Math.min(delay.toNanos() * 3 / 2, DELAY_MAX.toNanos()));
+    }
+}
