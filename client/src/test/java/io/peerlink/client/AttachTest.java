@@ -61,6 +61,23 @@ class AttachTest extends ClientFixture {
         assertThat(unrelated.frames(ClientFrame.KindCase.ATTACH)).isEmpty();
     }
 
+    /** During an election, the router behind a load balancer redirects to an address that means nothing here. */
+    @Test
+    void aBadRedirectIsNotFinalOnceTheGivenAddressHasWorked() {
+        FakeRouter unrelated = router("other");
+        unrelated.clusterId = "another-cluster";
+        FakeRouter balancer = router("r1");
+        PeerLinkClient client = connect(balancer);
+
+        balancer.follows(unrelated).breakStreams();
+        await().until(() -> client.state() == ConnectionState.REFUSED
+                || unrelated.frames(ClientFrame.KindCase.HELLO).size() >= 3);
+        balancer.leads(2);
+
+        assertThat(client.send(text("x")).id().sequence()).isPositive();
+        assertThat(unrelated.frames(ClientFrame.KindCase.ATTACH)).isEmpty();
+    }
+
     @Test
     void waitsForALeader() {
         FakeRouter router = router("r1");

@@ -86,6 +86,9 @@ final class LeaderSearch implements Connection.Events {
     private int jwtRefusals;
     private boolean headStart;
     private boolean redirected;
+    /** Whether a configured address has ever led to this cluster. It stays set across searches. */
+    private boolean configuredHasWorked;
+
     private boolean heardThisRound;
     private long startedNanos;
     private String clusterId = "";
@@ -322,6 +325,7 @@ final class LeaderSearch implements Connection.Events {
             return;
         }
         candidate.challenge = challenge;
+        configuredHasWorked |= endpoints.isConfigured(candidate.connection.address());
         if (isProbe() && (candidate.isUndecided() || challenge.getRouterId().equals(exceptRouter))) {
             // Asked again in the next round. The router in doubt may have another address, too.
             drop(candidate);
@@ -470,7 +474,9 @@ final class LeaderSearch implements Connection.Events {
      */
     private boolean yieldsToConfigured(String address) {
         return !endpoints.isConfigured(address)
-                && (headStart || candidates.keySet().stream().anyMatch(endpoints::isConfigured));
+                && (configuredHasWorked
+                        || headStart
+                        || candidates.keySet().stream().anyMatch(endpoints::isConfigured));
     }
 
     private void refuse(PeerLinkException error) {
@@ -489,7 +495,9 @@ final class LeaderSearch implements Connection.Events {
         if (candidate != null && candidate.connection == connection) {
             errors.record(connection.address(), String.valueOf(why.getMessage()));
             drop(candidate);
-            untrusted.record(connection.address(), why);
+            if (!configuredHasWorked || endpoints.isConfigured(connection.address())) {
+                untrusted.record(connection.address(), why);
+            }
             endpointBackoff.add(connection.address());
             tryOthers();
         }
