@@ -50,7 +50,8 @@ final class HaProxy implements AutoCloseable {
             String host = "m" + router.id().substring(1) + ".example.org";
             String check = " check port "
                     + router.httpAddress().substring(router.httpAddress().indexOf(':') + 1);
-            config = config.replace(host + ":7401 check port 7481", router.clientAddress() + check);
+            config = config.replace(host + ":7401 check port 7481", router.clientAddress() + check)
+                    .replace(host + ":7421 check port 7481", router.webAddress() + check);
         }
         config = BIND.matcher(config).replaceAll(bind -> {
             int port = freePort();

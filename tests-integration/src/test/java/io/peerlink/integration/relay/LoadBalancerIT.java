@@ -26,6 +26,9 @@ import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.web.EventReader;
+import io.peerlink.integration.support.web.WebClient;
+import io.peerlink.integration.support.web.WebSocketClient;
 import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.RegisterRequest;
 import io.peerlink.statemachine.Formats;
@@ -34,6 +37,7 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,12 +78,14 @@ final class LoadBalancerIT {
     private static final Duration PATIENCE = TestCluster.PATIENCE;
     private static final int PASS_THROUGH = 7401;
     private static final int TERMINATED = 7443;
+    private static final int WEB = 443;
     private static final Path DATA_HOME = Distribution.scratch().resolve("LoadBalancerIT-operator");
     private static final Identity OPERATOR = Identity.loadOrCreate(DATA_HOME.resolve("peerlink/operators"), "ann");
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()
             .withTls()
+            .withWeb()
             .operatedBy(OPERATOR)
             .with("connections { trusted-proxies = [\"127.0.0.1\"], proxy-protocol = true }")
             .with("limits.registrations-per-second = 1");
@@ -173,6 +179,40 @@ final class LoadBalancerIT {
                         .connect())
                 .isInstanceOfSatisfying(
                         PeerLinkException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_SIGNATURE));
+    }
+
+    @Test
+    void httpEventsAndWebSocketsWorkThroughTlsTermination() throws Exception {
+        HttpClient http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(trusting(proxy().authority()))
+                .build();
+        WebClient gus = new WebClient(http, "https://" + proxy().address(WEB), "").register("gus");
+        WebClient hal = gus.register("hal");
+
+        try (EventReader events = hal.events("")) {
+            // Round robin takes the repeated requests and the sockets through every router.
+            for (int i = 1; i <= CLUSTER.routers().size(); i++) {
+                String first = gus.send("hal", "by http", "Idempotency-Key", "k" + i)
+                        .expect(201)
+                        .body();
+                assertThat(gus.send("hal", "by http", "Idempotency-Key", "k" + i)
+                                .body())
+                        .isEqualTo(first);
+                assertThat(events.next("id", "text")).isEqualTo("gus~hal/" + i + " by http");
+            }
+            for (int i = 1; i <= CLUSTER.routers().size(); i++) {
+                try (WebSocketClient socket = gus.attach("gus")) {
+                    socket.expect("attached");
+                    socket.send(
+                            "{'requests':{'first_sequence':1,'requests':[{'send':{'to':'hal','bodies':['aGk=']}}]}}");
+                    socket.expect("outcomes");
+                }
+                assertThat(events.next("id"))
+                        .isEqualTo("gus~hal/" + (CLUSTER.routers().size() + i));
+            }
+        }
+        assertThat(hal.take().objects("items")).hasSize(2 * CLUSTER.routers().size());
     }
 
     /** Each client sends numbers to the next one. */
@@ -296,16 +336,7 @@ final class LoadBalancerIT {
 
     private static void handshakeAfterHeader(String from) throws IOException, GeneralSecurityException {
         Endpoint router = Endpoint.of(CLUSTER.leader().clientAddress());
-        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-        authorities.load(null, null);
-        try (InputStream pem = Files.newInputStream(CLUSTER.authority())) {
-            authorities.setCertificateEntry(
-                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(authorities);
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, trust.getTrustManagers(), null);
+        SSLContext tls = trusting(CLUSTER.authority());
         try (Socket socket = new Socket()) {
             socket.bind(new InetSocketAddress(from, 0));
             socket.connect(new InetSocketAddress(router.host(), router.port()));
@@ -315,6 +346,20 @@ final class LoadBalancerIT {
             ((SSLSocket) tls.getSocketFactory().createSocket(socket, router.host(), router.port(), true))
                     .startHandshake();
         }
+    }
+
+    private static SSLContext trusting(Path authority) throws IOException, GeneralSecurityException {
+        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+        authorities.load(null, null);
+        try (InputStream pem = Files.newInputStream(authority)) {
+            authorities.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(authorities);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        return tls;
     }
 
     private static int formatInForce() {
