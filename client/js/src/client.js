@@ -1,0 +1,285 @@
+import { Connection } from "./connection.js";
+import { Credentials } from "./credentials.js";
+import { clusterChanged, PeerLinkError, unavailable } from "./errors.js";
+import { HttpApi } from "./http.js";
+import { number, parseId, sendRequest } from "./messages.js";
+import { limitsOf, urlsOf, webSocketOf } from "./options.js";
+import { Outbox } from "./outbox.js";
+import { Subscription } from "./subscription.js";
+import { backoff, sleep, until } from "./time.js";
+import { Tracker } from "./tracker.js";
+
+/** @import { Receipt, SendOptions, Sent, Wire } from "./messages.js" */
+/** @import { Options, State } from "./options.js" */
+/** @import { Handler, SubscribeOptions } from "./subscription.js" */
+
+/**
+ * Attaches to a cluster as the peer that the token belongs to.
+ * @param {Options} options
+ */
+export function connect(options) {
+  return PeerLinkClient.connect(options);
+}
+
+/** A session of one peer that survives reconnects and failovers. Create it with `connect`. */
+export class PeerLinkClient {
+  #options;
+  #connection;
+  #outbox;
+  #tracker;
+  /** @type {Subscription | undefined} */
+  #subscription;
+  /** @type {Set<(receipt: Receipt) => void>} */
+  #receiptListeners = new Set();
+  /** @type {State | undefined} */
+  #state;
+  /** @type {PeerLinkError | undefined} */
+  #failure;
+  /** @type {Promise<void> | undefined} */
+  #closing;
+
+  /** @param {Options} options */
+  static async connect(options) {
+    if (!options.token) throw new TypeError("token must be a string or a function that returns one");
+    webSocketOf(options);
+    const limits = limitsOf(options);
+    const deadline = performance.now() + limits.connectTimeoutMs;
+    const credentials = new Credentials(options.token);
+    const http = new HttpApi(options, credentials);
+    const client = new PeerLinkClient(options, credentials, http, await nameOf(http, limits, deadline));
+    client.#connection.open();
+    if (!(await until(() => client.#state !== undefined, deadline))) {
+      client.#end(client.#connection.lastError ?? unavailable("no router accepted the session in time"));
+    }
+    if (client.#failure) throw client.#failure;
+    return client;
+  }
+
+  /**
+   * @private
+   * @param {Options} options
+   * @param {Credentials} credentials
+   * @param {HttpApi} http
+   * @param {string} name
+   */
+  constructor(options, credentials, http, name) {
+    const limits = limitsOf(options);
+    /** @readonly */
+    this.name = name;
+    /** @readonly */
+    this.http = http;
+    this.#options = options;
+    this.#connection = new Connection(
+      { urls: urlsOf(options), name, credentials, limits, WebSocket: webSocketOf(options) },
+      {
+        attached: (attached) => this.#onAttached(attached),
+        frame: (frame) => this.#onFrame(frame),
+        detached: () => this.#setState("reconnecting"),
+        incarnationLost: () => this.#outbox.forgetIncarnation("the routers no longer know this session"),
+        warning: (error) => this.#report(error),
+        failed: (error) => this.#fail(error),
+      },
+    );
+    this.#outbox = new Outbox(this.#connection, limits);
+    this.#tracker = new Tracker(http, () => this.#subscription?.stopped === false);
+  }
+
+  get state() {
+    return /** @type {State} */ (this.#state);
+  }
+
+  /**
+   * Sends a message to a peer or a group, and resolves once it is SENT. Messages keep the order of the calls.
+   * @param {string} to
+   * @param {string | Uint8Array} content
+   * @param {SendOptions} [options]
+   * @returns {Promise<Sent>}
+   */
+  async send(to, content, options = {}) {
+    return this.#submit(sendRequest(to, content, options));
+  }
+
+  /**
+   * Calls the handler for one message at a time. A message is confirmed after the handler resolves, and retried if the handler throws.
+   * @param {Handler} handler
+   * @param {SubscribeOptions} [options]
+   */
+  subscribe(handler, options = {}) {
+    if (typeof handler !== "function") throw new TypeError("the handler must be a function");
+    this.#subscribe(handler, options);
+  }
+
+  /**
+   * Receives only receipts, and leaves the messages for other clients of this peer.
+   * @param {SubscribeOptions} [options]
+   */
+  subscribeToReceipts(options = {}) {
+    this.#subscribe(undefined, options);
+  }
+
+  /**
+   * Adds a listener for the receipts that the subscription receives.
+   * @param {(receipt: Receipt) => void} listener
+   * @returns {() => void} removes the listener
+   */
+  onReceipt(listener) {
+    this.#receiptListeners.add(listener);
+    return () => void this.#receiptListeners.delete(listener);
+  }
+
+  /**
+   * Waits for a message that this peer sent. The promises reject with the code LEFT or EXPIRED if the peer will never get it.
+   * @param {string} id
+   * @returns {Record<"delivered" | "read", (peer: string, options?: {timeoutMs?: number}) => Promise<void>>}
+   */
+  track(id) {
+    return {
+      delivered: (peer, options) => this.#tracker.wait(id, peer, "DELIVERED", options),
+      read: (peer, options) => this.#tracker.wait(id, peer, "READ", options),
+    };
+  }
+
+  /**
+   * Marks a conversation as read up to a confirmed message. Inside the handler, use `message.markRead()` instead.
+   * @param {string} id
+   */
+  async markRead(id) {
+    const { conversation, sequence } = parseId(id);
+    this.#subscription?.flush();
+    await this.#submit({ request: { mark_read: { conversation, up_to_sequence: String(sequence) } } });
+  }
+
+  /**
+   * Waits for the running handler call and for unsettled requests, sends the last confirmation and ends the session. Do not await it
+   * inside the handler.
+   * @param {{timeoutMs?: number}} [options]
+   */
+  close({ timeoutMs = 10_000 } = {}) {
+    return (this.#closing ??= this.#drain(performance.now() + timeoutMs));
+  }
+
+  /** @param {number} deadline */
+  async #drain(deadline) {
+    const connection = this.#connection;
+    const subscription = this.#subscription;
+    subscription?.stop();
+    const isDrained = () => {
+      subscription?.flush();
+      return !subscription?.running && this.#outbox.size === 0 && (connection.attached !== undefined || !subscription?.needsStream);
+    };
+    await until(() => this.#failure !== undefined || isDrained(), deadline);
+    connection.detach();
+    await until(() => !connection.attached, deadline);
+    this.#end(new PeerLinkError("CLOSED", "the client is closed"));
+  }
+
+  /** @param {Parameters<Outbox["submit"]>[0]} item */
+  async #submit(item) {
+    if (this.#failure) throw this.#failure;
+    return this.#outbox.submit(item);
+  }
+
+  /**
+   * @param {Handler | undefined} handler
+   * @param {SubscribeOptions} options
+   */
+  #subscribe(handler, options) {
+    if (this.#failure) throw this.#failure;
+    if (this.#closing) throw new PeerLinkError("CLOSED", "the client is closing");
+    if (this.#subscription) throw new PeerLinkError("ALREADY_SUBSCRIBED", "a client has at most one subscription");
+    this.#subscription = new Subscription(
+      {
+        connection: this.#connection,
+        submit: (request) => this.#submit({ request }),
+        receiptArrived: (receipt) => this.#tracker.record(receipt),
+        receiptDue: (receipt) => this.#receiptListeners.forEach((listener) => this.#notify(listener, receipt)),
+        report: (error) => this.#report(error),
+      },
+      handler,
+      options,
+    );
+    if (this.#connection.attached) this.#subscription.start(this.#connection.attached);
+  }
+
+  /** @param {Wire} attached */
+  #onAttached(attached) {
+    if (number(attached.last_sequence) < this.#outbox.settled) {
+      this.#fail(clusterChanged("the cluster has returned to an earlier state"));
+      return;
+    }
+    // In this order, because a read mark must follow the confirmation of its message.
+    this.#subscription?.start(attached);
+    this.#outbox.resend();
+    this.#setState("connected");
+  }
+
+  /** @param {Wire} frame */
+  #onFrame({ outcomes, deliveries }) {
+    if (outcomes) this.#outbox.settle(outcomes);
+    if (deliveries) this.#subscription?.receive(deliveries);
+  }
+
+  /** @param {PeerLinkError} error */
+  #fail(error) {
+    const wasConnected = this.#state !== undefined;
+    this.#end(error);
+    if (wasConnected) this.#report(error);
+  }
+
+  /** @param {PeerLinkError} error */
+  #end(error) {
+    if (this.#failure) return;
+    this.#failure = error;
+    this.#connection.stop();
+    this.#subscription?.stop();
+    this.#outbox.fail(error);
+    this.#tracker.fail(error);
+    this.#setState("closed");
+  }
+
+  /** @param {State} state */
+  #setState(state) {
+    this.#state = state;
+    if (this.#options.onState) this.#notify(this.#options.onState, state);
+  }
+
+  /**
+   * @template T
+   * @param {(value: T) => unknown} listener
+   * @param {T} value
+   */
+  async #notify(listener, value) {
+    try {
+      await listener(value);
+    } catch (cause) {
+      this.#report(new PeerLinkError("LISTENER_FAILED", "a listener failed", { cause }));
+    }
+  }
+
+  /** @param {PeerLinkError} error */
+  #report(error) {
+    try {
+      (this.#options.onError ?? console.error)(error);
+    } catch (thrown) {
+      console.error(thrown);
+    }
+  }
+}
+
+/**
+ * @param {HttpApi} http
+ * @param {import("./options.js").Limits} limits
+ * @param {number} deadline
+ * @returns {Promise<string>}
+ */
+async function nameOf(http, limits, deadline) {
+  for (let failures = 0; ; failures++) {
+    try {
+      return (await http.request("GET", "/v1/me", { timeoutMs: Math.min(limits.attachTimeoutMs, limits.connectTimeoutMs) })).name;
+    } catch (error) {
+      const delay = backoff(failures, limits.reconnectMinMs, limits.reconnectMaxMs);
+      if (!(error instanceof PeerLinkError && error.retryable) || performance.now() + delay > deadline) throw error;
+      await sleep(delay);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+/** An error from a router or from this client. Programs should use `code`, because the message may change. */
+export class PeerLinkError extends Error {
+  /**
+   * @param {string} code
+   * @param {string} message
+   * @param {{hint?: string, retryable?: boolean, cause?: unknown}} [details]
+   */
+  constructor(code, message, { hint = "", retryable = false, cause } = {}) {
+    super(message, cause === undefined ? undefined : { cause });
+    this.name = "PeerLinkError";
+    this.code = code;
+    /** A suggested fix; may be empty. */
+    this.hint = hint;
+    /** True if the same operation may succeed later. */
+    this.retryable = retryable;
+  }
+}
+
+/** @param {{code?: string | number, message?: string, detail?: string, hint?: string, retryable?: boolean}} error an Error frame or a problem document */
+export function fromRouter({ code = "INTERNAL", message, detail, hint, retryable }) {
+  return new PeerLinkError(String(code), message ?? detail ?? String(code), { hint, retryable });
+}
+
+/**
+ * @param {string} reason
+ * @param {unknown} [cause]
+ */
+export function outcomeUnknown(reason, cause) {
+  return new PeerLinkError("OUTCOME_UNKNOWN", `the request may have taken effect: ${reason}`, {
+    hint: "check the current state, such as the history, before you repeat it",
+    cause,
+  });
+}
+
+/**
+ * @param {string} message
+ * @param {unknown} [cause]
+ */
+export function unavailable(message, cause) {
+  return new PeerLinkError("UNAVAILABLE", message, {
+    hint: "check the URL, that the routers are running and, in a browser, web.origins",
+    retryable: true,
+    cause,
+  });
+}
+
+/** @param {string} message */
+export function clusterChanged(message) {
+  return new PeerLinkError("CLUSTER_CHANGED", message, { hint: "connect again with a new client" });
+}

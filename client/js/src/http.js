@@ -1,0 +1,167 @@
+import { Credentials } from "./credentials.js";
+import { fromRouter, outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
+import { parseId } from "./messages.js";
+import { limitsOf, urlsOf } from "./options.js";
+
+/** @typedef {{after?: string, limit?: number}} Page */
+/** @typedef {{query?: Record<string, string | number | boolean | undefined>, json?: unknown, timeoutMs?: number}} RequestOptions */
+
+const segment = encodeURIComponent;
+
+/** The HTTP API, without a session. Methods return the JSON of the response unchanged. */
+export class HttpApi {
+  #urls;
+  #credentials;
+  #fetch;
+  #timeoutMs;
+  #preferred = 0;
+  /** @type {string | undefined} */
+  #name;
+
+  /**
+   * @param {import("./options.js").Options} options
+   * @param {Credentials} [credentials]
+   */
+  constructor(options, credentials = new Credentials(options.token)) {
+    this.#urls = urlsOf(options);
+    this.#credentials = credentials;
+    this.#fetch = (options.fetch ?? globalThis.fetch).bind(globalThis);
+    this.#timeoutMs = limitsOf(options).requestTimeoutMs;
+  }
+
+  /**
+   * @param {string} name
+   * @param {{invite?: string}} [options]
+   * @returns {Promise<{name: string, token: string}>}
+   */
+  register(name, { invite } = {}) {
+    return this.request("POST", "/v1/peers", { json: { name, invite } });
+  }
+
+  /** @returns {Promise<{name: string, scopes: string[], expires_at: string | null}>} */
+  async me() {
+    const me = await this.request("GET", "/v1/me");
+    this.#name = me.name;
+    return me;
+  }
+
+  /**
+   * @param {string} name a peer or a group
+   * @param {{before?: number, limit?: number}} [page]
+   */
+  history(name, page) {
+    return this.request("GET", `/v1/conversations/${segment(name)}/messages`, { query: page });
+  }
+
+  /**
+   * @param {string} id a message id
+   * @param {Page} [page]
+   * @returns {Promise<{id: string, sender: string, recipients: {peer: string, state: string, at: string}[], more: boolean}>}
+   */
+  async status(id, page) {
+    const { conversation, sequence } = parseId(id);
+    const self = this.#name ?? (await this.me()).name;
+    const [first, second] = conversation.split("~");
+    if (second !== undefined && first !== self && second !== self) {
+      throw new PeerLinkError("UNKNOWN_MESSAGE", `${self} is not a participant of ${conversation}`);
+    }
+    const name = first === self ? (second ?? first) : first;
+    return this.request("GET", `/v1/conversations/${segment(name)}/messages/${sequence}/status`, { query: page });
+  }
+
+  /** @param {Page} [page] */
+  groups(page) {
+    return this.request("GET", "/v1/groups", { query: page });
+  }
+
+  /**
+   * @param {string} name
+   * @param {{private?: boolean}} [options]
+   */
+  createGroup(name, options) {
+    return this.request("POST", "/v1/groups", { json: { name, ...options } });
+  }
+
+  /** @param {string} group */
+  joinGroup(group) {
+    return this.request("POST", `/v1/groups/${segment(group)}/join`);
+  }
+
+  /** @param {string} group */
+  leaveGroup(group) {
+    return this.request("POST", `/v1/groups/${segment(group)}/leave`);
+  }
+
+  /**
+   * @param {string} group
+   * @param {Page} [page]
+   */
+  members(group, page) {
+    return this.request("GET", `/v1/groups/${segment(group)}/members`, { query: page });
+  }
+
+  /**
+   * Makes any request of the API. It tries each router once, but never repeats a change that may have taken effect.
+   * @param {string} method
+   * @param {string} path such as `/v1/tokens`
+   * @param {RequestOptions} [options]
+   * @returns {Promise<any>} undefined if the response has no body
+   */
+  async request(method, path, options = {}) {
+    if (!path.startsWith("/")) throw new TypeError("the path must start with /");
+    const token = await this.#credentials.get();
+    try {
+      return await this.#atAnyRouter(method, path, options, token);
+    } catch (error) {
+      if (!(error instanceof PeerLinkError && error.code === "BAD_TOKEN" && this.#credentials.discard(token))) throw error;
+      return this.#atAnyRouter(method, path, options, await this.#credentials.get());
+    }
+  }
+
+  /**
+   * @param {string} method
+   * @param {string} path
+   * @param {RequestOptions} options
+   * @param {string | undefined} token
+   */
+  async #atAnyRouter(method, path, { query = {}, json, timeoutMs = this.#timeoutMs }, token) {
+    const headers = new Headers();
+    if (token) headers.set("Authorization", `Bearer ${token}`);
+    if (json !== undefined) headers.set("Content-Type", "application/json");
+    const body = JSON.stringify(json);
+    const first = this.#preferred;
+    let failure;
+    for (let attempt = 0; attempt < this.#urls.length; attempt++) {
+      const index = (first + attempt) % this.#urls.length;
+      const url = new URL(this.#urls[index] + path);
+      for (const [name, value] of Object.entries(query)) if (value !== undefined) url.searchParams.set(name, String(value));
+      try {
+        const response = await this.#fetch(url, { method, headers, body, redirect: "error", signal: AbortSignal.timeout(timeoutMs) });
+        return await resultOf(response);
+      } catch (error) {
+        if (error instanceof PeerLinkError && !["NOT_LEADER", "SHUTTING_DOWN"].includes(error.code)) throw error;
+        this.#preferred = (index + 1) % this.#urls.length;
+        if (error instanceof PeerLinkError) failure = error;
+        else if (method === "GET" || wasRefused(error)) failure = unavailable(`no valid response from ${url.origin}`, error);
+        else throw outcomeUnknown(`no valid response from ${url.origin}`, error);
+      }
+    }
+    throw failure;
+  }
+}
+
+/** @param {Response} response */
+async function resultOf(response) {
+  const text = await response.text();
+  if (response.ok) return text ? JSON.parse(text) : undefined;
+  if (response.headers.get("Content-Type")?.includes("problem+json")) throw fromRouter(JSON.parse(text));
+  throw new Error(`HTTP status ${response.status}`);
+}
+
+/**
+ * Only Node.js reveals that a request never left.
+ * @param {any} error
+ */
+function wasRefused(error) {
+  return error?.cause?.code === "ECONNREFUSED";
+}

@@ -1,0 +1,165 @@
+// Converts between the public types and the JSON form of session.proto.
+import { PeerLinkError } from "./errors.js";
+import { positive } from "./options.js";
+
+/** @typedef {Record<string, any>} Wire a message of session.proto: 64-bit numbers are strings, and default values are absent */
+
+/**
+ * @typedef {object} SendOptions
+ * @property {string} [contentType] the default is UTF-8 text for a string, and `application/octet-stream` for bytes
+ * @property {Record<string, string>} [headers]
+ * @property {string} [inReplyTo] the id of the message that this one answers
+ * @property {number} [ttlMs] how long the message waits for its recipients
+ * @property {boolean} [receipts] false produces no receipts; `track` still works
+ */
+
+/** @typedef {{id: string, conversation: string, sequence: number, sentAt: Date, recipients: number}} Sent */
+
+/**
+ * @typedef {object} Message
+ * @property {string} id such as `alice~bob/17`
+ * @property {string} conversation
+ * @property {number} sequence
+ * @property {string} sender
+ * @property {string | undefined} group
+ * @property {Date} sentAt
+ * @property {Date} expiresAt
+ * @property {string} contentType
+ * @property {Record<string, string>} headers
+ * @property {string | undefined} inReplyTo
+ * @property {Uint8Array} body
+ * @property {string} text the body decoded as UTF-8
+ * @property {() => void} markRead marks the conversation as read up to this message, as soon as the message is confirmed
+ */
+
+/**
+ * Covers the messages that this peer sent in the conversation, from `firstSequence` to `lastSequence`.
+ * @typedef {object} Receipt
+ * @property {"DELIVERED" | "READ" | "LEFT" | "EXPIRED"} state
+ * @property {string} peer
+ * @property {string} conversation
+ * @property {number} firstSequence
+ * @property {number} lastSequence
+ * @property {Date} at
+ */
+
+// Far above what a router accepts. It only keeps a request from exceeding the frame limit, which would end the session.
+const METADATA_CHARACTERS_MAX = 16_384;
+const encoder = new TextEncoder();
+const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+
+/** @param {string | number | undefined} value */
+export function number(value) {
+  return Number(value ?? 0);
+}
+
+/** @param {string} id */
+export function parseId(id) {
+  const match = /^([\w.~-]{1,129})\/([1-9]\d{0,14})$/.exec(id);
+  if (!match) throw new PeerLinkError("BAD_ID", "this is not a message id", { hint: "an id looks like alice~bob/17" });
+  return { conversation: match[1].toLowerCase(), sequence: Number(match[2]) };
+}
+
+/**
+ * @param {string} to
+ * @param {string | Uint8Array} content
+ * @param {SendOptions} options
+ */
+export function sendRequest(to, content, { contentType, headers = {}, inReplyTo, ttlMs, receipts = true }) {
+  const isText = typeof content === "string";
+  if (!isText && !(content instanceof Uint8Array)) throw new TypeError("the content must be a string or a Uint8Array");
+  if (![to, contentType ?? "", inReplyTo ?? "", ...Object.entries(headers).flat()].every(isWellFormed)) {
+    throw new TypeError("the recipient, contentType, inReplyTo and headers must be strings without unpaired surrogates");
+  }
+  const metadata = {
+    to,
+    content_type: contentType ?? (isText ? undefined : "application/octet-stream"),
+    ttl_ms: ttlMs === undefined ? undefined : String(positive("ttlMs", ttlMs, Number.MAX_SAFE_INTEGER)),
+    headers: Object.entries(headers).map(([name, value]) => ({ name, value })),
+    in_reply_to: inReplyTo,
+    no_receipts: !receipts,
+  };
+  const metadataLength = JSON.stringify(metadata).length;
+  if (metadataLength > METADATA_CHARACTERS_MAX) throw new RangeError("the recipient, the headers or another option is too long");
+  const body = isText ? encoder.encode(content) : content;
+  return { request: { send: { ...metadata, bodies: [toBase64(body)] } }, bodyBytes: body.length, bytes: body.length + metadataLength };
+}
+
+/**
+ * @param {Wire} accepted an AcceptedSends
+ * @param {number} index the position in its run
+ * @returns {Sent}
+ */
+export function toSent(accepted, index) {
+  const { conversation } = accepted;
+  const sequence = number(accepted.first_message_sequence) + index;
+  const sentAt = new Date(number(accepted.sent_at_ms));
+  return { id: `${conversation}/${sequence}`, conversation, sequence, sentAt, recipients: number(accepted.recipients) };
+}
+
+/**
+ * @param {Wire} run a Messages
+ * @param {number} index
+ * @param {(message: Message) => void} markRead
+ */
+export function toMessage(run, index, markRead) {
+  const sequence = number(run.first_sequence) + index;
+  const body = fromBase64(run.bodies[index]);
+  /** @type {Message} */
+  const message = {
+    id: `${run.conversation}/${sequence}`,
+    conversation: run.conversation,
+    sequence,
+    sender: run.sender,
+    group: run.group,
+    sentAt: new Date(number(run.sent_at_ms)),
+    expiresAt: new Date(number(run.expires_at_ms)),
+    contentType: run.content_type ?? "text/plain; charset=utf-8",
+    headers: Object.fromEntries((run.headers ?? []).map((/** @type {Wire} */ header) => [header.name, header.value ?? ""])),
+    inReplyTo: run.in_reply_to,
+    body,
+    get text() {
+      return decoder.decode(body);
+    },
+    markRead: () => markRead(message),
+  };
+  return message;
+}
+
+/**
+ * @param {Wire} receipt
+ * @returns {Receipt}
+ */
+export function toReceipt(receipt) {
+  return {
+    state: receipt.kind,
+    peer: receipt.peer,
+    conversation: receipt.conversation,
+    firstSequence: number(receipt.from_sequence),
+    lastSequence: number(receipt.up_to_sequence),
+    at: new Date(number(receipt.at_ms)),
+  };
+}
+
+/**
+ * A router ends the session if a frame contains an unpaired surrogate.
+ * @param {unknown} value
+ */
+function isWellFormed(value) {
+  return typeof value === "string" && !/\p{Surrogate}/u.test(value);
+}
+
+/** @param {Uint8Array} bytes */
+function toBase64(bytes) {
+  let binary = "";
+  for (let start = 0; start < bytes.length; start += 8192) binary += String.fromCharCode(...bytes.subarray(start, start + 8192));
+  return btoa(binary);
+}
+
+/** @param {string} text */
+function fromBase64(text) {
+  const binary = atob(text);
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+  return bytes;
+}

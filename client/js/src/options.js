@@ -1,0 +1,73 @@
+import { PeerLinkError } from "./errors.js";
+
+/** @typedef {"connected" | "reconnecting" | "closed"} State */
+
+/**
+ * @typedef {object} Options
+ * @property {string | string[]} url the web port of one or several routers, such as `http://localhost:7421`
+ * @property {string | (() => string | Promise<string>)} [token] a function is called again when a router rejects its last token
+ * @property {typeof WebSocket} [WebSocket] replaces `globalThis.WebSocket`
+ * @property {typeof fetch} [fetch] replaces `globalThis.fetch`
+ * @property {(error: PeerLinkError) => void} [onError] gets the errors that belong to no call; the default is `console.error`
+ * @property {(state: State) => void} [onState]
+ * @property {number} [connectTimeoutMs] how long `connect` keeps trying
+ * @property {number} [attachTimeoutMs] how long one router may take to accept a session
+ * @property {number} [requestTimeoutMs]
+ * @property {number} [pingIntervalMs]
+ * @property {number} [silenceTimeoutMs] how long a router may leave pings unanswered
+ * @property {number} [reconnectMinMs]
+ * @property {number} [reconnectMaxMs]
+ * @property {number} [maxOutboxRequests]
+ * @property {number} [maxOutboxBytes]
+ */
+
+const DEFAULTS = {
+  connectTimeoutMs: 30_000,
+  attachTimeoutMs: 10_000,
+  requestTimeoutMs: 30_000,
+  pingIntervalMs: 1_000,
+  silenceTimeoutMs: 5_000,
+  reconnectMinMs: 50,
+  reconnectMaxMs: 5_000,
+  maxOutboxRequests: 10_000,
+  maxOutboxBytes: 32 << 20,
+};
+
+/** @typedef {typeof DEFAULTS} Limits */
+
+/** @param {Options} options */
+export function limitsOf(options) {
+  const limits = { ...DEFAULTS };
+  for (const key of /** @type {(keyof Limits)[]} */ (Object.keys(DEFAULTS))) {
+    limits[key] = positive(key, options[key] ?? DEFAULTS[key]);
+  }
+  return limits;
+}
+
+/**
+ * @param {string} name
+ * @param {number} value
+ * @param {number} [max] the default is the longest delay that timers support
+ */
+export function positive(name, value, max = 2 ** 31 - 1) {
+  if (!Number.isInteger(value) || value < 1 || value > max) throw new RangeError(`${name} must be an integer from 1 to ${max}`);
+  return value;
+}
+
+/** @param {Options} options */
+export function urlsOf({ url }) {
+  const urls = [url].flat();
+  if (urls.length === 0 || !urls.every((each) => /^https?:\/\/[^/]/.test(each))) {
+    throw new TypeError("url must be one or several http:// or https:// URLs, such as http://localhost:7421");
+  }
+  return urls.map((each) => new URL(each).href.replace(/\/+$/, ""));
+}
+
+/** @param {Options} options */
+export function webSocketOf(options) {
+  const found = options.WebSocket ?? globalThis.WebSocket;
+  if (found) return found;
+  throw new PeerLinkError("NO_WEBSOCKET", "this runtime has no WebSocket", {
+    hint: "use Node.js 22, run Node.js 20 with --experimental-websocket, or pass the WebSocket option",
+  });
+}

@@ -1,0 +1,157 @@
+import { fromRouter, outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
+import { number, toSent } from "./messages.js";
+
+/** @import { Wire } from "./messages.js" */
+
+/**
+ * @typedef {object} Entry
+ * @property {Wire} request
+ * @property {number} bytes
+ * @property {number} bodyBytes
+ * @property {(result: any) => void} resolve
+ * @property {(error: PeerLinkError) => void} reject
+ * @property {ReturnType<typeof setTimeout>} timer
+ */
+
+const FRAME_REQUESTS_MAX = 500;
+const FRAME_BYTES_MAX = 256 << 10;
+
+/** Holds requests until their outcomes arrive. A request gets its sequence when it is first written, and keeps it. */
+export class Outbox {
+  #connection;
+  #limits;
+  /** @type {Set<Entry>} */
+  #waiting = new Set();
+  /** @type {Map<number, Entry>} */
+  #unsettled = new Map();
+  #nextSequence = 1;
+  #nextToWrite = 1;
+  #bytes = 0;
+  #flushScheduled = false;
+
+  /**
+   * @param {import("./connection.js").Connection} connection
+   * @param {import("./options.js").Limits} limits
+   */
+  constructor(connection, limits) {
+    this.#connection = connection;
+    this.#limits = limits;
+  }
+
+  get size() {
+    return this.#waiting.size + this.#unsettled.size;
+  }
+
+  /** The highest sequence up to which all outcomes have arrived. */
+  get settled() {
+    return this.#nextSequence - this.#unsettled.size - 1;
+  }
+
+  /**
+   * @param {{request: Wire, bytes?: number, bodyBytes?: number}} item
+   * @returns {Promise<any>} a Sent for a send
+   */
+  submit({ request, bytes = 0, bodyBytes = 0 }) {
+    const { maxOutboxRequests, maxOutboxBytes, requestTimeoutMs } = this.#limits;
+    return new Promise((resolve, reject) => {
+      if (bytes > maxOutboxBytes) throw new PeerLinkError("BODY_TOO_LARGE", "the message is larger than maxOutboxBytes");
+      if (this.size >= maxOutboxRequests || this.#bytes + bytes > maxOutboxBytes) {
+        throw new PeerLinkError("OUTBOX_FULL", "too many requests await their outcome", { hint: "await earlier sends", retryable: true });
+      }
+      /** @type {Entry} */
+      const entry = { request, bytes, bodyBytes, resolve, reject, timer: setTimeout(() => this.#timeOut(entry), requestTimeoutMs) };
+      this.#waiting.add(entry);
+      this.#bytes += bytes;
+      if (!this.#flushScheduled) queueMicrotask(() => this.#flush());
+      this.#flushScheduled = true;
+    });
+  }
+
+  /** Writes all unsettled requests to a new stream. */
+  resend() {
+    this.#nextToWrite = this.settled + 1;
+    this.#flush();
+  }
+
+  /** @param {Wire} outcomes */
+  settle({ runs = [] }) {
+    for (const run of runs) {
+      if (run.refused?.code === "SEQUENCE_GAP") {
+        this.#connection.reconnect(fromRouter(run.refused));
+        return;
+      }
+      for (let index = 0; index < run.count; index++) {
+        const sequence = number(run.first_sequence) + index;
+        const entry = this.#unsettled.get(sequence);
+        if (!entry) continue;
+        this.#unsettled.delete(sequence);
+        this.#release(entry);
+        if (run.refused?.code === "SEQUENCE_FORGOTTEN") entry.reject(outcomeUnknown("the router has discarded its outcome"));
+        else if (run.refused) entry.reject(fromRouter(run.refused));
+        else entry.resolve(run.sent && toSent(run.sent, index));
+      }
+    }
+    this.#flush();
+  }
+
+  /**
+   * Gives up the requests that were written, and numbers the others from 1.
+   * @param {string} reason
+   */
+  forgetIncarnation(reason) {
+    for (const entry of this.#unsettled.values()) this.#release(entry).reject(outcomeUnknown(reason));
+    this.#unsettled.clear();
+    this.#nextSequence = this.#nextToWrite = 1;
+  }
+
+  /** @param {PeerLinkError} error */
+  fail(error) {
+    this.forgetIncarnation(error.message);
+    for (const entry of this.#waiting) this.#release(entry).reject(error);
+    this.#waiting.clear();
+  }
+
+  #flush() {
+    this.#flushScheduled = false;
+    const { attached } = this.#connection;
+    if (!attached) return;
+    for (const entry of this.#waiting) {
+      if (this.#unsettled.size >= attached.unsettled_requests_max) break;
+      this.#waiting.delete(entry);
+      if (entry.bodyBytes <= attached.body_bytes_max) this.#unsettled.set(this.#nextSequence++, entry);
+      else this.#release(entry).reject(new PeerLinkError("BODY_TOO_LARGE", `the body exceeds ${attached.body_bytes_max} bytes`));
+    }
+    const end = Math.min(this.#nextSequence, this.settled + 1 + attached.unsettled_requests_max);
+    while (this.#nextToWrite < end) this.#writeFrame(end);
+  }
+
+  /** @param {number} end the first sequence not to write */
+  #writeFrame(end) {
+    const first = this.#nextToWrite;
+    const requests = [];
+    for (let bytes = 0; this.#nextToWrite < end && requests.length < FRAME_REQUESTS_MAX; this.#nextToWrite++) {
+      const entry = /** @type {Entry} */ (this.#unsettled.get(this.#nextToWrite));
+      bytes += entry.bytes;
+      if (requests.length > 0 && bytes > FRAME_BYTES_MAX) break;
+      requests.push(entry.request);
+    }
+    this.#connection.send({ requests: { first_sequence: String(first), lowest_unsettled: String(this.settled + 1), requests } });
+  }
+
+  /** @param {Entry} entry */
+  #timeOut(entry) {
+    if (this.#waiting.delete(entry)) {
+      this.#release(entry).reject(unavailable("the request timed out before it was sent", this.#connection.lastError));
+    } else {
+      // It stays in the outbox, because later sequences cannot be applied without it.
+      entry.reject(outcomeUnknown("no outcome arrived in time", this.#connection.lastError));
+    }
+  }
+
+  /** @param {Entry} entry */
+  #release(entry) {
+    clearTimeout(entry.timer);
+    this.#bytes -= entry.bytes;
+    return entry;
+  }
+}

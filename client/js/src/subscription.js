@@ -1,0 +1,278 @@
+import { PeerLinkError } from "./errors.js";
+import { number, toMessage, toReceipt } from "./messages.js";
+import { positive } from "./options.js";
+import { backoff } from "./time.js";
+
+/** @import { Message, Receipt, Wire } from "./messages.js" */
+
+/** @typedef {(message: Message) => unknown} Handler */
+
+/**
+ * @typedef {object} SubscribeOptions
+ * @property {number} [credit] how many deliveries the router may push ahead of the handler
+ * @property {number} [maxPrefetchBytes] how many body bytes the router may push ahead of the handler
+ * @property {number} [retryMinMs] the delay before a failed handler is called again; it doubles up to 30 s
+ */
+
+/**
+ * @typedef {object} Host
+ * @property {import("./connection.js").Connection} connection
+ * @property {(request: Wire) => Promise<unknown>} submit
+ * @property {(receipt: Receipt) => void} receiptArrived called at once, even while the handler is busy
+ * @property {(receipt: Receipt) => void} receiptDue called once for each receipt, in inbox order
+ * @property {(error: PeerLinkError) => void} report
+ */
+
+/**
+ * An inbox entry, or with `credit` 0 a position up to which nothing else needs handling.
+ * @typedef {{sequence: number, credit: number, message?: Message, receipt?: Receipt, gap?: Wire, ended?: boolean}} Entry
+ */
+
+const RETRY_MAX_MS = 30_000;
+const FLUSH_DELAY_MS = 5;
+const EXPIRE_BATCH_MAX = 1_000;
+
+/** Hands the inbox to a handler in order, and confirms what it has handled. */
+export class Subscription {
+  #host;
+  #handler;
+  #options;
+  /**
+   * What the current stream has pushed. The first entry stays until it is handled.
+   * @type {Entry[]}
+   */
+  #queue = [];
+  #started = false;
+  #stopped = false;
+  #running = false;
+  #handled = 0;
+  #confirmed = 0;
+  /** The highest sequence that the current stream is known to have; a rolled-back cluster must not be sent a higher one. */
+  #verified = 0;
+  /** The cursor that a router last reported. */
+  #committed = 0;
+  /** @type {{inbox_sequence: string, at_ms?: string} | undefined} */
+  #lastReceived;
+  #owed = { deliveries: 0, bytes: 0 };
+  /** @type {Map<Message, number>} messages to mark as read once their inbox sequence is handled */
+  #readMarks = new Map();
+  /** The leader's clock minus `performance.now()`. */
+  #clockOffset = -Infinity;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #flushTimer;
+  #wake = () => {};
+
+  /**
+   * @param {Host} host
+   * @param {Handler | undefined} handler undefined subscribes to receipts only
+   * @param {SubscribeOptions} options
+   */
+  constructor(host, handler, { credit = 1_000, maxPrefetchBytes = 8 << 20, retryMinMs = 100 }) {
+    this.#host = host;
+    this.#handler = handler;
+    this.#options = {
+      credit: positive("credit", credit, 1_000_000),
+      bytes: positive("maxPrefetchBytes", maxPrefetchBytes),
+      retryMinMs: positive("retryMinMs", retryMinMs),
+    };
+  }
+
+  get running() {
+    return this.#running;
+  }
+
+  get stopped() {
+    return this.#stopped;
+  }
+
+  /** True if a confirmation may be lost unless there is a stream to repeat it on. */
+  get needsStream() {
+    return this.#handled > this.#committed;
+  }
+
+  /**
+   * Subscribes on a new stream. The router pushes again what was prefetched, except for messages that have ended meanwhile.
+   * @param {Wire} attached
+   */
+  start(attached) {
+    this.#committed = this.#confirmed = number(attached.cursor);
+    this.#verified = Math.max(this.#committed, number(this.#lastReceived?.inbox_sequence));
+    if (!this.#started) this.#handled = this.#committed;
+    this.#queue = [];
+    this.#owed = { deliveries: 0, bytes: 0 };
+    const after = String(Math.min(this.#handled, this.#verified));
+    this.#host.connection.send({
+      subscribe: {
+        credit: this.#stopped ? 1 : this.#options.credit,
+        credit_bytes: String(this.#options.bytes),
+        receipts_only: !this.#handler,
+        after_inbox_sequence: after,
+        resume: this.#started,
+        last_received: this.#lastReceived,
+        report_gaps: true,
+        report_ended_after: after,
+      },
+    });
+    this.#started = true;
+    this.flush();
+    this.#wake();
+  }
+
+  /** @param {Wire} frame a Deliveries */
+  receive({ deliveries = [], ended = [], up_to_inbox_sequence: upTo, clock_ms: clock }) {
+    if (this.#stopped) return;
+    if (clock) this.#clockOffset = number(clock) - performance.now();
+    for (const delivery of deliveries) this.#enqueue(delivery);
+    for (const range of ended) {
+      const [first, last] = [number(range.first), number(range.last)];
+      for (const entry of this.#queue) entry.ended ||= entry.sequence >= first && entry.sequence <= last;
+    }
+    if (this.#handler || deliveries.length > 0) {
+      this.#verified = Math.max(this.#verified, number(upTo));
+      const last = this.#queue.at(-1);
+      if (last?.credit === 0) last.sequence = Math.max(last.sequence, number(upTo));
+      else this.#queue.push({ sequence: number(upTo), credit: 0 });
+    }
+    if (this.#queue[0]?.ended) this.#wake();
+    if (!this.#running) void this.#run();
+  }
+
+  /** Sends the confirmation, the credit and the read marks that are due. */
+  flush() {
+    clearTimeout(this.#flushTimer);
+    this.#flushTimer = undefined;
+    const { connection } = this.#host;
+    if (!connection.attached || !this.#started) return;
+    const position = Math.min(this.#handled, this.#verified);
+    if (position > this.#confirmed) {
+      this.#confirmed = position;
+      connection.send({ cursor_ack: { inbox_sequence: String(position) } });
+    }
+    if (this.#owed.deliveries > 0 && !this.#stopped) {
+      connection.send({ credit: { deliveries: this.#owed.deliveries, bytes: String(this.#owed.bytes) } });
+      this.#owed = { deliveries: 0, bytes: 0 };
+    }
+    this.#sendReadMarks(position);
+  }
+
+  /** No further handler call starts. A running call is still confirmed. */
+  stop() {
+    this.#stopped = true;
+    this.#wake();
+  }
+
+  /** @param {Wire} delivery */
+  #enqueue({ inbox_sequence: first, messages, receipt, gap }) {
+    let sequence = number(first);
+    if (messages) {
+      for (let index = 0; index < messages.bodies.length; index++) {
+        const own = (sequence = number(first) + index);
+        const message = toMessage(messages, index, (read) => this.#markRead(read, own));
+        this.#queue.push({ sequence, credit: 1, message });
+      }
+    } else {
+      const entry = { sequence, credit: 1, receipt: receipt && toReceipt(receipt), gap };
+      this.#queue.push(entry);
+      if (entry.receipt) this.#host.receiptArrived(entry.receipt);
+    }
+    this.#verified = Math.max(this.#verified, sequence);
+    if ((messages || receipt) && sequence > number(this.#lastReceived?.inbox_sequence)) {
+      this.#lastReceived = { inbox_sequence: String(sequence), at_ms: messages?.sent_at_ms ?? receipt?.at_ms };
+    }
+  }
+
+  async #run() {
+    this.#running = true;
+    let failures = 0;
+    while (this.#queue.length > 0 && !this.#stopped) {
+      const entry = this.#queue[0];
+      try {
+        if (entry.sequence > this.#handled) await this.#handle(entry);
+      } catch (error) {
+        this.#host.report(/** @type {PeerLinkError} */ (error));
+        await this.#pause(backoff(failures++, this.#options.retryMinMs, RETRY_MAX_MS));
+        continue;
+      }
+      failures = 0;
+      this.#handled = Math.max(this.#handled, entry.sequence);
+      // After a reconnect the entry is no longer in the queue, and its credit belonged to the old stream.
+      if (this.#queue[0] === entry) {
+        this.#queue.shift();
+        this.#owed.deliveries += entry.credit;
+        this.#owed.bytes += entry.message?.body.length ?? 0;
+      }
+      this.#flushSoon();
+    }
+    this.#running = false;
+    this.flush();
+  }
+
+  /** @param {Entry} entry */
+  async #handle(entry) {
+    const { message, receipt, gap } = entry;
+    if (receipt) this.#host.receiptDue(receipt);
+    if (gap) {
+      const text = `another session confirmed inbox entries ${gap.first} to ${gap.last}, which are no longer stored`;
+      this.#host.report(new PeerLinkError("DELIVERY_GAP", text, { hint: "read the history to catch up" }));
+    }
+    if (!message || entry.ended) return;
+    if (this.#isOverdue(entry)) return this.#expireOverdue();
+    try {
+      await this.#handler?.(message);
+    } catch (cause) {
+      this.#readMarks.delete(message);
+      throw new PeerLinkError("HANDLER_FAILED", `the handler failed on ${message.id}`, { retryable: true, cause });
+    }
+  }
+
+  /** @param {Entry} entry */
+  #isOverdue({ message, ended }) {
+    return message !== undefined && !ended && message.expiresAt.getTime() <= performance.now() + this.#clockOffset;
+  }
+
+  // The router must record the expiry before the confirmation, or the sender would see DELIVERED.
+  async #expireOverdue() {
+    const overdue = this.#queue.filter((entry) => this.#isOverdue(entry)).slice(0, EXPIRE_BATCH_MAX);
+    const ranges = overdue.map(({ sequence }) => ({ first: String(sequence), last: String(sequence) }));
+    await this.#host.submit({ expire_deliveries: { ranges } });
+    for (const entry of overdue) entry.ended = true;
+  }
+
+  /**
+   * @param {Message} message
+   * @param {number} sequence
+   */
+  #markRead(message, sequence) {
+    this.#readMarks.set(message, sequence);
+    this.#flushSoon();
+  }
+
+  /** @param {number} confirmed */
+  #sendReadMarks(confirmed) {
+    /** @type {Map<string, number>} */
+    const due = new Map();
+    for (const [message, sequence] of this.#readMarks) {
+      if (sequence > confirmed) continue;
+      this.#readMarks.delete(message);
+      due.set(message.conversation, Math.max(message.sequence, due.get(message.conversation) ?? 0));
+    }
+    for (const [conversation, upTo] of due) {
+      this.#host.submit({ mark_read: { conversation, up_to_sequence: String(upTo) } }).catch(this.#host.report);
+    }
+  }
+
+  #flushSoon() {
+    this.#flushTimer ??= setTimeout(() => this.flush(), FLUSH_DELAY_MS);
+  }
+
+  /** @param {number} ms */
+  async #pause(ms) {
+    if (this.#stopped) return;
+    let timer;
+    await new Promise((resolve) => {
+      timer = setTimeout(resolve, ms);
+      this.#wake = () => resolve(undefined);
+    });
+    clearTimeout(timer);
+  }
+}

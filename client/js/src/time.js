@@ -1,0 +1,24 @@
+/** @param {number} ms */
+export function sleep(ms) {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+/**
+ * An exponential delay, of which the upper half is random.
+ * @param {number} failures how many attempts failed before the last one
+ * @param {number} firstMs
+ * @param {number} maxMs
+ */
+export function backoff(failures, firstMs, maxMs) {
+  return Math.min(maxMs, firstMs * 2 ** failures) * (0.5 + Math.random() / 2);
+}
+
+/**
+ * Waits until the condition holds or the deadline passes, and returns whether it holds.
+ * @param {() => boolean} condition
+ * @param {number} deadline on the clock of `performance.now()`
+ */
+export async function until(condition, deadline) {
+  while (!condition() && performance.now() < deadline) await sleep(5);
+  return condition();
+}

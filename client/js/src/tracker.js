@@ -1,0 +1,146 @@
+import { PeerLinkError } from "./errors.js";
+import { parseId } from "./messages.js";
+import { positive } from "./options.js";
+import { backoff } from "./time.js";
+
+/** @import { Receipt } from "./messages.js" */
+
+/**
+ * @typedef {object} Waiter
+ * @property {string} id
+ * @property {string} conversation
+ * @property {number} sequence
+ * @property {string} peer
+ * @property {"DELIVERED" | "READ"} goal
+ * @property {(error?: unknown) => void} finish
+ * @property {number} polls
+ * @property {number} pollAt
+ */
+
+const RECENT_RECEIPTS_MAX = 1_000;
+const TICK_MS = 100;
+const POLLS_PER_TICK_MAX = 10;
+
+/**
+ * Waits for messages to reach a state. Recent receipts are kept, because a receipt can precede the outcome that reveals the message's id.
+ * Polling the status covers the receipts that this client never sees.
+ */
+export class Tracker {
+  #http;
+  #isSubscribed;
+  /** @type {Receipt[]} */
+  #recent = [];
+  /** @type {Set<Waiter>} */
+  #waiters = new Set();
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer;
+  /** @type {PeerLinkError | undefined} */
+  #failure;
+
+  /**
+   * @param {import("./http.js").HttpApi} http
+   * @param {() => boolean} isSubscribed
+   */
+  constructor(http, isSubscribed) {
+    this.#http = http;
+    this.#isSubscribed = isSubscribed;
+  }
+
+  /**
+   * @param {string} id
+   * @param {string} peer
+   * @param {"DELIVERED" | "READ"} goal
+   * @param {{timeoutMs?: number}} [options]
+   * @returns {Promise<void>}
+   */
+  wait(id, peer, goal, { timeoutMs } = {}) {
+    return new Promise((resolve, reject) => {
+      if (this.#failure) throw this.#failure;
+      const target = { id, ...parseId(id), peer: peer.toLowerCase(), goal };
+      const timeOut = () => finish(new PeerLinkError("TIMEOUT", `${id} is not yet ${goal} for ${peer}`, { retryable: true }));
+      const timer = timeoutMs === undefined ? undefined : setTimeout(timeOut, positive("timeoutMs", timeoutMs));
+      const finish = (/** @type {unknown} */ error) => {
+        clearTimeout(timer);
+        this.#waiters.delete(waiter);
+        if (error) reject(error);
+        else resolve();
+      };
+      /** @type {Waiter} */
+      const waiter = { ...target, finish, polls: 0, pollAt: this.#nextPoll(0) };
+      this.#waiters.add(waiter);
+      for (const receipt of this.#recent) offer(waiter, receipt);
+      this.#schedule();
+    });
+  }
+
+  /** @param {Receipt} receipt */
+  record(receipt) {
+    if (this.#recent.push(receipt) > RECENT_RECEIPTS_MAX) this.#recent.shift();
+    for (const waiter of this.#waiters) offer(waiter, receipt);
+  }
+
+  /** @param {PeerLinkError} error */
+  fail(error) {
+    this.#failure = error;
+    clearTimeout(this.#timer);
+    for (const waiter of this.#waiters) waiter.finish(error);
+  }
+
+  /** @param {number} polls */
+  #nextPoll(polls) {
+    return performance.now() + (this.#isSubscribed() ? backoff(polls, 1_000, 30_000) : backoff(polls, TICK_MS, 1_000));
+  }
+
+  #schedule() {
+    if (this.#waiters.size > 0) this.#timer ??= setTimeout(() => this.#pollDue(), TICK_MS);
+  }
+
+  async #pollDue() {
+    const now = performance.now();
+    const due = [...this.#waiters].filter((waiter) => waiter.pollAt <= now).sort((a, b) => a.pollAt - b.pollAt);
+    await Promise.all(due.slice(0, POLLS_PER_TICK_MAX).map((waiter) => this.#poll(waiter)));
+    this.#timer = undefined;
+    this.#schedule();
+  }
+
+  /** @param {Waiter} waiter */
+  async #poll(waiter) {
+    try {
+      advance(waiter, await this.#stateOf(waiter));
+    } catch (error) {
+      if (!(error instanceof PeerLinkError && error.retryable)) waiter.finish(error);
+    }
+    waiter.pollAt = this.#nextPoll(++waiter.polls);
+  }
+
+  /** @param {Waiter} waiter */
+  async #stateOf({ id, peer }) {
+    /** @type {string | undefined} */
+    let after;
+    do {
+      const { recipients, more } = await this.#http.status(id, { after, limit: 1_000 });
+      const found = recipients.find((recipient) => recipient.peer === peer);
+      if (found) return found.state;
+      after = more ? recipients.at(-1)?.peer : undefined;
+    } while (after);
+    throw new PeerLinkError("UNKNOWN_NAME", `${peer} is not a recipient of ${id}`);
+  }
+}
+
+/**
+ * @param {Waiter} waiter
+ * @param {Receipt} receipt
+ */
+function offer(waiter, { peer, conversation, firstSequence, lastSequence, state }) {
+  const covered = firstSequence <= waiter.sequence && waiter.sequence <= lastSequence;
+  if (covered && peer === waiter.peer && conversation === waiter.conversation) advance(waiter, state);
+}
+
+/**
+ * @param {Waiter} waiter
+ * @param {string} state
+ */
+function advance({ id, peer, goal, finish }, state) {
+  if (state === goal || state === "READ") finish();
+  else if (state === "LEFT" || state === "EXPIRED") finish(new PeerLinkError(state, `${id} ended as ${state} for ${peer}`));
+}

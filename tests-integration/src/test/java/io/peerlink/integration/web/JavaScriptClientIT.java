@@ -1,0 +1,87 @@
+package io.peerlink.integration.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.CommandResult;
+import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The JavaScript client: its own tests, a failover, and the README example with the packed tarball. */
+@Tag("parallel")
+final class JavaScriptClientIT {
+    @RegisterExtension
+    static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();
+
+    private static final Path PACKAGE = Distribution.checkout().resolve("client/js");
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void requireNode() {
+        Tools.require("node", "npm");
+    }
+
+    @Test
+    void theUnitTestsPass() throws Exception {
+        assertThat(run("cd \"$PACKAGE\" && node --test --test-reporter=tap test/*.test.js"))
+                .contains("# fail 0")
+                .doesNotContain("# pass 0");
+    }
+
+    @Test
+    void theClientLivesThroughAFailover() throws Exception {
+        LocalRouter leader = CLUSTER.leader();
+        String followers = CLUSTER.routers().stream()
+                .filter(router -> !router.id().equals(leader.id()))
+                .map(JavaScriptClientIT::url)
+                .collect(Collectors.joining(" "));
+
+        String output = run("exec node --experimental-websocket --test-reporter=tap \"$PACKAGE/test/cluster.js\" "
+                + leader.pid() + " " + url(leader) + " " + followers);
+
+        assertThat(output).contains("nothing is lost or doubled", "# fail 0");
+        assertThat(leader.isRunning()).isFalse();
+    }
+
+    @Test
+    void theReadmeExampleWorksWithTheInstalledTarball() throws Exception {
+        String example = Pattern.compile("(?s)```js\n(.*?)```")
+                .matcher(Files.readString(PACKAGE.resolve("README.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        Files.writeString(
+                directory.resolve("example.mjs"), example.replace("http://localhost:7421", url(CLUSTER.follower())));
+        Files.writeString(directory.resolve("package.json"), "{}");
+
+        run("npm pack --offline \"$PACKAGE\" && npm install --offline --no-audit --no-fund ./peerlink-*.tgz");
+
+        assertThat(run("exec node --experimental-websocket example.mjs"))
+                .contains("alice says build 117 is green", "alice~bob/1 was read");
+    }
+
+    private String run(String script) throws IOException, InterruptedException {
+        ProcessBuilder shell = new ProcessBuilder("bash", "-c", script);
+        shell.environment().put("PACKAGE", PACKAGE.toString());
+        shell.environment().put("npm_config_update_notifier", "false");
+        return CommandResult.run(shell, directory, new byte[0]).assertStatus(0).output();
+    }
+
+    private static String url(LocalRouter router) {
+        return "http://" + router.webAddress();
+    }
+}
