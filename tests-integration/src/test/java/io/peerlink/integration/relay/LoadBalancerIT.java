@@ -269,11 +269,13 @@ final class LoadBalancerIT {
     @Test
     void theCommandLineAdministersTheClusterThroughOneAddress() throws Exception {
         String leader = CLUSTER.leader().id();
-        double relayedBefore = total("peerlink_relay_calls_total");
 
         assertThat(peerlink("cluster", "status"))
                 .contains("n1", "n2", "n3", "LEADER")
                 .doesNotContain("DOWN");
+        // Round robin may hit each wanted router by chance, so a fixed address shows that the others are relayed.
+        double relayedBefore = total("peerlink_relay_calls_total");
+        peerlink("cluster", "status", "--servers", CLUSTER.follower().clientAddress());
         assertThat(total("peerlink_relay_calls_total")).isGreaterThanOrEqualTo(relayedBefore + 2);
         assertThat(peerlink("cluster", "leader").strip()).isEqualTo(leader);
         assertThat(peerlink("cluster", "members").lines().filter(line -> line.contains("true")))
