@@ -4,7 +4,7 @@
 
   <groupId>io.peerlink</groupId>
   <artifactId>peerlink</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>PeerLink</name>
   <description>A self-hosted, Raft-replicated message router with durable per-recipient receipts</description>
@@ -31,6 +31,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- -Dquick: build only, for the start scripts' first-use build and for inner loops. -->
     <checks.skip>false</checks.skip>
+    <!-- Skips the release archive and the SDK's sources and Javadoc jars, which the first-use build does not need. -->
+    <release.skip>false</release.skip>
     <!-- JVM options of test processes, which end before the optimising compiler pays for itself. -->
     <short.life>-XX:TieredStopAtLevel=1</short.life>
     <!-- Whether unit tests of two classes may run at the same time. -->
@@ -134,6 +136,8 @@
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
           <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration>
         </plugin>
+        <plugin><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
+        <plugin><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>

@@ -24,17 +24,22 @@
       <outputDirectory>.</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../docs</directory>
-      <outputDirectory>docs</outputDirectory>
+      <directory>${project.build.directory}/pages</directory>
+      <outputDirectory>.</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../ops</directory>
-      <outputDirectory>ops</outputDirectory>
+      <directory>${project.basedir}/../client/src/main/proto</directory>
+      <outputDirectory>proto</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../server/src/main/resources/io/peerlink/server/edge/web/routes</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes><include>openapi.json</include></includes>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory>.</outputDirectory>
-      <includes><include>LICENSE</include><include>README.md</include><include>SECURITY.md</include></includes>
+      <includes><include>LICENSE</include></includes>
     </fileSet>
   </fileSets>
   <dependencySets>

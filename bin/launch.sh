@@ -53,7 +53,7 @@ build() {
     return 1
   fi
   echo "Building PeerLink (first use or changed sources; the very first time takes a few minutes) ..." >&2
-  if ! mvn -q -B -f "$CHECKOUT/pom.xml" -Dquick -pl bin -am package > "$log" 2>&1 < /dev/null; then
+  if ! mvn -q -B -f "$CHECKOUT/pom.xml" -Dquick -Drelease.skip -pl bin -am package > "$log" 2>&1 < /dev/null; then
     echo "error: the build failed; last lines of $log:" >&2
     tail -n 20 "$log" >&2
     return 1
@@ -129,11 +129,35 @@ find_runtime_options() {
   if [ "$major" -ge 24 ]; then
     RUNTIME_OPTIONS+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
   fi
-  # The JVM refuses to start with both an AOT cache and the class archive that the build made.
+  # The JVM refuses to start with both an AOT cache and a class archive.
   case "${2:-} ${PEERLINK_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
     *-XX:AOT*) return ;;
   esac
   if [ -f "$PEERLINK_HOME/lib/$1.jsa" ]; then
     RUNTIME_OPTIONS+=("-XX:SharedArchiveFile=$PEERLINK_HOME/lib/$1.jsa")
   fi
+}
+
+# Creates the class data archives in lib/. They are valid only for this directory and this Java.
+create_class_archives() {
+  local lib=$PEERLINK_HOME/lib output
+  if [ ! -w "$lib" ]; then
+    echo "error: cannot write to $lib" >&2
+    echo "hint: run this command as the user that installed PeerLink" >&2
+    return 1
+  fi
+  rm -f "$lib/peerlink.jsa" "$lib/peerlink-server.jsa"
+  # The training run starts routers of its own, which must not see the settings of a real one.
+  if ! output=$(env -i PATH="$PATH" JAVA_HOME="${JAVA_HOME:-}" LANG="${LANG:-}" LC_ALL="${LC_ALL:-}" \
+    "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
+    -XX:ArchiveClassesAtExit="$lib/peerlink.jsa" -Dpeerlink.log.command=true -cp "$lib/*:$lib/cli/*" \
+    io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$lib/peerlink-server.jsa" 2>&1) \
+    || [ ! -f "$lib/peerlink.jsa" ] || [ ! -f "$lib/peerlink-server.jsa" ]; then
+    printf '%s\n' "$output" | tail -n 20 >&2
+    echo "error: cannot create the class archives; PeerLink works without them, but starts more slowly" >&2
+    return 1
+  fi
+  # A router creates files for its own user only.
+  chmod 444 "$lib/peerlink.jsa" "$lib/peerlink-server.jsa"
+  echo "Created the class archives in $lib"
 }

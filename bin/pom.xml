@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.peerlink</groupId><artifactId>peerlink</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>io.peerlink</groupId><artifactId>peerlink</artifactId><version>0.2.0</version></parent>
   <artifactId>peerlink-dist</artifactId>
   <packaging>pom</packaging>
   <name>PeerLink distribution</name>
@@ -36,11 +36,25 @@
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <configuration>
-          <descriptors><descriptor>assembly.xml</descriptor></descriptors>
-          <finalName>dist</finalName>
           <appendAssemblyId>false</appendAssemblyId>
+          <attach>false</attach>
         </configuration>
-        <executions><execution><id>dist</id><phase>package</phase><goals><goal>single</goal></goals></execution></executions>
+        <executions>
+          <execution><id>dist</id><phase>package</phase><goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>assembly.xml</descriptor></descriptors>
+              <finalName>dist</finalName>
+            </configuration>
+          </execution>
+          <execution><id>release</id><phase>package</phase><goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>release.xml</descriptor></descriptors>
+              <finalName>peerlink-${project.version}</finalName>
+              <tarLongFileMode>posix</tarLongFileMode>
+              <skipAssembly>${release.skip}</skipAssembly>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -48,7 +62,8 @@
           <!-- Jars are made anew, not overwritten: routers may run from them, and one that is gone must leave the class path.
                Nor may a file of settings stay that nobody reads any more. -->
           <execution><id>clear</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
-            <configuration><target><delete dir="${project.build.directory}/dist/lib"/><delete dir="${project.build.directory}/dist/conf"/></target></configuration>
+            <configuration><target><delete dir="${project.build.directory}/dist/lib"/><delete dir="${project.build.directory}/dist/conf"/>
+              <delete dir="${project.build.directory}/dist/docs"/></target></configuration>
           </execution>
           <!-- Says when the build began, to the millisecond, as it may follow a clone at once: what is edited meanwhile is newer. The files carry the reproducible build's fixed time. -->
           <execution><id>stamp</id><phase>package</phase><goals><goal>run</goal></goals>
@@ -57,22 +72,31 @@
                 pattern="yyyy-MM-dd'T'HH:mm:ss.SSSX"/>
             </target></configuration>
           </execution>
-          <!-- Archives of loaded classes, for quick starts. A distribution without them, or moved, works the same. -->
+          <!-- The distribution has no source code, so links into it become plain text. Links to the .proto files are adjusted. -->
+          <execution><id>docs</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
+            <configuration><target>
+              <delete dir="${project.build.directory}/pages"/>
+              <copy todir="${project.build.directory}/pages">
+                <fileset dir="${project.basedir}/.."
+                  includes="README.md,SECURITY.md,docs/**,ops/**,client/js/src/*,client/js/LICENSE,client/js/README.md,client/js/package.json"/>
+              </copy>
+              <replaceregexp flags="g" encoding="UTF-8" match="(\]\((\.\./)*)client/src/main/proto" replace="\1proto">
+                <fileset dir="${project.build.directory}/pages" includes="**/*.md"/>
+              </replaceregexp>
+              <replaceregexp flags="g" encoding="UTF-8" replace="\1"
+                match="\[([^\]]*)\]\((\.\./)*(cli/|client/(?!js/)|server/|statemachine/|tests-integration/|CONTRIBUTING)[^)]*\)">
+                <fileset dir="${project.build.directory}/pages" includes="**/*.md"/>
+              </replaceregexp>
+            </target></configuration>
+          </execution>
+          <!-- Class data archives for the copy in target/dist. They are valid only at this path, so the release archive has none. -->
           <execution><id>archive-classes</id><phase>package</phase><goals><goal>run</goal></goals>
             <configuration><target>
-              <exec executable="${java.home}/bin/java" failonerror="false" timeout="180000"
-                output="${project.build.directory}/rehearsal.log">
-                <env key="PEERLINK_JAVA_OPTS" value=""/>
-                <arg value="-XX:TieredStopAtLevel=1"/><arg value="-XX:+UseSerialGC"/><arg value="-Xlog:disable"/>
-                <arg value="-XX:ArchiveClassesAtExit=${project.build.directory}/dist/lib/peerlink.jsa"/>
-                <arg value="-Dpeerlink.log.command=true"/>
-                <arg value="-cp"/><arg value="${project.build.directory}/dist/lib/*:${project.build.directory}/dist/lib/cli/*"/>
-                <arg value="io.peerlink.cli.CdsTrainingRun"/>
-                <arg value="${project.build.directory}/dist"/>
-                <arg value="${project.build.directory}/dist/lib/peerlink-server.jsa"/>
+              <exec executable="${project.build.directory}/dist/bin/peerlink-server" failonerror="false" failifexecutionfails="false"
+                timeout="180000" output="${project.build.directory}/optimize.log">
+                <env key="JAVA_HOME" value="${java.home}"/>
+                <arg value="optimize"/>
               </exec>
-              <!-- A router writes for its owner only, and this one belongs to whoever builds. -->
-              <chmod perm="444"><fileset dir="${project.build.directory}/dist/lib" includes="*.jsa"/></chmod>
             </target></configuration>
           </execution>
         </executions>

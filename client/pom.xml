@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.peerlink</groupId><artifactId>peerlink</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>io.peerlink</groupId><artifactId>peerlink</artifactId><version>0.2.0</version></parent>
   <artifactId>peerlink-client</artifactId>
   <name>PeerLink client</name>
   <description>The public protocol and the Java SDK</description>
@@ -30,6 +30,27 @@
             </binaryMavenPlugin>
           </binaryMavenPlugins>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <configuration><skipSource>${release.skip}</skipSource></configuration>
+        <executions><execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <skip>${release.skip}</skip>
+          <!-- The supported API. The .proto files document the generated classes. -->
+          <sourceFileIncludes>
+            <sourceFileInclude>io/peerlink/client/*.java</sourceFileInclude>
+            <sourceFileInclude>io/peerlink/client/admin/*.java</sourceFileInclude>
+            <sourceFileInclude>io/peerlink/client/identity/*.java</sourceFileInclude>
+          </sourceFileIncludes>
+          <doclint>none</doclint>
+          <notimestamp>true</notimestamp>
+          <quiet>true</quiet>
+        </configuration>
+        <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

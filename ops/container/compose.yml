@@ -6,6 +6,7 @@
 #   PEERLINK_TLS=~/peerlink-tls docker compose -f ops/container/compose.yml up --build
 # Clients, with "127.0.0.1 n1 n2 n3" in /etc/hosts:
 #   bin/peerlink --servers n1:7401,n2:7402,n3:7403 --ca ~/peerlink-tls/ca.pem ...
+#   curl --cacert ~/peerlink-tls/ca.pem https://n1:7421/v1/cluster/leader
 x-router: &router
   build: {context: ../.., dockerfile: ops/container/Containerfile}
   image: peerlink
@@ -28,7 +29,7 @@ services:
   n1:
     <<: *router
     environment: {PEERLINK_ROUTER_ID: n1}
-    ports: ["127.0.0.1:7401:7401", "127.0.0.1:7481:7481"]
+    ports: ["127.0.0.1:7401:7401", "127.0.0.1:7421:7421", "127.0.0.1:7481:7481"]
     volumes:
       - "./router.conf:/etc/peerlink/router.conf:ro"
       - "${PEERLINK_TLS:?the directory that peerlink tls init wrote}/n1:/etc/peerlink/tls:ro"
@@ -36,7 +37,7 @@ services:
   n2:
     <<: *router
     environment: {PEERLINK_ROUTER_ID: n2}
-    ports: ["127.0.0.1:7402:7402", "127.0.0.1:7482:7481"]
+    ports: ["127.0.0.1:7402:7402", "127.0.0.1:7422:7421", "127.0.0.1:7482:7481"]
     volumes:
       - "./router.conf:/etc/peerlink/router.conf:ro"
       - "${PEERLINK_TLS:?the directory that peerlink tls init wrote}/n2:/etc/peerlink/tls:ro"
@@ -44,7 +45,7 @@ services:
   n3:
     <<: *router
     environment: {PEERLINK_ROUTER_ID: n3}
-    ports: ["127.0.0.1:7403:7403", "127.0.0.1:7483:7481"]
+    ports: ["127.0.0.1:7403:7403", "127.0.0.1:7423:7421", "127.0.0.1:7483:7481"]
     volumes:
       - "./router.conf:/etc/peerlink/router.conf:ro"
       - "${PEERLINK_TLS:?the directory that peerlink tls init wrote}/n3:/etc/peerlink/tls:ro"

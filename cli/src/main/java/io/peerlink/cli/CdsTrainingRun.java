@@ -10,6 +10,7 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.Identity;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The training run for class data sharing (JEP 310 and 350), executed once when the distribution is assembled.
+ * The training run for class data sharing (JEP 310 and 350), which {@code peerlink-server optimize} executes.
  *
  * <p>It starts a cluster, sends a message and stops, so that the JVM can archive the loaded classes. Routers and
  * commands that start from the archive need about half the CPU time to start.
@@ -39,10 +40,11 @@ public final class CdsTrainingRun {
                 List.of(),
                 Map.of("PEERLINK_JAVA_OPTS", "-Xlog:disable -XX:ArchiveClassesAtExit=" + args[1]));
         LocalCluster cluster = LocalCluster.prepare(
-                Path.of(args[0]),
-                directory,
-                List.of(archiving, RouterPlacement.LOOPBACK, RouterPlacement.LOOPBACK),
-                "");
+                        Path.of(args[0]),
+                        directory,
+                        List.of(archiving, RouterPlacement.LOOPBACK, RouterPlacement.LOOPBACK),
+                        "")
+                .withWeb();
         try (cluster) {
             cluster.start();
             exercise(cluster, directory);
@@ -51,7 +53,7 @@ public final class CdsTrainingRun {
         cluster.delete();
     }
 
-    private static void exercise(LocalCluster cluster, Path directory) throws InterruptedException {
+    private static void exercise(LocalCluster cluster, Path directory) throws IOException, InterruptedException {
         cluster.awaitLeader(TIMEOUT);
         LocalRouter archiving = cluster.routers().get(0);
         String servers = String.join(",", cluster.servers());
@@ -71,6 +73,11 @@ public final class CdsTrainingRun {
                     .join();
             received.join();
         }
+        // Loads the classes that serve an HTTP request.
+        URI.create("http://" + archiving.webAddress() + "/v1/cluster")
+                .toURL()
+                .openStream()
+                .close();
         PeerLinkCli.execute("cluster", "status", "--servers", servers);
         // Knows every command.
         PeerLinkCli.execute("help");

@@ -38,7 +38,7 @@ public final class RouterMain {
     private static final List<String> HELP = List.of("-h", "--help", "help");
     private static final String USAGE = "usage: peerlink-server [--supervise] -c FILE [--join] | dev"
             + " | restore DIR -c FILE [--other-cluster] | doctor -c FILE | config check FILE"
-            + " | config show [-c FILE] [--origin]";
+            + " | config show [-c FILE] [--origin] | optimize";
     /** A process id. */
     private static final String STARTED_BY = "PEERLINK_STARTED_BY";
 

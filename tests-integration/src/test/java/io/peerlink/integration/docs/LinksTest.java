@@ -21,8 +21,13 @@ final class LinksTest {
 
     @Test
     void everyLinkLeadsToAFileAndAHeading() throws IOException {
+        assertThat(checkAll(pages())).isGreaterThan(100);
+    }
+
+    /** Returns the number of links. */
+    static int checkAll(List<Path> pages) throws IOException {
         int links = 0;
-        for (Path page : pages()) {
+        for (Path page : pages) {
             String text = Files.readString(page);
             List<MatchResult> found = LINK.matcher(text).results().toList();
             for (MatchResult match : found) {
@@ -30,7 +35,7 @@ final class LinksTest {
             }
             links += found.size();
         }
-        assertThat(links).isGreaterThan(100);
+        return links;
     }
 
     private static void check(Path page, String link) throws IOException {

@@ -106,7 +106,7 @@ final class DataDirectoryIT {
     private static void assertComesFromAnArchive(String className, Path loaded) throws IOException {
         try (Stream<String> lines = Files.lines(loaded)) {
             assertThat(lines.filter(line -> line.contains(className + " source: ")))
-                    .as("where %s comes from; bin/target/rehearsal.log tells why there is no archive", className)
+                    .as("where %s comes from; bin/target/optimize.log tells why there is no archive", className)
                     .singleElement()
                     .asString()
                     .endsWith("shared objects file (top)");
