@@ -125,8 +125,9 @@ final class ConfigReader {
         List<String> texts = value(key, config::getStringList, List.<String>of(), "a list of strings").stream()
                 .map(text -> text.toLowerCase(Locale.ROOT))
                 .toList();
+        // HOCON turns a number into a string, and a port would pass for a host name.
         texts.stream()
-                .filter(text -> !form.matcher(text).matches())
+                .filter(text -> !form.matcher(text).matches() || text.matches("[0-9]+"))
                 .forEach(text -> problem(key, "\"" + text + "\" must be " + expected));
         return texts;
     }
