@@ -162,6 +162,7 @@ final class MonitoringServerTest {
             await().atMost(PATIENCE)
                     .ignoreExceptions()
                     .until(() -> call("GET", "/healthz").statusCode() == 200);
+            first.setSoTimeout((int) PATIENCE.toMillis());
             assertThat(first.getInputStream().read()).as("it was cut off").isEqualTo(-1);
         }
     }

@@ -29,7 +29,9 @@ import com.sun.net.httpserver.HttpServer;
 import io.peerlink.protocol.v1.TokenScope;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.JwtAlgorithm;
+import io.peerlink.server.monitoring.MonitoringServer;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -57,6 +59,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Signatures, claims and key sets. The key set is served by this test, on loopback. */
 final class JwtVerifierTest {
+    static {
+        // The JDK reads its HTTP server's limits once per process, so MonitoringServer must set them first.
+        try {
+            MethodHandles.lookup().ensureInitialized(MonitoringServer.class);
+        } catch (IllegalAccessException e) {
+            throw new LinkageError(e.getMessage(), e);
+        }
+    }
+
     private static final long NOW_S = 1_800_000_000;
     private static final long NOW_MS = NOW_S * 1_000;
 
