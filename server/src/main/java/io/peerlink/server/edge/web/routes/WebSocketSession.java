@@ -170,6 +170,10 @@ final class WebSocketSession implements SessionTransport {
             ClientFrame frame = FrameJson.parse(json);
             if (frame.hasHello() && name.isEmpty()) {
                 name = frame.getHello().getName().toLowerCase(Locale.ROOT);
+                // Redirects name gRPC addresses, which a WebSocket client cannot use.
+                return Optional.of(frame.toBuilder()
+                        .setHello(frame.getHello().toBuilder().setRelayAtOnce(true))
+                        .build());
             }
             return Optional.of(frame);
         } catch (Problem e) {
