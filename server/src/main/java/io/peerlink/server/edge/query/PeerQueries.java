@@ -61,7 +61,9 @@ public final class PeerQueries {
 
     public static GetStatusResponse getStatus(Principal principal, StateView view, GetStatusRequest request) {
         String caller = principal.has(Scope.SEND) ? principal.peer() : Permissions.require(principal, Scope.RECEIVE);
-        String conversation = conversation(caller, view, request.getConversation());
+        String conversation = request.getByName()
+                ? conversation(caller, view, request.getConversation())
+                : conversation(request.getConversation());
         MessageStatus status = view.status(
                         caller,
                         conversation,
@@ -119,7 +121,9 @@ public final class PeerQueries {
         String caller = Permissions.require(principal, Scope.RECEIVE);
         HistoryPage page = view.history(
                         caller,
-                        conversation(caller, view, request.getConversation()),
+                        request.getByName()
+                                ? conversation(caller, view, request.getConversation())
+                                : conversation(request.getConversation()),
                         request.getBeforeSequence(),
                         pageSize(request.getPageSize()))
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_CONVERSATION, "you have no conversation with this id"));
@@ -231,10 +235,14 @@ public final class PeerQueries {
 
     /** The id of the conversation that the caller means by an id, a group's name or another peer's name. */
     public static String conversation(String caller, StateView view, String text) {
-        String id = RequestMapper.conversation(text)
+        String id = conversation(text);
+        return Conversations.isDirect(id) || view.inboxState(id).isEmpty() ? id : Conversations.direct(caller, id);
+    }
+
+    private static String conversation(String text) {
+        return RequestMapper.conversation(text)
                 .orElseThrow(() -> refusal(
                         ErrorCode.BAD_ID, "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id"));
-        return Conversations.isDirect(id) || view.inboxState(id).isEmpty() ? id : Conversations.direct(caller, id);
     }
 
     private static String name(String text) {

@@ -94,6 +94,7 @@ final class MessageRoutes {
     private static CompletableFuture<Reply> history(Exchange exchange) {
         GetHistoryRequest request = GetHistoryRequest.newBuilder()
                 .setConversation(exchange.path("name"))
+                .setByName(true)
                 .setBeforeSequence(exchange.query().number("before").orElse(0L))
                 .setPageSize(exchange.query().pageSize())
                 .build();
@@ -108,6 +109,7 @@ final class MessageRoutes {
         long sequence = Parameters.parseNumber("the message number", exchange.path("n"));
         GetStatusRequest request = GetStatusRequest.newBuilder()
                 .setConversation(exchange.path("name"))
+                .setByName(true)
                 .setSequence(sequence)
                 .setAfterPeer(exchange.query().text("after").orElse(""))
                 .setPageSize(exchange.query().pageSize())
