@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Tracks which other router leads, and tells relayed sessions and calls when that changes. Thread-safe. */
+/** Tracks which other router leads, and notifies relayed sessions and calls when that changes. Thread-safe. */
 final class LeaderTracker {
     private final Routers routers;
     private volatile Optional<Tenure> current = Optional.empty();

@@ -88,10 +88,10 @@ final class OperatorGateTest {
 
     @Test
     void refusesWhoProvesNothing() throws Exception {
-        KeyPair stranger = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        KeyPair unlisted = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         refused(call(REQUEST, ByteString.EMPTY), "needs an operator's key");
         refused(call(REQUEST, ByteString.copyFromUtf8("\u0001\u0002")), "is malformed");
-        refused(call(REQUEST, proof(gate.challenge(), stranger, LOCK, REQUEST)), "not among this router's operators");
+        refused(call(REQUEST, proof(gate.challenge(), unlisted, LOCK, REQUEST)), "not among this router's operators");
         refused(
                 call(
                         REQUEST,
@@ -139,7 +139,7 @@ final class OperatorGateTest {
         String cluster = gate.challenge().getClusterId();
         Duration hour = Duration.ofHours(1);
         OperatorToken good = token(keys, cluster, Duration.ZERO, hour.multipliedBy(12));
-        KeyPair stranger = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        KeyPair unlisted = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
 
         assertThat(gate.require(bearingToken(good))).isEqualTo("ann");
         assertThat(bearingToken(good).toString()).doesNotContain("plo_");
@@ -150,7 +150,7 @@ final class OperatorGateTest {
                 bearingToken(token(
                         keys, cluster, Duration.ZERO, hour.multipliedBy(12).plusMillis(1))),
                 "too long");
-        refused(bearingToken(token(stranger, cluster, Duration.ZERO, hour)), "not among this router's operators");
+        refused(bearingToken(token(unlisted, cluster, Duration.ZERO, hour)), "not among this router's operators");
         refused(
                 bearingToken(good.toBuilder()
                         .setExpiresAtMs(good.getExpiresAtMs() - 1)

@@ -158,9 +158,9 @@ final class AdministrationServiceTest {
     }
 
     private ErrorInfo info() throws InvalidProtocolBufferException {
-        com.google.rpc.Status told = StatusProto.fromThrowable(failure(ended));
-        assertThat(told).isNotNull();
-        return told.getDetails(0).unpack(ErrorInfo.class);
+        com.google.rpc.Status error = StatusProto.fromThrowable(failure(ended));
+        assertThat(error).isNotNull();
+        return error.getDetails(0).unpack(ErrorInfo.class);
     }
 
     @Test
@@ -173,9 +173,9 @@ final class AdministrationServiceTest {
         CompletableFuture<CreateInviteResponse> call =
                 administration("access.registration = closed").call(Operations.CREATE_INVITE, request, operator);
 
-        com.google.rpc.Status told = StatusProto.fromThrowable(failure(call));
-        assertThat(told).isNotNull();
-        assertThat(told.getDetails(0).unpack(ErrorInfo.class).getReason()).isEqualTo("REGISTRATION_CLOSED");
+        com.google.rpc.Status error = StatusProto.fromThrowable(failure(call));
+        assertThat(error).isNotNull();
+        assertThat(error.getDetails(0).unpack(ErrorInfo.class).getReason()).isEqualTo("REGISTRATION_CLOSED");
     }
 
     private void backup(boolean mayLag) throws IOException {

@@ -18,11 +18,11 @@ final class ConnectionLimiterTest {
     private final HandClock clock = new HandClock();
     private final ConnectionLimiter counts = new ConnectionLimiter(limits(4, 2, 0), clock);
 
-    private static Connections limits(int perAddress, int strangers, int newPerSecond, String... proxies) {
+    private static Connections limits(int perAddress, int unattached, int newPerSecond, String... proxies) {
         Duration second = Duration.ofSeconds(1);
         return new Connections(
                 perAddress,
-                strangers,
+                unattached,
                 Math.max(5, perAddress),
                 6,
                 newPerSecond,

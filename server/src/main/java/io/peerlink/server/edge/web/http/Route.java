@@ -22,7 +22,7 @@ public record Route(
         boolean rawBody,
         Function<Exchange, CompletableFuture<Reply>> handler) {
 
-    /** Who may call a route. The core verifies the credential; the adapter only refuses a missing one early. */
+    /** The credential that a route requires. The core verifies the credential; the adapter only refuses a missing one early. */
     public enum Access {
         /** Anyone, or the handler decides. */
         PUBLIC,

@@ -52,7 +52,7 @@ final class EventStream {
     private void begin(ReceiveResponse first) {
         response.setChunked(true)
                 .putHeader("Content-Type", "text/event-stream; charset=utf-8")
-                // nginx buffers responses unless it is told not to.
+                // Disables response buffering in nginx.
                 .putHeader("X-Accel-Buffering", "no");
         exchange.connection().consumed();
         write(first);
