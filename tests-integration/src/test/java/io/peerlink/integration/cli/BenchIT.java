@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
@@ -31,7 +32,7 @@ final class BenchIT {
     private static final Pattern HOME = Pattern.compile("peerlink-bench-[0-9]+");
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofThree();
+    static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();
 
     @TempDir
     private Path data = Path.of("");
@@ -74,6 +75,42 @@ final class BenchIT {
         assertThat(relayed)
                 .as("each body crosses the relay twice")
                 .isGreaterThan(2.0 * number(figures, "size") * number(figures, "acknowledged"));
+    }
+
+    private static String webServers() {
+        return String.join(
+                ",", CLUSTER.routers().stream().map(LocalRouter::webAddress).toList());
+    }
+
+    private static double onLeader(String metric) {
+        return Scrape.of(CLUSTER.leader()).sum(metric);
+    }
+
+    @Test
+    void httpSendersPostEachMessageToTheLeader() {
+        double before = onLeader("peerlink_web_requests_seconds_count");
+        JsonObject figures = bench(false, "deliver", "--via", "http", "--senders", "3", "--web-servers", webServers());
+        assertThat(figures.get("via").getAsString()).isEqualTo("http");
+        assertThat(number(figures, "in_flight")).isEqualTo(1);
+        assertThat(number(figures, "delivered")).isEqualTo(number(figures, "acknowledged"));
+        assertThat(onLeader("peerlink_web_requests_seconds_count") - before)
+                .isGreaterThanOrEqualTo((double) number(figures, "acknowledged"));
+    }
+
+    @Test
+    void httpSendersRejectMoreThanOneRequestInFlight() {
+        try (ShellProcess bench = start("bench send --via http --in-flight 2")) {
+            assertThat(bench.end()).isEqualTo(USAGE);
+            assertThat(bench.errors()).anyMatch(line -> line.contains("--in-flight must be 1 with --via http"));
+        }
+    }
+
+    @Test
+    void webSocketSenderReachesEachGroupMemberOverTls() {
+        JsonObject figures =
+                bench(true, "fanout", "--via", "websocket", "--tls", "--members", "2", "--in-flight", "20");
+        assertThat(figures.get("via").getAsString()).isEqualTo("websocket");
+        assertThat(number(figures, "delivered")).isEqualTo(2 * number(figures, "acknowledged"));
     }
 
     @Test

@@ -92,7 +92,8 @@ public final class Figures {
         object.addProperty("clients", plan.idle());
         object.addProperty("away", plan.away());
         object.addProperty("own_connections", plan.ownConnections());
-        object.addProperty("in_flight", plan.rate() > 0 ? LoadBench.UNSETTLED_MAX : plan.inFlight());
+        object.addProperty(
+                "in_flight", plan.rate() > 0 && plan.via() != Via.HTTP ? LoadBench.UNSETTLED_MAX : plan.inFlight());
         object.addProperty("size", plan.size());
         object.addProperty("target_rate", plan.rate());
         object.addProperty("warmup_s", plan.warmUp().toMillis() / 1_000.0);

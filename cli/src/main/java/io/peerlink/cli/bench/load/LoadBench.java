@@ -7,6 +7,7 @@ import io.peerlink.cli.local.Polling;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.RouterTrust;
+import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.identity.Identity;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,8 @@ import org.HdrHistogram.Histogram;
  */
 public final class LoadBench implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** How much longer than the load a sender's token is valid. It covers the setup of the other clients. */
+    private static final Duration TOKEN_MARGIN = Duration.ofDays(1);
     /** Below the routers' limit of unsettled requests, so that a stall is answered and not refused. */
     public static final int UNSETTLED_MAX = 15_000;
 
@@ -43,6 +47,9 @@ public final class LoadBench implements AutoCloseable {
     private final RouterTrust trust;
     private final List<LocalRouter> routers;
     private final Workload plan;
+    /** Present if the senders use the web port. */
+    private final Optional<WebConnector> web;
+
     private final LoadMeter acknowledgements = new LoadMeter();
     private final LoadMeter deliveries = new LoadMeter();
     private final List<LoadSender> senders = new ArrayList<>();
@@ -91,12 +98,25 @@ public final class LoadBench implements AutoCloseable {
         }
     }
 
-    /** {@code routers}: those whose use is told; none if they are not ours. */
-    LoadBench(List<String> servers, RouterTrust trust, List<LocalRouter> routers, Workload plan) {
+    /**
+     * Prepares a run.
+     *
+     * @param webServers the web addresses of {@code servers}, in the same order; used only by HTTP and WebSocket senders
+     * @param routers the routers whose resource usage is reported; empty for an existing cluster
+     */
+    LoadBench(
+            List<String> servers,
+            List<String> webServers,
+            RouterTrust trust,
+            List<LocalRouter> routers,
+            Workload plan) {
         this.servers = plan.via().servers(servers, trust);
         this.trust = trust;
         this.routers = routers;
         this.plan = plan;
+        this.web = plan.via().usesWebPort()
+                ? Optional.of(new WebConnector(WebAddresses.ofLeader(servers, webServers, trust), trust))
+                : Optional.empty();
     }
 
     /** Runs the workload; {@code seconds} is told once a second, warm-up included, how many happened in that second. */
@@ -145,7 +165,7 @@ public final class LoadBench implements AutoCloseable {
                 to = run + "group";
                 client.createGroup(to).join();
             }
-            senders.add(new LoadSender(client, to, plan.size(), acknowledgements));
+            senders.add(new LoadSender(channel(client, to), plan.size(), acknowledgements));
         }
         if (plan.shape() == Workload.Shape.FANOUT) {
             receivers.stream()
@@ -154,6 +174,22 @@ public final class LoadBench implements AutoCloseable {
                     .forEach(joined -> joined.join());
             joinAndLeave();
         }
+    }
+
+    /** Takes ownership of the client. A sender on the web port needs it only to create an API token. */
+    private SendChannel channel(PeerLinkClient client, String to) throws InterruptedException {
+        if (web.isEmpty()) {
+            return new GrpcChannel(client, to);
+        }
+        ApiToken token;
+        try (client) {
+            Duration ttl = plan.warmUp().plus(plan.time()).plus(TOKEN_MARGIN);
+            token = client.tokens()
+                    .create(Set.of(), Optional.of(ttl), "peerlink-bench")
+                    .join()
+                    .token();
+        }
+        return plan.via() == Via.HTTP ? web.get().http(token, to) : web.get().webSocket(token, to);
     }
 
     /** Those members that are away. */
@@ -283,5 +319,6 @@ public final class LoadBench implements AutoCloseable {
         senders.forEach(LoadSender::close);
         receivers.forEach(LoadReceiver::close);
         idle.forEach(PeerLinkClient::close);
+        web.ifPresent(WebConnector::close);
     }
 }

@@ -7,6 +7,7 @@ import io.peerlink.cli.bench.support.BenchCluster;
 import io.peerlink.cli.bench.support.BenchEnvironment;
 import io.peerlink.cli.bench.support.NamedServers;
 import io.peerlink.cli.bench.support.SyncLatency;
+import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.RouterTrust;
@@ -52,13 +53,22 @@ abstract class LoadCommand implements Callable<Integer> {
             names = "--via",
             paramLabel = "ROUTE",
             defaultValue = "direct",
-            description = "direct: connect to the leader; relay: connect only to a follower (default: direct)")
+            description = "direct: gRPC to the leader; relay: gRPC only to a follower; http, websocket: each sender"
+                    + " has its own connection to the leader's web port, and receivers use gRPC (default: direct)")
     private Via via = Via.DIRECT;
+
+    @Option(
+            names = "--web-servers",
+            paramLabel = "HOST:PORT",
+            split = ",",
+            description = "web addresses of the routers in --servers, in the same order (for --via http or websocket)")
+    private @Nullable List<String> webServers;
 
     @Option(
             names = "--in-flight",
             paramLabel = "N",
-            description = "sends in flight per sender (default: 1 for latency, otherwise 1000)")
+            description =
+                    "sends in flight per sender (default: 1 for latency, otherwise 1000; always 1 with --via http)")
     private @Nullable Integer inFlight;
 
     @Option(
@@ -158,16 +168,31 @@ abstract class LoadCommand implements Callable<Integer> {
     private LoadReport report(Workload plan) throws IOException, InterruptedException {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         Optional<List<String>> given = NamedServers.in(Objects.requireNonNull(spec));
+        if (given.isPresent() && via.usesWebPort()) {
+            require(webServers != null, "--web-servers", "given with --servers and --via http or websocket");
+        } else {
+            require(webServers == null, "--web-servers", "omitted without --servers and --via http or websocket");
+        }
         if (given.isPresent()) {
             RouterTrust trust = options.trust();
-            return run(new LoadBench(given.get(), trust, List.of(), plan), plan, environment(trust, Optional.empty()));
+            List<String> web = webServers == null ? List.of() : webServers;
+            return run(
+                    new LoadBench(given.get(), web, trust, List.of(), plan),
+                    plan,
+                    environment(trust, Optional.empty()));
         }
         try (BenchCluster cluster = new BenchCluster("", false, options.asksForTls())) {
             BenchEnvironment environment =
                     environment(cluster.trust(), Optional.of(SyncLatency.measure(cluster.directory())));
+            if (via.usesWebPort()) {
+                cluster.routers().withWeb();
+            }
             cluster.start(PATIENCE);
             LoadBench bench = new LoadBench(
                     cluster.routers().servers(),
+                    cluster.routers().routers().stream()
+                            .map(LocalRouter::webAddress)
+                            .toList(),
                     cluster.trust(),
                     cluster.routers().routers(),
                     plan);
@@ -192,7 +217,8 @@ abstract class LoadCommand implements Callable<Integer> {
     }
 
     private Workload plan() {
-        int window = inFlight == null ? usualInFlight : inFlight;
+        int window = Objects.requireNonNullElse(inFlight, via == Via.HTTP ? 1 : usualInFlight);
+        require(via != Via.HTTP || window == 1, "--in-flight", "1 with --via http; use --senders for concurrency");
         require(senders >= 1 && senders <= SESSIONS_MAX, "--senders", "1 to " + SESSIONS_MAX);
         require(clients >= 0 && clients <= SESSIONS_MAX, "--clients", "0 to " + SESSIONS_MAX);
         require(window >= 1 && window <= LoadBench.UNSETTLED_MAX, "--in-flight", "1 to " + LoadBench.UNSETTLED_MAX);

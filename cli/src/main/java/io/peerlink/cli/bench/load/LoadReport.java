@@ -41,6 +41,11 @@ public record LoadReport(Workload plan, LoadBench.Result result, BenchEnvironmen
     /** With ratios if there is something {@code earlier} to compare with. */
     void print(Printer printer, Optional<Figures> earlier) {
         printer.note(environment.line());
+        if (plan.via() == Via.HTTP) {
+            printer.note("senders use HTTP, each with one connection and one request in flight; receivers use gRPC");
+        } else if (plan.via() == Via.WEBSOCKET) {
+            printer.note("senders use WebSocket, each with one connection; receivers use gRPC");
+        }
         printer.print(times(timed()));
         if (!result.routers().isEmpty()) {
             printer.print(new Table(List.of("router", "processors", "memory mb"), used()));

@@ -1,14 +1,11 @@
 package io.peerlink.cli.bench.load;
 
-import io.peerlink.client.OutgoingMessage;
-import io.peerlink.client.PeerLinkClient;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One session that sends. Any thread may ask for the next send. */
+/** One peer that sends. Any thread may ask for the next send. */
 final class LoadSender implements AutoCloseable {
-    private final PeerLinkClient client;
-    private final String to;
+    private final SendChannel channel;
     private final int size;
     private final LoadMeter acknowledgements;
     private final AtomicLong acknowledged = new AtomicLong();
@@ -17,9 +14,8 @@ final class LoadSender implements AutoCloseable {
     private long number;
     private volatile boolean stopped;
 
-    LoadSender(PeerLinkClient client, String to, int size, LoadMeter acknowledgements) {
-        this.client = client;
-        this.to = to;
+    LoadSender(SendChannel channel, int size, LoadMeter acknowledgements) {
+        this.channel = channel;
         this.size = size;
         this.acknowledgements = acknowledgements;
     }
@@ -59,8 +55,7 @@ final class LoadSender implements AutoCloseable {
 
     /** Numbers rise in the order of sending. */
     private synchronized CompletableFuture<?> submit(long dueNanos) {
-        return client.sendAsync(
-                OutgoingMessage.bytes(to, new LoadBody(number++, dueNanos).bytes(size), "application/octet-stream"));
+        return channel.send(new LoadBody(number++, dueNanos).bytes(size));
     }
 
     /** Sends nothing more. */
@@ -82,6 +77,6 @@ final class LoadSender implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        channel.close();
     }
 }

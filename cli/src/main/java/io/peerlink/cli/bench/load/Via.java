@@ -13,12 +13,20 @@ enum Via {
     /** gRPC to the leader. */
     DIRECT,
     /** gRPC to one follower, which relays to the leader. */
-    RELAY;
+    RELAY,
+    /** Senders use the leader's HTTP API. All other clients use gRPC to the leader. */
+    HTTP,
+    /** Senders use WebSocket sessions on the leader. All other clients use gRPC to the leader. */
+    WEBSOCKET;
 
-    /** The addresses that the clients are given. */
+    boolean usesWebPort() {
+        return this == HTTP || this == WEBSOCKET;
+    }
+
+    /** The addresses that the gRPC clients are given. */
     List<String> servers(List<String> routers, RouterTrust trust) {
         return switch (this) {
-            case DIRECT -> routers;
+            case DIRECT, HTTP, WEBSOCKET -> routers;
             case RELAY -> List.of(follower(routers, trust));
         };
     }
