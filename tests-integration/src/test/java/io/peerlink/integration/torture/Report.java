@@ -21,11 +21,13 @@ final class Report {
             out.println("data, histories and logs: " + trial.plan().directory());
             out.println("again: " + trial.plan().replayCommand());
         }
+        out.println(trial.verdict().traffic());
         out.println(trial.verdict().line());
     }
 
     void print(Verdict verdict) {
         violations(verdict);
+        out.println(verdict.traffic());
         out.println(verdict.line());
     }
 

@@ -60,12 +60,14 @@ final class Run implements AutoCloseable {
         Path directory = plan.directory();
         ground = Environment.lay(FaultCatalogue.needs(plan.faults()), plan.routers(), directory);
         cluster = LocalCluster.prepare(plan.home(), ground.clusterDirectory(), places(plan, ground), CONFIG)
-                .operatedBy(Members.OPERATOR);
+                .operatedBy(Members.OPERATOR)
+                .withWeb();
         history = new HistoryWriter(directory.resolve("nemesis.history"));
         ClientSettings settings = new ClientSettings(
                 0,
                 directory,
                 cluster.servers(),
+                cluster.routers().stream().map(LocalRouter::webAddress).toList(),
                 plan.seed(),
                 new SecureRandom().nextLong(),
                 plan.cast(),

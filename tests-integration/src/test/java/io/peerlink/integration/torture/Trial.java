@@ -43,6 +43,7 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
     /** What happened too rarely: a run without it proves nothing. */
     List<String> missing() {
         List<String> missing = new ArrayList<>(verdict.missing());
+        missing.addAll(verdict.traffic().missing(plan.routers() > 1));
         if (verdict.faults() == 0 && !plan.faults().isEmpty()) {
             missing.add("0 faults");
         }

@@ -21,6 +21,7 @@ public final class Checker {
     private final AckGap gap = new AckGap();
     private final FaultCount faults = new FaultCount();
     private final Coverage coverage = new Coverage();
+    private final Traffic traffic = new Traffic();
     private final List<Invariant> invariants = List.of(
             new NoAckedLoss(),
             new NoPhantom(),
@@ -127,6 +128,7 @@ public final class Checker {
         gap.on(event);
         faults.on(event);
         coverage.on(event);
+        traffic.on(event);
         ledger.on(event);
     }
 
@@ -157,6 +159,7 @@ public final class Checker {
                 faults.count(),
                 faults.kinds(),
                 gap.longestMillis());
-        return new Verdict(ledger.events(), gap.acknowledged(), faults.count(), coverage.missing(), violations, line);
+        return new Verdict(
+                ledger.events(), gap.acknowledged(), faults.count(), coverage.missing(), traffic, violations, line);
     }
 }

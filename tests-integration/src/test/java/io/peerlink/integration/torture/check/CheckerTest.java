@@ -10,6 +10,7 @@ import io.peerlink.integration.torture.history.HistoryWriter;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
+import io.peerlink.integration.torture.history.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,6 +140,64 @@ final class CheckerTest {
         message(1);
         present(1, 2);
         assertViolated("I4");
+    }
+
+    @Test
+    void aRepeatedKeyMayReturnTheFirstPosition() {
+        message(1);
+        add(request(Kind.REPEATED, Op.SEND, 1).place(1));
+        Verdict verdict = verdict();
+        assertThat(verdict.violations()).isEmpty();
+        assertThat(verdict.acknowledged()).isEqualTo(1);
+    }
+
+    @Test
+    void aRepeatedKeyMustNotGetAnotherPosition() {
+        message(1);
+        add(request(Kind.REPEATED, Op.SEND, 1).place(2));
+        assertViolated("I4");
+    }
+
+    @Test
+    void aRepeatedKeyMustNotBeRefused() {
+        message(1);
+        add(request(Kind.REPEATED, Op.SEND, 1));
+        assertViolated("I4");
+    }
+
+    @Test
+    void anHttpPeerMustReachTheEndOfItsInbox() {
+        add(event(Kind.ROUTE, 3).code(Protocol.HTTP.code()));
+        assertViolated("I18");
+    }
+
+    @Test
+    void operationsAreCountedByProtocolAndRouterRole() {
+        message(1);
+        add(event(Kind.ROUTE, 1).code(Protocol.HTTP.code()).extra(1));
+        add(event(Kind.ROUTE, 2).code(Protocol.WEBSOCKET.code()));
+        message(2);
+        add(event(Kind.ROUTE, 1).code(Protocol.HTTP.code()));
+        message(3);
+        assertThat(verdict().traffic().toString().lines())
+                .containsExactly(
+                        "gRPC: 1 requests accepted, 1 messages received",
+                        "WebSocket: 0 requests accepted, 2 messages received, 0 of both through a follower",
+                        "HTTP: 2 requests accepted, 0 messages received, 1 of both through a follower,"
+                                + " 0 idempotency keys repeated");
+    }
+
+    @Test
+    void aRunWithoutWebTrafficLacksCoverage() {
+        message(1);
+        Traffic traffic = verdict().traffic();
+        assertThat(traffic.missing(true))
+                .contains(
+                        "0 WebSocket messages received (of at least 20)",
+                        "0 HTTP requests accepted (of at least 20)",
+                        "0 HTTP operations through a follower (of at least 20)",
+                        "0 idempotency keys repeated (of at least 1)");
+        assertThat(traffic.missing(false)).isNotEmpty().noneMatch(line -> line.contains("follower"));
     }
 
     @Test

@@ -12,7 +12,7 @@ final class IdempotentSend extends Invariant {
     void on(Event event, Ledger before) {
         Sent message = switch (event.kind()) {
             case PRESENT, STORED -> before.sent(event);
-            case OK -> before.request(event);
+            case OK, REPEATED -> before.request(event);
             default -> null;
         };
         if (message != null && message.place != 0 && message.place != event.place()) {

@@ -50,7 +50,7 @@ final class JustifiedRefusals extends Invariant {
     @Override
     void on(Event event, Ledger before) {
         switch (event.kind()) {
-            case ATTACHED -> known.computeIfAbsent(event.peer(), event::nanos);
+            case ATTACHED, ROUTE -> known.computeIfAbsent(event.peer(), event::nanos);
             case PRESENT -> firstShown.computeIfAbsent(Ledger.key(event.peer(), event.life(), 0), event::nanos);
             case FAULT -> diskFilled |= event.code() == DISK_FULL;
             case INVOKE -> {

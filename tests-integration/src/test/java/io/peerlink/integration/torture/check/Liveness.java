@@ -19,7 +19,7 @@ final class Liveness extends Invariant {
     @Override
     void on(Event event, Ledger before) {
         switch (event.kind()) {
-            case ATTACHED -> seen.set(event.peer());
+            case ATTACHED, ROUTE -> seen.set(event.peer());
             case QUIET -> quiet.set(event.peer());
             case CLIENT_GONE -> killed.computeIfAbsent(event.client(), () -> new long[1])[0] = event.nanos();
             default -> {}

@@ -9,11 +9,18 @@ import java.util.List;
  * @param acknowledged sends that were accepted
  * @param faults faults that really happened
  * @param missing what happened too rarely for the run to prove anything
+ * @param traffic the operations of each protocol
  * @param violations one for each invariant that does not hold
  * @param line the last line of a run
  */
 public record Verdict(
-        long events, long acknowledged, long faults, List<String> missing, List<Violation> violations, String line) {
+        long events,
+        long acknowledged,
+        long faults,
+        List<String> missing,
+        Traffic traffic,
+        List<Violation> violations,
+        String line) {
     /** Copies the lists. */
     public Verdict {
         missing = List.copyOf(missing);

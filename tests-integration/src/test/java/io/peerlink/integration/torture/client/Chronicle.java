@@ -8,6 +8,8 @@ import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
+import io.peerlink.integration.torture.history.Protocol;
+import io.peerlink.integration.torture.history.Stamp;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,10 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one peer's requests and their outcomes, and numbers them. Thread-safe. */
 public final class Chronicle {
+    private static final int BODY_SPREAD = 300;
+
     private final Consumer<Event> history;
     private final int client;
     private final int peer;
     private final AtomicLong numbers = new AtomicLong();
+    private @Nullable Event lastRoute;
 
     /** {@code history} puts in the time. */
     public Chronicle(Consumer<Event> history, int client, int peer) {
@@ -47,6 +52,31 @@ public final class Chronicle {
     public void write(Event event) {
         history.accept(event);
     }
+
+    /** Records how a router has just served this peer, unless the last such record says the same. */
+    synchronized void route(Protocol protocol, boolean follower) {
+        Event route = event(Kind.ROUTE, Op.NONE, 0).code(protocol.code()).extra(follower ? 1 : 0);
+        if (!route.equals(lastRoute)) {
+            lastRoute = route;
+            write(route);
+        }
+    }
+
+    /** Records a send that is about to be made, and returns the record with the body to send. */
+    Send invokeSend(long runId, int life, int conversation) {
+        long request = nextNumber();
+        byte[] body = new Stamp(peer, life, request, conversation)
+                .body(runId, Stamp.BYTES_MIN + (int) (request * 7919 % BODY_SPREAD));
+        Event invoked = event(Kind.INVOKE, Op.SEND, life)
+                .in(conversation)
+                .number(request)
+                .hash(Stamp.hash(body));
+        write(invoked);
+        return new Send(invoked, body);
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared or modified
+    record Send(Event invoked, byte[] body) {}
 
     /** Writes that a request is about to be made. */
     public Event invoke(Op op, int life, int conversation, long place) {
@@ -92,7 +122,7 @@ public final class Chronicle {
         }
     }
 
-    private static Event changed(Event invoked, Kind kind) {
+    static Event changed(Event invoked, Kind kind) {
         return new Event(
                 0,
                 kind,

@@ -3,6 +3,7 @@ package io.peerlink.integration.torture.client;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.torture.history.HistoryWriter;
 import io.peerlink.integration.torture.history.Names;
+import io.peerlink.integration.torture.history.Protocol;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,6 +34,9 @@ public final class ClientMain implements Runnable {
 
     @Option(names = "--servers", required = true, split = ",")
     private String[] servers = {};
+
+    @Option(names = "--web-servers", required = true, split = ",")
+    private String[] webServers = {};
 
     @Option(names = "--seed", required = true)
     private long seed;
@@ -66,14 +70,16 @@ public final class ClientMain implements Runnable {
                 number,
                 directory,
                 Arrays.asList(servers),
+                Arrays.asList(webServers),
                 seed,
                 runId,
                 new ClientSettings.Cast(clients, peers, groups),
                 paceMs);
         Recollection past = new Recollection(directory, number);
         HistoryWriter history = new HistoryWriter(past.nextFile());
+        RouterRoles roles = RouterRoles.watch(settings.servers());
         for (int i = 0; i < peers; i++) {
-            performances.add(performance(settings, past, history, number * peers + i));
+            performances.add(performance(settings, past, history, roles, number * peers + i));
         }
         performances.parallelStream().forEach(each -> each.enter(past.isReborn()));
         if (number == 0 && !past.isReborn()) {
@@ -83,14 +89,21 @@ public final class ClientMain implements Runnable {
         obey();
     }
 
-    private Performance performance(ClientSettings settings, Recollection past, HistoryWriter history, int peer) {
+    private Performance performance(
+            ClientSettings settings, Recollection past, HistoryWriter history, RouterRoles roles, int peer) {
+        Chronicle chronicle = new Chronicle(history::append, number, peer);
+        int lastLife = past.lastLife(peer);
+        if (Protocol.ofPeer(peer) == Protocol.HTTP) {
+            HttpApi api = new HttpApi(settings, roles, chronicle);
+            return new Performance(new HttpPlayer(settings, api, chronicle, past, slowDown), settings, lastLife);
+        }
         Life.Being being = new Life.Being(
                 Identity.loadOrCreate(directory, Names.peer(peer)),
-                new Chronicle(history::append, number, peer),
+                chronicle,
                 new DurableCursor(directory.resolve(Names.peer(peer) + ".cursor"), past.lastPresented(peer)),
-                slowDown);
-        int lastLife = past.lastLife(peer);
-        return new Performance(new Player(peer, settings, being, lastLife), settings, lastLife);
+                slowDown,
+                roles);
+        return new Performance(new SdkPlayer(peer, settings, being, lastLife), settings, lastLife);
     }
 
     private void obey() {
@@ -138,7 +151,7 @@ public final class ClientMain implements Runnable {
                         .count();
             }
             case "quiet" -> performances.forEach(each -> each.player().noteQuiet());
-            case "stored" -> performances.forEach(each -> each.player().noteStored());
+            case "stored" -> performances.forEach(Performance::noteStored);
             default -> throw new IllegalArgumentException("unknown command " + word);
         }
         return 0;

@@ -9,18 +9,26 @@ import java.util.List;
  * @param client its number
  * @param directory where all processes of the run write; holds keys and cursors too
  * @param servers where routers listen
+ * @param webServers the web addresses of the same routers, in the same order
  * @param seed of the run
  * @param runId stamped into every body
  * @param cast how many take part
  * @param paceMs pause of a peer between two requests
  */
 public record ClientSettings(
-        int client, Path directory, List<String> servers, long seed, long runId, Cast cast, int paceMs) {
+        int client,
+        Path directory,
+        List<String> servers,
+        List<String> webServers,
+        long seed,
+        long runId,
+        Cast cast,
+        int paceMs) {
     /**
      * How many take part.
      *
      * @param clients processes
-     * @param peersPerClient SDK peers in each
+     * @param peersPerClient peers in each
      * @param groups groups
      */
     public record Cast(int clients, int peersPerClient, int groups) {

@@ -4,9 +4,15 @@ import io.peerlink.client.AckMode;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.RouterTrust;
 import io.peerlink.client.SubscribeOptions;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.client.session.Platform;
+import io.peerlink.integration.torture.history.Protocol;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -43,14 +49,25 @@ final class Life implements AutoCloseable {
     }
 
     /** What does not change from life to life. */
-    record Being(Identity identity, Chronicle chronicle, DurableCursor cursor, SlowDown slowDown) {}
+    record Being(Identity identity, Chronicle chronicle, DurableCursor cursor, SlowDown slowDown, RouterRoles roles) {}
 
     Life(Being being, ClientSettings settings, int number) {
         this.witness = new Witness(being.chronicle(), settings.runId(), number);
         this.cursor = being.cursor();
         this.slowDown = being.slowDown();
+        List<String> servers = new ArrayList<>(settings.servers());
+        Platform platform = Platform.system(RouterTrust.plainText(), false);
+        if (Protocol.ofPeer(being.chronicle().peer()) == Protocol.WEBSOCKET) {
+            // Each session starts at another router.
+            Collections.rotate(servers, being.chronicle().peer() + number);
+            platform = WebSocketChannel.platform(
+                    platform,
+                    settings,
+                    address -> being.chronicle()
+                            .route(Protocol.WEBSOCKET, being.roles().isFollower(address)));
+        }
         client = PeerLinkClient.builder()
-                .servers(settings.servers())
+                .servers(servers)
                 .identity(being.identity())
                 .connectTimeout(CONNECT_LIMIT)
                 .requestTimeout(REQUEST_LIMIT)
@@ -59,7 +76,7 @@ final class Life implements AutoCloseable {
                 .connectionListener(witness::onEvent)
                 .errorListener(witness)
                 .agent("torture")
-                .build();
+                .build(platform);
         client.onReceipt(witness::onReceipt);
         // Both ways to confirm, by turns: the order of confirming and of storing the cursor differs.
         AckMode mode = number % 2 == 0 ? AckMode.MANUAL : AckMode.AUTO;

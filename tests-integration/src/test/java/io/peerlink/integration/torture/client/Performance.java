@@ -1,6 +1,7 @@
 package io.peerlink.integration.torture.client;
 
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.integration.torture.history.Names;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Random;
@@ -66,6 +67,17 @@ final class Performance implements Runnable {
     void stop() throws InterruptedException {
         stopping = true;
         thread.join();
+    }
+
+    /** Records the stored history of its direct conversations with higher-numbered peers, and of the group with its number. */
+    void noteStored() {
+        int number = player.number();
+        for (int other = number; other < settings.cast().peers(); other++) {
+            player.noteStored(Names.direct(number, other));
+        }
+        if (number < settings.cast().groups()) {
+            player.noteStored(Names.inGroup(number));
+        }
     }
 
     Player player() {

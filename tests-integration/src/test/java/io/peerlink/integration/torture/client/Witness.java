@@ -4,6 +4,7 @@ import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.ErrorListener;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.MessageId;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.Receipt;
 import io.peerlink.integration.torture.history.Codes;
@@ -60,14 +61,17 @@ public final class Witness implements ErrorListener {
 
     /** The application has the message now. */
     public void presented(IncomingMessage message) {
-        byte[] body = message.body();
+        presented(message.id(), message.from(), message.body(), message.inboxSequence());
+    }
+
+    void presented(MessageId id, String sender, byte[] body, long inboxSequence) {
         Stamp stamp = Stamp.of(body, runId)
-                .filter(found -> Names.peer(found.sender()).equals(message.from()))
+                .filter(found -> Names.peer(found.sender()).equals(sender))
                 .orElse(NONE_OF_OURS);
         chronicle.write(found(Kind.PRESENT, stamp, body)
-                .in(Names.conversation(message.conversation()))
-                .place(message.id().sequence())
-                .extra(message.inboxSequence()));
+                .in(Names.conversation(id.conversation()))
+                .place(id.sequence())
+                .extra(inboxSequence));
     }
 
     /** The application confirms it; written first, since what follows may be faster than the call's return. */
@@ -78,11 +82,14 @@ public final class Witness implements ErrorListener {
 
     /** A message was found in a conversation's stored history. */
     public void stored(HistoryMessage message) {
-        byte[] body = message.body();
+        stored(message.id(), message.body());
+    }
+
+    void stored(MessageId id, byte[] body) {
         Stamp stamp = Stamp.of(body, runId).orElse(NONE_OF_OURS);
         chronicle.write(found(Kind.STORED, stamp, body)
-                .in(Names.conversation(message.id().conversation()))
-                .place(message.id().sequence()));
+                .in(Names.conversation(id.conversation()))
+                .place(id.sequence()));
     }
 
     /** Everything of this peer is settled, and its cursor is at the head. */

@@ -43,7 +43,14 @@ public enum Kind {
     /** A client process was killed: what it had outstanding will never have an outcome. */
     CLIENT_GONE,
     /** A router did not run any more at the end of the run: {@code other} the router, {@code code} its exit status. */
-    ENDED;
+    ENDED,
+    /**
+     * A router served the peer on its web port: {@code code} is the {@link Protocol}, and {@code extra} is 1 if the router is a
+     * follower. It applies until the peer's next such record. A peer without one uses gRPC.
+     */
+    ROUTE,
+    /** The response to a repeat of the accepted send {@code number}: {@code place} is its sequence, or 0 if it was refused. */
+    REPEATED;
 
     @SuppressWarnings("EnumOrdinal") // what the number is for is said above
     int number() {

@@ -44,6 +44,7 @@ public final class ClientProcesses implements AutoCloseable {
                 "--number", String.valueOf(number),
                 "--directory", settings.directory().toString(),
                 "--servers", String.join(",", settings.servers()),
+                "--web-servers", String.join(",", settings.webServers()),
                 "--seed", String.valueOf(settings.seed()),
                 "--run-id", String.valueOf(settings.runId()),
                 "--clients", String.valueOf(settings.cast().clients()),

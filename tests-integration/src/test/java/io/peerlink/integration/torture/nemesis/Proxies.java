@@ -16,12 +16,15 @@ public final class Proxies implements AutoCloseable {
     /** Who talks over the connections. */
     enum Line {
         /** Clients to routers. */
-        CLIENT,
+        CLIENT("client", "web"),
         /** Routers to routers. */
-        RAFT;
+        RAFT("raft");
 
-        private String word() {
-            return name().toLowerCase(java.util.Locale.ROOT);
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+        private final List<String> relays;
+
+        Line(String... relays) {
+            this.relays = List.of(relays);
         }
     }
 
@@ -36,14 +39,15 @@ public final class Proxies implements AutoCloseable {
                     "-Xmx100m",
                     ProxyMain.class.getName(),
                     String.valueOf(seed + number),
-                    relay(Line.CLIENT, router.clientAddress()),
-                    relay(Line.RAFT, router.raftAddress()));
+                    relay("client", router.clientAddress()),
+                    relay("web", router.webAddress()),
+                    relay("raft", router.raftAddress()));
             processes.add(new ToldProcess("proxy", number, router.place().prefix(), words, log));
         }
     }
 
-    private static String relay(Line line, String known) {
-        return line.word() + "=" + known + "=" + Environment.BOUND_HOST + known.substring(known.lastIndexOf(':'));
+    private static String relay(String name, String known) {
+        return name + "=" + known + "=" + Environment.BOUND_HOST + known.substring(known.lastIndexOf(':'));
     }
 
     /** Starts all; routers cannot be reached before. */
@@ -55,7 +59,8 @@ public final class Proxies implements AutoCloseable {
     /** Gives all relays of a line the same order and returns the sum of their answers. */
     long order(Line line, String word, long value) {
         return processes.stream()
-                .mapToLong(process -> process.tell(line.word() + "." + word, value))
+                .flatMapToLong(
+                        process -> line.relays.stream().mapToLong(relay -> process.tell(relay + "." + word, value)))
                 .sum();
     }
 

@@ -1,0 +1,92 @@
+package io.peerlink.integration.torture.check;
+
+import io.peerlink.integration.torture.history.Event;
+import io.peerlink.integration.torture.history.Kind;
+import io.peerlink.integration.torture.history.Protocol;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts the accepted requests and the received messages of each protocol, and how many went through a follower. */
+public final class Traffic {
+    private static final int OPERATIONS_MIN = 20;
+
+    private final Map<Integer, Event> routes = new HashMap<>();
+    private final Map<Protocol, Counts> counts = new EnumMap<>(Protocol.class);
+    private long repeatedKeys;
+
+    private static final class Counts {
+        private long accepted;
+        private long received;
+        private long throughFollower;
+    }
+
+    Traffic() {}
+
+    void on(Event event) {
+        switch (event.kind()) {
+            case ROUTE -> routes.put(event.peer(), event);
+            case REPEATED -> repeatedKeys++;
+            case OK, PRESENT -> count(event);
+            default -> {}
+        }
+    }
+
+    private void count(Event event) {
+        Event route = routes.get(event.peer());
+        Counts own = counts(route == null ? Protocol.GRPC : Protocol.ofCode(route.code()));
+        if (event.kind() == Kind.OK) {
+            own.accepted++;
+        } else {
+            own.received++;
+        }
+        if (route != null && route.extra() == 1) {
+            own.throughFollower++;
+        }
+    }
+
+    private Counts counts(Protocol protocol) {
+        return counts.computeIfAbsent(protocol, any -> new Counts());
+    }
+
+    /** Lists the counts that are too low for the run to have tested each protocol. */
+    public List<String> missing(boolean hasFollowers) {
+        List<String> missing = new ArrayList<>();
+        for (Protocol protocol : Protocol.values()) {
+            Counts own = counts(protocol);
+            require(missing, own.accepted, protocol.label() + " requests accepted", OPERATIONS_MIN);
+            require(missing, own.received, protocol.label() + " messages received", OPERATIONS_MIN);
+            if (hasFollowers && protocol != Protocol.GRPC) {
+                require(
+                        missing,
+                        own.throughFollower,
+                        protocol.label() + " operations through a follower",
+                        OPERATIONS_MIN);
+            }
+        }
+        require(missing, repeatedKeys, "idempotency keys repeated", 1);
+        return missing;
+    }
+
+    private static void require(List<String> missing, long count, String what, int minimum) {
+        if (count < minimum) {
+            missing.add(count + " " + what + " (of at least " + minimum + ")");
+        }
+    }
+
+    /** Returns one line for each protocol. */
+    @Override
+    public String toString() {
+        List<String> lines = new ArrayList<>();
+        for (Protocol protocol : Protocol.values()) {
+            Counts own = counts(protocol);
+            lines.add(protocol.label() + ": " + own.accepted + " requests accepted, " + own.received
+                    + " messages received"
+                    + (protocol == Protocol.GRPC ? "" : ", " + own.throughFollower + " of both through a follower")
+                    + (protocol == Protocol.HTTP ? ", " + repeatedKeys + " idempotency keys repeated" : ""));
+        }
+        return String.join(System.lineSeparator(), lines);
+    }
+}
