@@ -93,25 +93,34 @@ final class LongPoll {
         // A read without items releases its query permit at once, so a waiting poll holds none.
         CompletableFuture<Void> released = new CompletableFuture<>();
         try {
-            queries.runOnApplied(caller.peer(), this::readPage, released::thenRun)
-                    .whenComplete((page, failure) -> {
-                        if (failure != null) {
-                            released.complete(null);
-                            result.completeExceptionally(failure);
-                        } else if (page.getItemsCount() > 0 || (timeIsUp && !more)) {
-                            closed.thenRun(() -> released.complete(null));
-                            result.complete(page);
-                        } else {
-                            released.complete(null);
-                            after = Optional.of(InboxCursor.parse(caller.peer(), page.getCursor()));
-                            if (wakeUps.addAndGet(-seen) != 0 && !result.isDone()) {
-                                read();
-                            }
-                        }
-                    });
+            query(released).whenComplete((page, failure) -> {
+                if (failure != null) {
+                    released.complete(null);
+                    result.completeExceptionally(failure);
+                } else if (page.getItemsCount() > 0 || (timeIsUp && !more)) {
+                    closed.thenRun(() -> released.complete(null));
+                    result.complete(page);
+                } else {
+                    released.complete(null);
+                    after = Optional.of(InboxCursor.parse(caller.peer(), page.getCursor()));
+                    if (wakeUps.addAndGet(-seen) != 0 && !result.isDone()) {
+                        read();
+                    }
+                }
+            });
         } catch (RuntimeException e) {
             result.completeExceptionally(e);
         }
+    }
+
+    /**
+     * A read without a cursor starts at the peer's confirmed position, so it must be linearizable. The response to an
+     * acknowledgement can reach the client before the applied state shows it.
+     */
+    private CompletableFuture<ReceiveResponse> query(CompletableFuture<Void> released) {
+        return after.isEmpty()
+                ? queries.run(caller.peer(), this::readPage, released::thenRun)
+                : queries.runOnApplied(caller.peer(), this::readPage, released::thenRun);
     }
 
     private ReceiveResponse readPage(StateView view) {
