@@ -58,11 +58,12 @@ final class Life implements AutoCloseable {
         List<String> servers = new ArrayList<>(settings.servers());
         Platform platform = Platform.system(RouterTrust.plainText(), false);
         if (Protocol.ofPeer(being.chronicle().peer()) == Protocol.WEBSOCKET) {
-            // Each session starts at another router.
+            // Each session starts at another router. The SDK tends to end up at the leader, so odd sessions avoid it.
             Collections.rotate(servers, being.chronicle().peer() + number);
             platform = WebSocketChannel.platform(
                     platform,
                     settings,
+                    address -> number % 2 == 0 || being.roles().isFollowerIfAny(address),
                     address -> being.chronicle()
                             .route(Protocol.WEBSOCKET, being.roles().isFollower(address)));
         }

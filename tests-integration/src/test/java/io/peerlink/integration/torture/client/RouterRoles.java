@@ -7,17 +7,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Asks each router once a second whether it is a follower. Only the traffic counts use the result. Thread-safe. */
+/** Asks each router once a second whether it is a follower. Thread-safe. */
 final class RouterRoles {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration START_LIMIT = Duration.ofSeconds(15);
 
     private final Set<String> followers = ConcurrentHashMap.newKeySet();
 
     private RouterRoles() {}
 
-    /** Starts one daemon thread for each client address. */
+    /** Starts one daemon thread for each client address, and waits briefly for the first follower. */
     static RouterRoles watch(List<String> servers) {
         RouterRoles roles = new RouterRoles();
         for (String server : servers) {
@@ -25,7 +27,16 @@ final class RouterRoles {
             thread.setDaemon(true);
             thread.start();
         }
+        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        while (servers.size() > 1 && roles.followers.isEmpty() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
         return roles;
+    }
+
+    /** Returns whether this router is a follower, or no router is known to be one. */
+    boolean isFollowerIfAny(String server) {
+        return followers.isEmpty() || isFollower(server);
     }
 
     /** Returns whether the router at this client address named another router as the leader in its last response. */

@@ -46,7 +46,7 @@ final class WebSocketCall extends ClientCall<ClientFrame, RouterFrame> {
             listener = responses;
         }
         if (endpoint.isEmpty()) {
-            close(Status.UNAVAILABLE.withDescription("the router's web port is unknown"));
+            close(Status.UNAVAILABLE.withDescription("this session does not use the router"));
             return;
         }
         responses.onReady();

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,16 +34,20 @@ final class WebSocketChannel extends ManagedChannel {
     /**
      * Returns a platform whose sessions use WebSockets.
      *
+     * @param usable whether a session may connect to the router at a client address
      * @param served gets the router's client address before each frame of an attached session
      */
-    static Platform platform(Platform system, ClientSettings settings, Consumer<String> served) {
+    static Platform platform(
+            Platform system, ClientSettings settings, Predicate<String> usable, Consumer<String> served) {
         return new Platform(
                 system.nanoTime(),
                 system.wallClock(),
                 system.threads(),
                 address -> new WebSocketChannel(
                         address,
-                        () -> new WebSocketCall(endpoint(settings, address), () -> served.accept(address)),
+                        () -> new WebSocketCall(
+                                endpoint(settings, address).filter(any -> usable.test(address)),
+                                () -> served.accept(address)),
                         () -> system.channels().apply(address)),
                 system.chance());
     }
