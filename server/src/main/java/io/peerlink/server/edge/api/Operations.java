@@ -1,4 +1,32 @@
 package io.peerlink.server.edge.api;
+import io.peerlink.protocol.v1.SettleJobsResponse;
+import io.peerlink.protocol.v1.GetPresenceResponse;
+import io.peerlink.protocol.v1.ExtendLeaseRequest;
+import io.peerlink.protocol.v1.AwaitReplyRequest;
+import io.peerlink.protocol.v1.GetQueueRequest;
+import io.peerlink.protocol.v1.QueueInfo;
+import io.peerlink.protocol.v1.ListDeadLettersResponse;
+import io.peerlink.protocol.v1.ListDeadLettersRequest;
+import io.peerlink.protocol.v1.GetProfileRequest;
+import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.GetPresenceRequest;
+import io.peerlink.protocol.v1.ListConversationsResponse;
+import io.peerlink.protocol.v1.SearchPeersResponse;
+import io.peerlink.protocol.v1.ListQueuesResponse;
+import io.peerlink.protocol.v1.RejectRequest;
+import io.peerlink.protocol.v1.SettleJobsRequest;
+import io.peerlink.protocol.v1.ListQueuesRequest;
+import io.peerlink.protocol.v1.DeadLetterChange;
+import io.peerlink.protocol.v1.AwaitReplyResponse;
+import io.peerlink.protocol.v1.RejectResponse;
+import io.peerlink.protocol.v1.ListConversationsRequest;
+import io.peerlink.protocol.v1.GetProfileResponse;
+import io.peerlink.protocol.v1.ExtendLeaseResponse;
+import io.peerlink.protocol.v1.SendTypingResponse;
+import io.peerlink.protocol.v1.SearchPeersRequest;
+import io.peerlink.protocol.v1.LeaseJobsRequest;
+import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.SendTypingRequest;
 
 import static io.peerlink.server.edge.api.Operation.Trait.LEADER_ONLY;
 import static io.peerlink.server.edge.api.Operation.Trait.OPERATOR;
@@ -85,7 +113,26 @@ public final class Operations {
             AcknowledgeRequest.getDefaultInstance(),
             AcknowledgeResponse.getDefaultInstance(),
             LEADER_ONLY);
-    public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS = define(
+    public static final Operation<RejectRequest, RejectResponse> REJECT = define("Router/Reject", RejectRequest.getDefaultInstance(), RejectResponse.getDefaultInstance(), LEADER_ONLY);
+public static final Operation<AwaitReplyRequest, AwaitReplyResponse> AWAIT_REPLY = define("Router/AwaitReply", AwaitReplyRequest.getDefaultInstance(), AwaitReplyResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE_REPLY = define("Router/AcknowledgeReply", AcknowledgeRequest.getDefaultInstance(), AcknowledgeResponse.getDefaultInstance(), LEADER_ONLY);
+
+public static final Operation<LeaseJobsRequest, LeaseJobsResponse> LEASE_JOBS = define("Queues/LeaseJobs", LeaseJobsRequest.getDefaultInstance(), LeaseJobsResponse.getDefaultInstance(), LEADER_ONLY);
+public static final Operation<ExtendLeaseRequest, ExtendLeaseResponse> EXTEND_LEASE = define("Queues/ExtendLease", ExtendLeaseRequest.getDefaultInstance(), ExtendLeaseResponse.getDefaultInstance(), LEADER_ONLY);
+public static final Operation<SettleJobsRequest, SettleJobsResponse> SETTLE_JOBS = define("Queues/SettleJobs", SettleJobsRequest.getDefaultInstance(), SettleJobsResponse.getDefaultInstance(), LEADER_ONLY);
+public static final Operation<GetQueueRequest, QueueInfo> GET_QUEUE = define("Queues/GetQueue", GetQueueRequest.getDefaultInstance(), QueueInfo.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_QUEUES = define("Queues/ListQueues", ListQueuesRequest.getDefaultInstance(), ListQueuesResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+public static final Operation<ListDeadLettersRequest, ListDeadLettersResponse> LIST_DEAD_LETTERS = define("Queues/ListDeadLetters", ListDeadLettersRequest.getDefaultInstance(), ListDeadLettersResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+public static final Operation<DeadLetterSelection, DeadLetterChange> RETRY_DEAD_LETTERS = define("Queues/RetryDeadLetters", DeadLetterSelection.getDefaultInstance(), DeadLetterChange.getDefaultInstance(), LEADER_ONLY);
+public static final Operation<DeadLetterSelection, DeadLetterChange> PURGE_DEAD_LETTERS = define("Queues/PurgeDeadLetters", DeadLetterSelection.getDefaultInstance(), DeadLetterChange.getDefaultInstance(), LEADER_ONLY);
+
+public static final Operation<ListConversationsRequest, ListConversationsResponse> LIST_CONVERSATIONS = define("Chat/ListConversations", ListConversationsRequest.getDefaultInstance(), ListConversationsResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+public static final Operation<GetPresenceRequest, GetPresenceResponse> GET_PRESENCE = define("Chat/GetPresence", GetPresenceRequest.getDefaultInstance(), GetPresenceResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+public static final Operation<SendTypingRequest, SendTypingResponse> SEND_TYPING = define("Chat/SendTyping", SendTypingRequest.getDefaultInstance(), SendTypingResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+public static final Operation<SearchPeersRequest, SearchPeersResponse> SEARCH_PEERS = define("Chat/SearchPeers", SearchPeersRequest.getDefaultInstance(), SearchPeersResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+public static final Operation<GetProfileRequest, GetProfileResponse> GET_PROFILE = define("Chat/GetProfile", GetProfileRequest.getDefaultInstance(), GetProfileResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+
+public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS = define(
             "Queries/GetStatus",
             GetStatusRequest.getDefaultInstance(),
             GetStatusResponse.getDefaultInstance(),

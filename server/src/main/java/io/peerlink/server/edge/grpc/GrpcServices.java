@@ -1,4 +1,6 @@
 package io.peerlink.server.edge.grpc;
+import io.peerlink.protocol.v1.ChatGrpc;
+import io.peerlink.protocol.v1.QueuesGrpc;
 
 import com.google.protobuf.Message;
 import io.grpc.Grpc;
@@ -49,7 +51,7 @@ public final class GrpcServices {
         return Stream.of(
                         RouterGrpc.getServiceDescriptor(),
                         QueriesGrpc.getServiceDescriptor(),
-                        AccountsGrpc.getServiceDescriptor(),
+                        QueuesGrpc.getServiceDescriptor(), ChatGrpc.getServiceDescriptor(), AccountsGrpc.getServiceDescriptor(),
                         ClusterGrpc.getServiceDescriptor(),
                         AdministrationGrpc.getServiceDescriptor())
                 .map(this::define)
