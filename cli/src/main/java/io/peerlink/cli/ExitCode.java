@@ -73,6 +73,7 @@ public enum ExitCode {
                     BAD_KEY,
                     PEER_KEY_CHANGED,
                     FORGED_KEY,
+                    UNVERIFIED_REPLY,
                     UNTRUSTED_ROUTER,
                     REGISTRATION_CLOSED,
                     INVITE_NEEDED,
@@ -84,6 +85,8 @@ public enum ExitCode {
                     OPERATOR_NEEDED -> NOT_AUTHORISED;
             case BAD_NAME,
                     BAD_HEADERS,
+                    BAD_QUEUE_SETTINGS,
+                    BAD_PROFILE,
                     BAD_ID,
                     BAD_TTL,
                     BAD_CONTENT_TYPE,
@@ -91,6 +94,7 @@ public enum ExitCode {
                     NOT_YOURSELF,
                     BAD_ROUTER,
                     TLS_MISMATCH -> USAGE;
+            case REQUEST_TIMED_OUT -> NOT_YET_THERE;
             default -> FAILED;
         };
     }

@@ -53,6 +53,11 @@ final class Callbacks implements SessionListener {
         return notices;
     }
 
+    /** Returns a new ordered queue of callbacks. */
+    SerialExecutor newLane() {
+        return new SerialExecutor(executor);
+    }
+
     /** Where questions are answered: each on a lane of its own, as code on any other may wait for it. */
     Executor answers() {
         return task -> new SerialExecutor(executor).execute(task);
@@ -90,7 +95,7 @@ final class Callbacks implements SessionListener {
     private static final class LoggedErrors implements ErrorListener {
         @Override
         public void handlerFailed(IncomingMessage message, Throwable error) {
-            LOGGER.warn("message handler failed on {}; the message will be redelivered", message.id(), error);
+            LOGGER.warn("message handler failed on {}, attempt {}", message.id(), message.attempt(), error);
         }
 
         @Override

@@ -55,6 +55,7 @@ public final class ClientBuilder {
     private boolean ownConnection;
     private @Nullable Path endToEndDirectory;
     private boolean visits;
+    private boolean reportFailures;
 
     ClientBuilder() {}
 
@@ -279,6 +280,16 @@ public final class ClientBuilder {
         return this;
     }
 
+    /**
+     * Reports a rejected message or a dead letter as FAILED in receipts and statuses, and as MESSAGE_FAILED in trackers. By
+     * default the client reports it as EXPIRED and MESSAGE_EXPIRED, until the application uses {@link PeerLinkClient#queue} or
+     * {@link PeerLinkClient#request}.
+     */
+    public ClientBuilder reportFailures() {
+        reportFailures = true;
+        return this;
+    }
+
     /** Sets the application's name and version, which the router logs. The default is {@code peerlink-java}. */
     public ClientBuilder agent(String program) {
         agent = program;
@@ -314,6 +325,9 @@ public final class ClientBuilder {
         SessionSettings settings = new SessionSettings(
                 who, registerIfUnknown, inviteCode, servers, connectTimeout, ackTimeout, requestTimeout, agent, trust);
         ReceiptBook receipts = new ReceiptBook();
+        if (reportFailures) {
+            receipts.reportFailures();
+        }
         Callbacks callbacks = new Callbacks(callbackExecutor, connectionListener, errorListener, receipts);
         Duration patience = onFull == OverflowPolicy.BLOCK ? requestTimeout : Duration.ZERO;
         Outbox outbox = new Outbox(maxInFlight, maxBufferedBytes, patience, callbacks.completions());

@@ -27,6 +27,7 @@ public interface DeliveryTracker {
      *
      * <ul>
      *   <li>RECIPIENT_LEFT or MESSAGE_EXPIRED if the message will never be delivered to the peer;
+     *   <li>MESSAGE_FAILED if the peer rejected it (see {@link ClientBuilder#reportFailures});
      *   <li>UNKNOWN_NAME if the peer is not a recipient;
      *   <li>UNKNOWN_MESSAGE if the routers do not have the message;
      *   <li>CLIENT_CLOSED if the client is closed;
@@ -42,4 +43,18 @@ public interface DeliveryTracker {
 
     /** Registers a listener that receives the peer's name and its new state for every later change. */
     void onChange(BiConsumer<String, Receipt.Kind> listener);
+
+    /**
+     * Returns a future for the name of the worker that confirmed this job. It fails with MESSAGE_FAILED if the job became a
+     * dead letter, with NOT_A_QUEUE if the message is not a job, and otherwise like {@link #delivered}. After the dead letter
+     * was retried, call this method again for the new outcome.
+     */
+    default CompletableFuture<String> worker() {
+        throw new UnsupportedOperationException("this implementation does not track jobs");
+    }
+
+    /** Returns a snapshot of the known failures, by recipient or worker. */
+    default Map<String, Failure> failures() {
+        return Map.of();
+    }
 }

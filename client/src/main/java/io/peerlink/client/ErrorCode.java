@@ -203,7 +203,23 @@ public enum ErrorCode {
     /** The headers exceed 32 pairs or 4,096 bytes, or a name or value is invalid. */
     BAD_HEADERS,
     /** The caller has no token with this id. */
-    UNKNOWN_TOKEN;
+    UNKNOWN_TOKEN,
+    /** The message cannot be rejected, because it is already acknowledged. The SDK handles this internally. */
+    ALREADY_ACKNOWLEDGED,
+    /** The operation needs a queue, but the name belongs to a peer or a group. */
+    NOT_A_QUEUE,
+    /** A value in {@link QueueOptions} is out of range. */
+    BAD_QUEUE_SETTINGS,
+    /** The lease has ended, so the job may be with another worker and this worker's result does not count. */
+    LEASE_LOST,
+    /** A field of the profile is too long or has characters that are not allowed. */
+    BAD_PROFILE,
+    /** The recipient rejected the message, or the job became a dead letter. See {@link ClientBuilder#reportFailures}. */
+    MESSAGE_FAILED,
+    /** A request got no reply in time. See {@link NoReplyException}. */
+    REQUEST_TIMED_OUT,
+    /** The reply to a sealed request is not sealed by the recipient for that request. */
+    UNVERIFIED_REPLY;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {

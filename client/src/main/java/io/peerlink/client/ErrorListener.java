@@ -1,12 +1,20 @@
 package io.peerlink.client;
 
+import org.slf4j.LoggerFactory;
+
 /**
  * Receives asynchronous errors that do not belong to a future. Register it with {@link ClientBuilder#errorListener}.
  * All methods are called on the callback executor.
  */
 public interface ErrorListener {
-    /** Called when the {@link MessageHandler} throws. The client will pass the message to the handler again. */
+    /** Called when the {@link MessageHandler} throws. The client retries the message unless it was rejected or reached the attempt limit. */
     void handlerFailed(IncomingMessage message, Throwable error);
+
+    /** Called when a {@link JobHandler} throws. The default implementation logs the exception. */
+    default void jobFailed(Job job, Throwable error) {
+        LoggerFactory.getLogger(Job.class)
+                .warn("job handler failed on {}, attempt {} of {}", job.id(), job.attempt(), job.maxAttempts(), error);
+    }
 
     /**
      * Called when this session has fallen too far behind another session of the peer and missed entries. The call is

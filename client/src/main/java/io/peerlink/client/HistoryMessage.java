@@ -2,6 +2,7 @@ package io.peerlink.client;
 
 import io.peerlink.client.encryption.Opened;
 import io.peerlink.client.encryption.Opener;
+import io.peerlink.client.inbox.MessageForm;
 import io.peerlink.protocol.v1.Messages;
 import java.time.Instant;
 import java.util.Map;
@@ -11,7 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message from {@link PeerLinkClient#history}. Thread-safe. A sealed message is decrypted on first access, which
+ * A stored message: from {@link PeerLinkClient#history}, a reply or a dead letter.
+ * Thread-safe. A sealed message is decrypted on first access, which
  * takes about a millisecond.
  */
 public final class HistoryMessage {
@@ -30,6 +32,15 @@ public final class HistoryMessage {
     /** Each message of a run, in order. */
     static Stream<HistoryMessage> of(Messages run, Opener opener) {
         return IntStream.range(0, run.getBodiesCount()).mapToObj(place -> new HistoryMessage(run, place, opener));
+    }
+
+    /** Returns the first message of a run, or throws PROTOCOL_VIOLATION if the run is empty or malformed. */
+    static HistoryMessage first(Messages run, Opener opener) {
+        if (run.getBodiesCount() == 0 || !MessageForm.isSound(run)) {
+            throw new PeerLinkException(
+                    ErrorCode.PROTOCOL_VIOLATION, "the router returned a malformed message", "", false);
+        }
+        return new HistoryMessage(run, 0, opener);
     }
 
     private synchronized Opened opened() {

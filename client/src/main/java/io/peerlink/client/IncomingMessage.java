@@ -1,5 +1,6 @@
 package io.peerlink.client;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -80,4 +81,31 @@ public interface IncomingMessage {
 
     /** Marks the conversation as read up to this message. See {@link PeerLinkClient#markRead(MessageId)}. */
     CompletableFuture<ReadMark> markRead();
+
+    /** Returns how many times this client has passed the message to the handler, starting at 1. A new client starts again. */
+    default int attempt() {
+        return 1;
+    }
+
+    /**
+     * Gives up on the message. Its sender sees FAILED with the reason, and the inbox moves on. In {@link AckMode#AUTO}, call it
+     * before the handler returns. It does nothing in {@link AckMode#NEVER}, or if the message is already acknowledged or
+     * rejected. Routers can read the reason, even for a sealed message.
+     */
+    default void reject(String reason) {
+        throw new UnsupportedOperationException("this implementation cannot reject messages");
+    }
+
+    /** Replies with text. See {@link #reply(byte[], String)}. */
+    default SendReceipt reply(String text) {
+        return reply(text.getBytes(StandardCharsets.UTF_8), OutgoingMessage.TEXT);
+    }
+
+    /**
+     * Sends a direct message to the sender that answers this one, and blocks like {@link PeerLinkClient#send}. The reply has this
+     * message's time to live and no receipts. It is sealed if this message is, but routers can read which message it answers.
+     */
+    default SendReceipt reply(byte[] body, String contentType) {
+        throw new UnsupportedOperationException("this implementation cannot reply");
+    }
 }

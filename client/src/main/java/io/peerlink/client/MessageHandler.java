@@ -14,7 +14,8 @@ public interface MessageHandler {
      *
      * @throws Exception to have the message redelivered. The client notifies the {@link ErrorListener}, leaves the
      *     message unacknowledged and holds back all later messages. It retries with a backoff that doubles from 0.1 to
-     *     5 seconds, until the message expires. To skip a message, catch the exception in the handler.
+     *     5 seconds, until the message expires or reaches {@link SubscribeOptions#maxAttempts}. To give up at once, call
+     *     {@link IncomingMessage#reject}.
      */
     void onMessage(IncomingMessage message) throws Exception;
 }

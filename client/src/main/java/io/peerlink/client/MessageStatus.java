@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param log the Raft log entry that carried the message
  * @param sentAt the time at which the leader accepted the message
  * @param expiresAt the end of its time to live
- * @param recipients the status for each recipient, sorted by name
+ * @param recipients the status for each recipient, sorted by name. A job has one: the worker that ended it, or else the queue.
+ * @param job present if the message is a job in a queue
  */
 public record MessageStatus(
         MessageId id,
@@ -20,7 +21,19 @@ public record MessageStatus(
         LogPlace log,
         Instant sentAt,
         Instant expiresAt,
-        List<RecipientStatus> recipients) {
+        List<RecipientStatus> recipients,
+        Optional<JobStatus> job) {
+    /** Creates the status of a message that is not a job. */
+    public MessageStatus(
+            MessageId id,
+            String sender,
+            LogPlace log,
+            Instant sentAt,
+            Instant expiresAt,
+            List<RecipientStatus> recipients) {
+        this(id, sender, log, sentAt, expiresAt, recipients, Optional.empty());
+    }
+
     /** Copies the list. */
     public MessageStatus {
         recipients = List.copyOf(recipients);
@@ -45,7 +58,9 @@ public record MessageStatus(
         /** The recipient left the group before delivery. */
         LEFT,
         /** The message's time to live ended before delivery. */
-        EXPIRED
+        EXPIRED,
+        /** The recipient rejected the message, or the job became a dead letter. See {@link ClientBuilder#reportFailures}. */
+        FAILED
     }
 
     /**
@@ -55,6 +70,13 @@ public record MessageStatus(
      * @param state the current state
      * @param at the time at which the message reached that state
      * @param deliveredAt the time at which the recipient acknowledged the message; empty if it has not
+     * @param failure why the message failed; also present if FAILED is reported as EXPIRED
      */
-    public record RecipientStatus(String peer, State state, Instant at, Optional<Instant> deliveredAt) {}
+    public record RecipientStatus(
+            String peer, State state, Instant at, Optional<Instant> deliveredAt, Optional<Failure> failure) {
+        /** Creates a status without a failure. */
+        public RecipientStatus(String peer, State state, Instant at, Optional<Instant> deliveredAt) {
+            this(peer, state, at, deliveredAt, Optional.empty());
+        }
+    }
 }

@@ -103,7 +103,7 @@ public final class OutgoingMessage {
                 to, body, contentType, ttl, sealed, new ContentMetadata(headers, metadata.inReplyTo()), receipts);
     }
 
-    /** Returns a copy that names the message which it answers. Routers do not check that this message exists. */
+    /** Returns a copy that names the message which it answers. Routers do not check that this message exists. In a sealed message they cannot read it, so answer a sealed request with {@link IncomingMessage#reply}. */
     public OutgoingMessage inReplyTo(MessageId original) {
         return new OutgoingMessage(
                 to,

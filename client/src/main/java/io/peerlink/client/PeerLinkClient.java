@@ -90,6 +90,49 @@ public interface PeerLinkClient extends AutoCloseable {
     SendReceipt send(OutgoingMessage message);
 
     /**
+     * Sends a request to a peer, a group or a queue, and returns a future for the first reply. It needs no subscription and
+     * survives a failover. The request has the timeout as its time to live, and no receipts. This client's subscription skips
+     * replies to its pending requests and to the last 10,000 finished ones.
+     *
+     * <p>The future fails like {@link #sendAsync}, with WINDOW_FULL beyond 10,000 pending requests, or with a
+     * {@link NoReplyException} that has the request's state. For a sealed request, it fails with UNVERIFIED_REPLY unless the
+     * recipient sealed the reply. The first call enables {@link ClientBuilder#reportFailures}.
+     *
+     * @param timeout how long to wait. If no leader responds, the wait can last a second longer.
+     * @throws IllegalArgumentException if the timeout is not positive or exceeds 365 days
+     */
+    default CompletableFuture<HistoryMessage> requestAsync(OutgoingMessage message, Duration timeout) {
+        throw new UnsupportedOperationException("this implementation has no requests");
+    }
+
+    /**
+     * Sends a request like {@link #requestAsync} and blocks until the reply arrives. It is safe to call from a handler, even with
+     * a single-threaded callback executor.
+     *
+     * @throws PeerLinkException for the failures of {@link #requestAsync}, or INTERRUPTED
+     */
+    default HistoryMessage request(OutgoingMessage message, Duration timeout) {
+        throw new UnsupportedOperationException("this implementation has no requests");
+    }
+
+    /**
+     * Returns a handle for a work queue. This call does not contact the router. It enables {@link ClientBuilder#reportFailures}.
+     */
+    default WorkQueue queue(String name) {
+        throw new UnsupportedOperationException("this implementation has no queues");
+    }
+
+    /** Returns the queues of which this peer is a member, sorted by name. */
+    default CompletableFuture<List<QueueInfo>> queues() {
+        throw new UnsupportedOperationException("this implementation has no queues");
+    }
+
+    /** Returns the conversation list, presence, typing and the directory. */
+    default Chat chat() {
+        throw new UnsupportedOperationException("this implementation has no chat");
+    }
+
+    /**
      * Creates a public group with this peer as its first member and owner. Fails with GROUP_EXISTS, NAME_TAKEN or
      * BAD_NAME.
      */
@@ -181,7 +224,7 @@ public interface PeerLinkClient extends AutoCloseable {
     /**
      * Starts to receive messages: first the backlog, then new ones. A client can subscribe only once. The subscription
      * survives reconnects, and the client drops duplicates. A message on which the handler always throws blocks all
-     * later messages until it expires.
+     * later messages until it expires, unless {@link SubscribeOptions#withMaxAttempts} sets a limit.
      *
      * <p>Clients with the same peer name share one inbox, but they are not competing consumers. Each receives
      * everything that arrives while it is subscribed. Once one of them acknowledges an entry, the entry is no longer

@@ -4,7 +4,7 @@ package io.peerlink.client;
  * Reports a failed SDK operation, with an error code, a message and a hint. Blocking calls throw it. Futures fail with
  * it directly; the SDK does not wrap it in another exception of its own.
  */
-public final class PeerLinkException extends RuntimeException {
+public sealed class PeerLinkException extends RuntimeException permits NoReplyException {
     private static final long serialVersionUID = 1L;
 
     private final ErrorCode code;

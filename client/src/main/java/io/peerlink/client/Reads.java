@@ -1,8 +1,10 @@
 package io.peerlink.client;
 
 import io.peerlink.client.encryption.Opener;
+import io.peerlink.client.inbox.Failures;
 import io.peerlink.client.inbox.MessageForm;
 import io.peerlink.client.session.Queries;
+import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetHistoryResponse;
 import io.peerlink.protocol.v1.GetStatusRequest;
@@ -13,6 +15,8 @@ import io.peerlink.protocol.v1.ListInvitationsRequest;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListPendingRequest;
 import io.peerlink.protocol.v1.ListPendingResponse;
+import io.peerlink.protocol.v1.ListQueuesRequest;
+import io.peerlink.protocol.v1.RecipientState;
 import io.peerlink.protocol.v1.RecipientStatus;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Queries as the program sees them: pages joined, protocol messages turned into records. Stateless but for what opens. */
@@ -31,7 +36,10 @@ final class Reads {
     private final Queries queries;
     private final Opener opener;
 
-    Reads(Queries queries, Opener opener) {
+    private final BooleanSupplier reportsFailures;
+
+    Reads(Queries queries, Opener opener, BooleanSupplier reportsFailures) {
+        this.reportsFailures = reportsFailures;
         this.queries = queries;
         this.opener = opener;
     }
@@ -41,6 +49,7 @@ final class Reads {
                 .setConversation(id.conversation())
                 .setSequence(id.sequence())
                 .setLackingOnly(lackingOnly)
+                .setReportFailures(true)
                 .setPageSize(PAGE)
                 .build();
         return status(id, request, new ArrayList<>());
@@ -66,24 +75,40 @@ final class Reads {
                 new MessageStatus.LogPlace(page.getLogTerm(), page.getLogIndex()),
                 Instant.ofEpochMilli(page.getSentAtMs()),
                 Instant.ofEpochMilli(page.getExpiresAtMs()),
-                lines);
+                lines,
+                page.hasJob() ? Optional.of(JobStatus.of(page.getJob())) : Optional.empty());
     }
 
-    private static MessageStatus.RecipientStatus line(RecipientStatus recipient) {
+    private MessageStatus.RecipientStatus line(RecipientStatus recipient) {
         MessageStatus.State state = switch (recipient.getState()) {
             case STATE_SENT, RECIPIENT_STATE_UNSPECIFIED, UNRECOGNIZED -> MessageStatus.State.SENT;
             case STATE_DELIVERED -> MessageStatus.State.DELIVERED;
             case STATE_READ -> MessageStatus.State.READ;
             case STATE_LEFT -> MessageStatus.State.LEFT;
             case STATE_EXPIRED -> MessageStatus.State.EXPIRED;
+            case STATE_FAILED ->
+                reportsFailures.getAsBoolean() ? MessageStatus.State.FAILED : MessageStatus.State.EXPIRED;
         };
         return new MessageStatus.RecipientStatus(
                 recipient.getPeer(),
                 state,
                 Instant.ofEpochMilli(recipient.getAtMs()),
-                recipient.getDeliveredAtMs() == 0
-                        ? Optional.empty()
-                        : Optional.of(Instant.ofEpochMilli(recipient.getDeliveredAtMs())));
+                time(recipient.getDeliveredAtMs()),
+                recipient.getState() == RecipientState.STATE_FAILED
+                        ? Optional.of(Failures.of(recipient.getFailure()))
+                        : Optional.empty());
+    }
+
+    static int pageSize(int limit) {
+        if (limit < 0) {
+            throw new IllegalArgumentException("the limit must not be negative: " + limit);
+        }
+        return limit;
+    }
+
+    /** Converts a protocol time, in which 0 means none. */
+    static Optional<Instant> time(long epochMillis) {
+        return epochMillis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(epochMillis));
     }
 
     CompletableFuture<PendingMessages> pending(String peer) {
@@ -148,8 +173,22 @@ final class Reads {
                         .setAfterGroup(after)
                         .setPageSize(PAGE)
                         .build()),
-                page -> new Page<>(page.getGroupsList(), page.getMore()),
+                page -> new Rows<>(page.getGroupsList(), page.getMore()),
                 Function.identity());
+    }
+
+    CompletableFuture<List<QueueInfo>> queues() {
+        return pages(
+                "",
+                after -> queries.call(
+                        Rpc.LIST_QUEUES,
+                        ListQueuesRequest.newBuilder()
+                                .setAfterQueue(after)
+                                .setPageSize(PAGE)
+                                .build()),
+                page -> new Rows<>(
+                        page.getQueuesList().stream().map(QueueInfo::of).toList(), page.getMore()),
+                QueueInfo::name);
     }
 
     CompletableFuture<List<String>> blocked() {
@@ -159,7 +198,7 @@ final class Reads {
                         .setAfterPeer(after)
                         .setPageSize(PAGE)
                         .build()),
-                page -> new Page<>(page.getPeersList(), page.getMore()),
+                page -> new Rows<>(page.getPeersList(), page.getMore()),
                 Function.identity());
     }
 
@@ -170,7 +209,7 @@ final class Reads {
                         .setAfterGroup(after)
                         .setPageSize(PAGE)
                         .build()),
-                page -> new Page<>(
+                page -> new Rows<>(
                         page.getInvitationsList().stream()
                                 .map(invitation -> new GroupInvitation(
                                         invitation.getGroup(),
@@ -189,7 +228,7 @@ final class Reads {
                         .setAfterPeer(after)
                         .setPageSize(PAGE)
                         .build()),
-                page -> new Page<>(
+                page -> new Rows<>(
                         page.getMembersList().stream()
                                 .map(member -> new GroupMember(
                                         member.getPeer(),
@@ -200,19 +239,19 @@ final class Reads {
                 GroupMember::peer);
     }
 
-    private record Page<L>(List<L> lines, boolean more) {}
+    private record Rows<L>(List<L> lines, boolean more) {}
 
     /** Asks for page after page, each behind the name of the last line before. */
     private static <R, L> CompletableFuture<List<L>> pages(
             String after,
             Function<String, CompletableFuture<R>> ask,
-            Function<R, Page<L>> read,
+            Function<R, Rows<L>> read,
             Function<L, String> name) {
         return pages(after, answer -> ask.apply(answer).thenApply(read), name, new ArrayList<>());
     }
 
     private static <L> CompletableFuture<List<L>> pages(
-            String after, Function<String, CompletableFuture<Page<L>>> ask, Function<L, String> name, List<L> lines) {
+            String after, Function<String, CompletableFuture<Rows<L>>> ask, Function<L, String> name, List<L> lines) {
         return ask.apply(after).thenCompose(page -> {
             lines.addAll(page.lines());
             if (goesOn(page.more(), page.lines().size(), lines)) {

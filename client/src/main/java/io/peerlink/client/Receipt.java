@@ -1,6 +1,7 @@
 package io.peerlink.client;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Reports a state change of the messages that this peer sent in {@code conversation} with {@code fromSequence <=
@@ -13,8 +14,24 @@ import java.time.Instant;
  * @param fromSequence the lowest message sequence, inclusive
  * @param upToSequence the highest message sequence, inclusive
  * @param at the time of the change, by the leader's clock
+ * @param failure why the messages failed; also present if FAILED is reported as EXPIRED
+ * @param job true if the conversation is a queue. Then {@code peer} is the worker that confirmed the jobs or made the last
+ *     attempt, or the queue's name if no worker ended them.
  */
-public record Receipt(Kind kind, String peer, String conversation, long fromSequence, long upToSequence, Instant at) {
+public record Receipt(
+        Kind kind,
+        String peer,
+        String conversation,
+        long fromSequence,
+        long upToSequence,
+        Instant at,
+        Optional<Failure> failure,
+        boolean job) {
+    /** Creates a receipt without a failure for messages that are not jobs. */
+    public Receipt(Kind kind, String peer, String conversation, long fromSequence, long upToSequence, Instant at) {
+        this(kind, peer, conversation, fromSequence, upToSequence, at, Optional.empty(), false);
+    }
+
     /** The state that a message has reached for one recipient. */
     public enum Kind {
         /** The recipient's client acknowledged the message. */
@@ -24,7 +41,12 @@ public record Receipt(Kind kind, String peer, String conversation, long fromSequ
         /** The recipient left the group before delivery. This state is final. */
         LEFT,
         /** The message's time to live ended before delivery. This state is final. */
-        EXPIRED
+        EXPIRED,
+        /**
+         * The recipient rejected the message, or the job became a dead letter. This state is final unless the dead letter is
+         * retried. See {@link ClientBuilder#reportFailures}.
+         */
+        FAILED
     }
 
     /** Returns true if the message is in this receipt's conversation and range. */

@@ -37,11 +37,11 @@ final class SealedSends {
     }
 
     /** A request that holds its place until the recipient's key is known and the message is sealed. */
-    PendingRequest.Sending sending(OutgoingMessage message, Send.Builder send, boolean direct) {
+    PendingRequest.Sending sending(OutgoingMessage message, Send.Builder send, long deadlineNanos, boolean direct) {
         return new PendingRequest.Sending(
                 send.setContentType(Opener.SEALED).build(),
                 message.size() + message.metadata().bytes() + EndToEnd.OVERHEAD_BYTES,
-                session.requestDeadline(),
+                deadlineNanos,
                 direct);
     }
 

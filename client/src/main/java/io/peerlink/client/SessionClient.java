@@ -8,6 +8,7 @@ import io.peerlink.client.inbox.ReceiptBook;
 import io.peerlink.client.inbox.TrackerPoller;
 import io.peerlink.client.outbox.Outbox;
 import io.peerlink.client.outbox.PendingRequest;
+import io.peerlink.client.queue.QueueWorker;
 import io.peerlink.client.session.Session;
 import io.peerlink.client.session.SessionSettings;
 import io.peerlink.protocol.v1.CreateGroup;
@@ -32,11 +33,19 @@ final class SessionClient implements PeerLinkClient {
     private static final int CHANGE_BYTES_MAX = 256;
 
     private static final int CONVERSATION_LENGTH_MAX = 129;
+    static final int NAME_LENGTH_MAX = 64;
+
+    /** A new cluster raises its format within a second or two. */
+    private static final int UPGRADE_RETRIES = 25;
+
+    private static final Duration UPGRADE_RETRY = Duration.ofMillis(200);
 
     private final SessionSettings settings;
     private final Parts parts;
     private final Reads reads;
     private final ConversationNames names;
+    private final RequestReply requests;
+    private final Chat chat;
 
     /**
      * What a client is made of.
@@ -60,9 +69,17 @@ final class SessionClient implements PeerLinkClient {
         this.settings = settings;
         this.parts = parts;
         this.names = new ConversationNames(settings.credential().name());
-        this.reads = new Reads(
-                parts.session().queries(),
-                parts.sealed().map(SealedSends::opener).orElseGet(Opener::none));
+        Session session = parts.session();
+        Callbacks callbacks = parts.callbacks();
+        Opener opener = parts.sealed().map(SealedSends::opener).orElseGet(Opener::none);
+        this.reads = new Reads(session.queries(), opener, parts.receipts()::reportsFailures);
+        this.requests = new RequestReply(this, session, opener, callbacks.answers());
+        this.chat = new Chat(
+                this,
+                session.queries(),
+                opener,
+                new ChatSignals(session, callbacks.newLane(), opener, callbacks::onError));
+        parts.inbox().replyWith(requests);
         parts.receipts()
                 .pollWith(new TrackerPoller(
                         parts.inbox(),
@@ -121,13 +138,77 @@ final class SessionClient implements PeerLinkClient {
 
     @Override
     public CompletableFuture<SendReceipt> sendAsync(OutgoingMessage message) {
-        return submit(message, false);
+        return submit(message, false, parts.session().requestDeadline(), false);
     }
 
     @Override
     public SendReceipt send(OutgoingMessage message) {
+        return await(submit(message, true, parts.session().requestDeadline(), false));
+    }
+
+    @Override
+    public CompletableFuture<HistoryMessage> requestAsync(OutgoingMessage message, Duration timeout) {
+        parts.receipts().reportFailures();
+        return requests.requestAsync(message, timeout);
+    }
+
+    @Override
+    public HistoryMessage request(OutgoingMessage message, Duration timeout) {
+        parts.receipts().reportFailures();
+        return requests.request(message, timeout);
+    }
+
+    @Override
+    public WorkQueue queue(String name) {
+        parts.receipts().reportFailures();
+        Callbacks callbacks = parts.callbacks();
+        return new WorkQueue(
+                fold(name),
+                this,
+                new QueueWorker.Context(
+                        parts.session(), callbacks.answers(), callbacks.errors(), callbacks::onError, requests));
+    }
+
+    @Override
+    public CompletableFuture<List<QueueInfo>> queues() {
+        return reads.queues();
+    }
+
+    @Override
+    public Chat chat() {
+        return chat;
+    }
+
+    /** Submits a request, and repeats it for a few seconds while the cluster's format is too low for it. */
+    CompletableFuture<Void> submitWhenSupported(Request request) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        submitWhenSupported(request, UPGRADE_RETRIES, result);
+        return result;
+    }
+
+    private void submitWhenSupported(Request request, int retries, CompletableFuture<Void> result) {
+        parts.session().submit(request).whenComplete((done, failure) -> {
+            if (failure == null) {
+                result.complete(null);
+            } else if (retries > 0
+                    && failure instanceof PeerLinkException error
+                    && error.code() == ErrorCode.UPGRADE_PENDING) {
+                // A session timer would be dropped on close, and leave the future incomplete.
+                CompletableFuture.delayedExecutor(
+                                UPGRADE_RETRY.toMillis(),
+                                TimeUnit.MILLISECONDS,
+                                parts.callbacks().answers())
+                        .execute(() -> submitWhenSupported(request, retries - 1, result));
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
+    }
+
+    /** Blocks on a future that completes without a callback thread. */
+    static <T> T await(CompletableFuture<T> future) {
         try {
-            return submit(message, true).get();
+            return future.get();
         } catch (ExecutionException e) {
             throw rethrown(e);
         } catch (InterruptedException e) {
@@ -135,7 +216,13 @@ final class SessionClient implements PeerLinkClient {
         }
     }
 
-    private CompletableFuture<SendReceipt> submit(OutgoingMessage message, boolean direct) {
+    /**
+     * Puts a message into the outbox.
+     *
+     * @param direct true to complete the future on the session thread
+     * @param reply true if routers must be able to read which message a sealed one answers
+     */
+    CompletableFuture<SendReceipt> submit(OutgoingMessage message, boolean direct, long deadlineNanos, boolean reply) {
         int bodyBytesMax = attachment()
                 .map(known -> known.limits().bodyBytesMax())
                 .filter(limit -> limit > 0)
@@ -150,7 +237,10 @@ final class SessionClient implements PeerLinkClient {
                 .setNoReceipts(!message.wantsReceipts());
         message.ttl().ifPresent(ttl -> send.setTtlMs(Math.max(1, ttl.toMillis())));
         if (message.isSealed()) {
-            PendingRequest.Sending sealed = sealed().sending(message, send, direct);
+            if (reply) {
+                send.setInReplyTo(message.metadata().inReplyTo());
+            }
+            PendingRequest.Sending sealed = sealed().sending(message, send, deadlineNanos, direct);
             submit(sealed);
             sealed().seal(message, sealed);
             return sealed.future();
@@ -158,10 +248,7 @@ final class SessionClient implements PeerLinkClient {
         send.addAllHeaders(message.metadata().headers())
                 .setInReplyTo(message.metadata().inReplyTo());
         PendingRequest.Sending sending = new PendingRequest.Sending(
-                send.build(),
-                UnsafeByteOperations.unsafeWrap(message.sharedBody()),
-                parts.session().requestDeadline(),
-                direct);
+                send.build(), UnsafeByteOperations.unsafeWrap(message.sharedBody()), deadlineNanos, direct);
         submit(sending);
         return sending.future();
     }
@@ -406,12 +493,16 @@ final class SessionClient implements PeerLinkClient {
         parts.receipts().close(new PeerLinkException(ErrorCode.CLIENT_CLOSED, "this client was closed", "", false));
     }
 
-    private static String fold(String name) {
+    static String fold(String name) {
         return name.toLowerCase(Locale.ROOT);
     }
 
     /** With the caller's stack beside the original one. */
     private static PeerLinkException rethrown(ExecutionException e) {
+        if (e.getCause() instanceof NoReplyException noReply) {
+            noReply.fillInStackTrace();
+            return noReply;
+        }
         if (e.getCause() instanceof PeerLinkException cause) {
             String message = cause.getMessage() == null ? "" : cause.getMessage();
             return new PeerLinkException(cause.code(), message, cause.hint(), cause.retryable(), cause);

@@ -112,7 +112,7 @@ final class FakeCluster {
             case MARK_READ -> request.getMarkRead().getConversation();
             case CHANGE_GROUP -> request.getChangeGroup().getGroup();
             case SET_BLOCKED -> request.getSetBlocked().getPeer();
-            case SEND, PUBLISH_KEYS, EXPIRE_DELIVERIES, KIND_NOT_SET -> "";
+            default -> "";
         };
     }
 

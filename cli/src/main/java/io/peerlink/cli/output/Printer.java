@@ -146,6 +146,7 @@ public final class Printer {
             case READ -> "Read by ";
             case LEFT -> "Not delivered, left the group: ";
             case EXPIRED -> "Not delivered, expired: ";
+            case FAILED -> "Not delivered, failed: ";
         };
     }
 

@@ -42,7 +42,7 @@ public final class ResultTables {
             recipient.deliveredAt().ifPresent(at -> events.add(List.of(at, "delivered", recipient.peer(), "")));
             switch (recipient.state()) {
                 case SENT -> events.add(List.of(status.expiresAt(), "expires", recipient.peer(), "waits until then"));
-                case READ, LEFT, EXPIRED ->
+                case READ, LEFT, EXPIRED, FAILED ->
                     events.add(List.of(
                             recipient.at(),
                             recipient.state().name().toLowerCase(Locale.ROOT),

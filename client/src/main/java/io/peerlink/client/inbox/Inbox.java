@@ -9,6 +9,7 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.SubscribeOptions;
 import io.peerlink.client.callback.SerialExecutor;
+import io.peerlink.client.encryption.Opened;
 import io.peerlink.protocol.v1.Credit;
 import io.peerlink.protocol.v1.Deliveries;
 import io.peerlink.protocol.v1.Delivery;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -40,7 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Inbox {
     private static final Logger LOGGER = LoggerFactory.getLogger(Inbox.class);
-    private static final long RETRY_MILLIS_MIN = 100;
     private static final long RETRY_MILLIS_MAX = 5_000;
     private static final Position NO_POSITION = new Position(0, 0);
 
@@ -51,6 +52,8 @@ public final class Inbox {
     private final StoredCursor stored;
     private final PrefetchCredit credit;
     private final ExpiredDeliveries expired;
+    private final RejectedDeliveries rejected;
+    private volatile @Nullable Replies replies;
 
     private final ArrayDeque<InboxEntry> toHandle = new ArrayDeque<>();
     private final ArrayDeque<InboxEntry> unconfirmed = new ArrayDeque<>();
@@ -81,6 +84,16 @@ public final class Inbox {
         this.stored = new StoredCursor(settings, lane, this::report);
         this.credit = new PrefetchCredit(settings.credit(), settings.prefetchBytes());
         this.expired = new ExpiredDeliveries(host, this::confirm);
+        this.rejected = new RejectedDeliveries(host, this::confirm, this::report);
+    }
+
+    /** Enables request and reply. Call it before {@link #subscribe}. */
+    public void replyWith(Replies requests) {
+        replies = requests;
+    }
+
+    Replies replies() {
+        return Objects.requireNonNull(replies, "replyWith was not called");
     }
 
     /** Starts receiving into {@code messages}. Once. */
@@ -145,7 +158,8 @@ public final class Inbox {
                 .setAfterInboxSequence(received)
                 .setReceiptsOnly(options.receiptsOnly())
                 .setResume(subscribedBefore)
-                .setReportGaps(true);
+                .setReportGaps(true)
+                .setReportFailures(true);
         if (newest.inboxSequence() > 0) {
             frame.getLastReceivedBuilder()
                     .setInboxSequence(newest.inboxSequence())
@@ -300,6 +314,7 @@ public final class Inbox {
                 InboxEntry entry;
                 MessageHandler messages;
                 boolean skip;
+                boolean wasRejected;
                 synchronized (this) {
                     endDelivery();
                     entry = toHandle.peek();
@@ -310,12 +325,17 @@ public final class Inbox {
                     }
                     delivering = Thread.currentThread();
                     skip = entry.hasEnded() || expired.isOverdue(entry);
-                    if (!skip) {
-                        entry.countAttempt();
-                    }
+                    wasRejected = entry.isRejected();
                 }
-                if (skip) {
+                if (wasRejected) {
+                    dequeue(entry);
+                } else if (skip) {
                     skip(entry);
+                } else if (isClaimed(entry)) {
+                    dequeue(entry);
+                    confirm(entry);
+                } else if (awaitsRequests(entry)) {
+                    return;
                 } else if (!handle(entry, messages)) {
                     endDelivery();
                     host.after(retryDelay(), () -> lane.execute(this::handleAll));
@@ -326,6 +346,22 @@ public final class Inbox {
             handlingFailed();
             throw e;
         }
+    }
+
+    private boolean isClaimed(InboxEntry entry) {
+        Replies requests = replies;
+        return requests != null && !entry.messages().getInReplyTo().isEmpty() && requests.claims(entry.messages());
+    }
+
+    /** A reply can arrive before the outcome of its request. Returns true if handling resumes once the outcomes are known. */
+    private boolean awaitsRequests(InboxEntry entry) {
+        Replies requests = replies;
+        if (requests == null || entry.messages().getInReplyTo().isEmpty() || !entry.beginAwaitingRequests()) {
+            return false;
+        }
+        endDelivery();
+        requests.requestsIdentified().whenComplete((nothing, failure) -> lane.execute(this::handleAll));
+        return true;
     }
 
     private synchronized void handlingFailed() {
@@ -352,12 +388,16 @@ public final class Inbox {
             return CompletableFuture.completedFuture(null);
         }
         if (delivering == null) {
-            return expired.settled();
+            return endingsSettled();
         }
         if (deliveryEnded == null) {
             deliveryEnded = new CompletableFuture<>();
         }
-        return deliveryEnded.thenCompose(ended -> expired.settled());
+        return deliveryEnded.thenCompose(ended -> endingsSettled());
+    }
+
+    private CompletableFuture<Void> endingsSettled() {
+        return CompletableFuture.allOf(expired.settled(), rejected.settled());
     }
 
     private void skip(InboxEntry entry) {
@@ -391,7 +431,11 @@ public final class Inbox {
         if (isMessage) {
             InboxMessage message;
             try {
-                message = new InboxMessage(this, entry, entry.opened(settings.opener()));
+                Opened opened = entry.opened(settings.opener());
+                synchronized (this) {
+                    entry.countAttempt();
+                }
+                message = new InboxMessage(this, entry, opened);
             } catch (Throwable e) {
                 report("cannot decrypt a message", e);
                 return false;
@@ -400,16 +444,21 @@ public final class Inbox {
                 messages.onMessage(message);
             } catch (Throwable e) {
                 tell(errors -> errors.handlerFailed(message, e));
-                return false;
+                int limit = options().maxAttempts();
+                if (limit > 0 && message.attempt() >= limit) {
+                    reject(entry, Failures.reason(e));
+                } else if (!isRejected(entry)) {
+                    return false;
+                }
             }
         } else {
-            entry.receipt().ifPresent(receipt -> receipts.record(receipt, this::report));
+            entry.receipt(receipts.reportsFailures()).ifPresent(receipt -> receipts.record(receipt, this::report));
             entry.gap().ifPresent(gap -> tell(errors -> errors.deliveryGap(gap)));
         }
         // What is never confirmed to the router is done with here all the same.
-        boolean auto = options().ackMode() != AckMode.MANUAL;
+        boolean auto = options().ackMode() != AckMode.MANUAL && accept(entry);
         // A stored cursor is confirmed after a restart, so it must not pass a skipped message that has not ended yet.
-        if (auto && expired.isEmpty()) {
+        if (auto && expired.isEmpty() && rejected.isEmpty()) {
             save(entry);
         }
         dequeue(entry);
@@ -421,9 +470,31 @@ public final class Inbox {
 
     /** A confirmation by the program; with AUTO the handler's return decides instead. Any thread. */
     void ackByProgram(InboxEntry entry) {
-        if (options().ackMode() == AckMode.MANUAL && entry.isMessage()) {
+        if (options().ackMode() == AckMode.MANUAL && entry.isMessage() && accept(entry)) {
             confirm(entry);
         }
+    }
+
+    /** Returns false if the entry was rejected; otherwise it can no longer be. */
+    private synchronized boolean accept(InboxEntry entry) {
+        return entry.decide(false) || !entry.isRejected();
+    }
+
+    private synchronized boolean isRejected(InboxEntry entry) {
+        return entry.isRejected();
+    }
+
+    /** Ends a message as FAILED, unless it is already acknowledged or rejected. Any thread. */
+    void reject(InboxEntry entry, String reason) {
+        Objects.requireNonNull(reason, "reason");
+        Runnable request;
+        synchronized (this) {
+            if (!mayConfirmMessages() || !entry.decide(true)) {
+                return;
+            }
+            request = rejected.add(entry, reason);
+        }
+        request.run();
     }
 
     private void confirm(InboxEntry entry) {
@@ -508,7 +579,8 @@ public final class Inbox {
     }
 
     private synchronized Duration retryDelay() {
-        long millis = Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN << Math.min(failures, 10));
+        long first = options.backoff().toMillis();
+        long millis = Math.min(Math.max(first, RETRY_MILLIS_MAX), first << Math.min(failures, 13));
         failures++;
         return Duration.ofMillis(millis);
     }

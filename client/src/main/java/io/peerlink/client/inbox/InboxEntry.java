@@ -6,6 +6,7 @@ import io.peerlink.client.encryption.Opened;
 import io.peerlink.client.encryption.Opener;
 import io.peerlink.protocol.v1.Delivery;
 import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.ReceiptKind;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -20,6 +21,9 @@ final class InboxEntry {
 
     private boolean confirmed;
     private boolean ended;
+    private boolean decided;
+    private boolean rejected;
+    private boolean awaitedRequests;
     private int attempts;
 
     InboxEntry(Delivery delivery, int place) {
@@ -106,6 +110,27 @@ final class InboxEntry {
         confirmed = true;
     }
 
+    /** Records that the message is acknowledged or rejected. Returns false if that was already decided. */
+    boolean decide(boolean reject) {
+        if (decided || confirmed) {
+            return false;
+        }
+        decided = true;
+        rejected = reject;
+        return true;
+    }
+
+    boolean isRejected() {
+        return rejected;
+    }
+
+    /** Returns true on the first call only. */
+    boolean beginAwaitingRequests() {
+        boolean first = !awaitedRequests;
+        awaitedRequests = true;
+        return first;
+    }
+
     int attempts() {
         return attempts;
     }
@@ -115,13 +140,14 @@ final class InboxEntry {
     }
 
     /** The receipt it is; empty for one of a kind that a newer router invented. */
-    Optional<Receipt> receipt() {
+    Optional<Receipt> receipt(boolean reportsFailures) {
         var receipt = delivery.getReceipt();
         Receipt.Kind kind = switch (receipt.getKind()) {
             case DELIVERED -> Receipt.Kind.DELIVERED;
             case READ -> Receipt.Kind.READ;
             case LEFT -> Receipt.Kind.LEFT;
             case EXPIRED -> Receipt.Kind.EXPIRED;
+            case FAILED -> reportsFailures ? Receipt.Kind.FAILED : Receipt.Kind.EXPIRED;
             case RECEIPT_KIND_UNSPECIFIED, UNRECOGNIZED -> null;
         };
         return Optional.ofNullable(kind)
@@ -131,6 +157,10 @@ final class InboxEntry {
                         receipt.getConversation(),
                         receipt.getFromSequence(),
                         receipt.getUpToSequence(),
-                        Instant.ofEpochMilli(receipt.getAtMs())));
+                        Instant.ofEpochMilli(receipt.getAtMs()),
+                        receipt.getKind() == ReceiptKind.FAILED
+                                ? Optional.of(Failures.of(receipt.getFailure()))
+                                : Optional.empty(),
+                        receipt.getJob()));
     }
 }

@@ -2,6 +2,7 @@ package io.peerlink.client.inbox;
 
 import io.peerlink.client.ReadMark;
 import io.peerlink.protocol.v1.InboxRange;
+import io.peerlink.protocol.v1.RejectDelivery;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,9 @@ public interface InboxHost {
 
     /** Asks the routers to end these messages as EXPIRED. Completes on a callback thread. */
     CompletableFuture<Void> expire(List<InboxRange> ranges);
+
+    /** Asks the routers to end a message as FAILED. Completes on a callback thread. */
+    CompletableFuture<Void> reject(RejectDelivery rejection);
 
     /** Marks read once everything up to {@code inboxSequence} is confirmed on the stream. 0: everything so far. */
     CompletableFuture<ReadMark> markRead(String conversation, long upToSequence, long inboxSequence);

@@ -5,6 +5,7 @@ import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.ReadMark;
+import io.peerlink.client.SendReceipt;
 import io.peerlink.client.encryption.Opened;
 import io.peerlink.protocol.v1.Messages;
 import java.time.Instant;
@@ -19,12 +20,14 @@ final class InboxMessage implements IncomingMessage {
     private final Messages run;
     private final Opened opened;
     private final boolean redelivered;
+    private final int attempt;
 
     InboxMessage(Inbox inbox, InboxEntry entry, Opened opened) {
         this.inbox = inbox;
         this.entry = entry;
         this.run = entry.messages();
         this.opened = opened;
+        this.attempt = entry.attempts();
         this.redelivered = entry.attempts() > 1 || opened.again();
     }
 
@@ -96,6 +99,21 @@ final class InboxMessage implements IncomingMessage {
     @Override
     public boolean redelivered() {
         return redelivered;
+    }
+
+    @Override
+    public int attempt() {
+        return attempt;
+    }
+
+    @Override
+    public void reject(String reason) {
+        inbox.reject(entry, reason);
+    }
+
+    @Override
+    public SendReceipt reply(byte[] body, String contentType) {
+        return inbox.replies().send(run, (int) (entry.messageSequence() - run.getFirstSequence()), body, contentType);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.peerlink.client.inbox;
 
 import io.peerlink.client.DeliveryTracker;
 import io.peerlink.client.ErrorCode;
+import io.peerlink.client.Failure;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
 import io.peerlink.client.PeerLinkException;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What was heard about one message. States only rise; LEFT and EXPIRED are final. Guarded by itself. */
+/** What was heard about one message. States only rise; LEFT and EXPIRED are final, and so is FAILED except for a job. Guarded by itself. */
 final class MessageTracker implements DeliveryTracker {
     private final MessageId id;
     private final Map<String, Receipt> latest = new TreeMap<>();
@@ -36,6 +38,7 @@ final class MessageTracker implements DeliveryTracker {
     private final Object applying = new Object();
 
     private boolean watched;
+    private @Nullable CompletableFuture<String> worker;
 
     /** {@code watch} is called, and must not block, when the tracker gets an open future and is not being watched. */
     MessageTracker(MessageId id, Consumer<MessageTracker> watch) {
@@ -70,6 +73,54 @@ final class MessageTracker implements DeliveryTracker {
         listeners.add(listener);
     }
 
+    @Override
+    public synchronized Map<String, Failure> failures() {
+        Map<String, Failure> failures = new TreeMap<>();
+        latest.forEach((peer, receipt) -> receipt.failure().ifPresent(failure -> failures.put(peer, failure)));
+        return failures;
+    }
+
+    @Override
+    public synchronized CompletableFuture<String> worker() {
+        if (worker != null && !worker.isCompletedExceptionally()) {
+            return worker;
+        }
+        CompletableFuture<String> future = new CompletableFuture<>();
+        worker = future;
+        // A known failure may have been retried since, so only the routers can confirm it.
+        latest.values().stream()
+                .filter(receipt -> receipt.job() && receipt.failure().isEmpty())
+                .forEach(receipt -> completeWorker(future, receipt));
+        if (ended != null) {
+            future.completeExceptionally(ended);
+        }
+        watchIfOpen(future);
+        return future;
+    }
+
+    private void completeWorker(CompletableFuture<String> future, Receipt receipt) {
+        if (receipt.failure().isPresent()) {
+            future.completeExceptionally(failed(receipt));
+        } else if (receipt.kind() == Receipt.Kind.DELIVERED || receipt.kind() == Receipt.Kind.READ) {
+            future.complete(receipt.peer());
+        } else {
+            future.completeExceptionally(new PeerLinkException(
+                    ErrorCode.MESSAGE_EXPIRED, "job " + id + " expired before a worker confirmed it", "", false));
+        }
+    }
+
+    private PeerLinkException failed(Receipt receipt) {
+        return new PeerLinkException(
+                ErrorCode.MESSAGE_FAILED,
+                Failures.describe(id, receipt.peer(), receipt.failure().orElseThrow()),
+                "",
+                false);
+    }
+
+    private synchronized Optional<CompletableFuture<String>> openWorker() {
+        return Optional.ofNullable(worker).filter(future -> !future.isDone());
+    }
+
     private synchronized CompletableFuture<Instant> await(
             String name, Map<String, CompletableFuture<Instant>> futures, Receipt.Kind wanted) {
         // As receipts name peers.
@@ -88,16 +139,20 @@ final class MessageTracker implements DeliveryTracker {
             future.completeExceptionally(ended);
         }
         futures.put(peer, future);
+        watchIfOpen(future);
+        return future;
+    }
+
+    private synchronized void watchIfOpen(CompletableFuture<?> future) {
         if (!future.isDone() && !watched) {
             watched = true;
             watch.accept(this);
         }
-        return future;
     }
 
     /** Whether a future is open. After false, the next open future asks to be watched again. */
     synchronized boolean keepWatching() {
-        watched = !openFutures(peer -> true).isEmpty();
+        watched = !openFutures(peer -> true).isEmpty() || openWorker().isPresent();
         return watched;
     }
 
@@ -111,20 +166,32 @@ final class MessageTracker implements DeliveryTracker {
     /** Whether a future would stay open after {@link #apply(MessageStatus)}. */
     synchronized boolean isOpenAfter(MessageStatus status) {
         return status.recipients().stream().anyMatch(recipient -> switch (recipient.state()) {
-            case SENT -> delivered.containsKey(recipient.peer()) || read.containsKey(recipient.peer());
+            case SENT ->
+                status.job().isPresent()
+                        || delivered.containsKey(recipient.peer())
+                        || read.containsKey(recipient.peer());
             case DELIVERED -> read.containsKey(recipient.peer());
-            case READ, LEFT, EXPIRED -> false;
+            case READ, LEFT, EXPIRED, FAILED -> false;
         });
     }
 
     /** Takes the answer of a status query as if its receipts had come, and fails the futures of peers that are not recipients. */
     void apply(MessageStatus status) {
+        boolean job = status.job().isPresent();
+        if (!job) {
+            openWorker()
+                    .ifPresent(future -> future.completeExceptionally(
+                            new PeerLinkException(ErrorCode.NOT_A_QUEUE, id + " is not a job", "", false)));
+        } else if (status.recipients().stream().allMatch(recipient -> recipient.state() == MessageStatus.State.SENT)) {
+            // Any worker may still become the recipient.
+            return;
+        }
         Set<String> recipients = new HashSet<>();
         for (MessageStatus.RecipientStatus recipient : status.recipients()) {
             recipients.add(recipient.peer());
-            recipient.deliveredAt().ifPresent(at -> apply(Receipt.Kind.DELIVERED, recipient.peer(), at));
+            recipient.deliveredAt().ifPresent(at -> apply(Receipt.Kind.DELIVERED, recipient, at, job));
             if (recipient.state() != MessageStatus.State.SENT) {
-                apply(Receipt.Kind.valueOf(recipient.state().name()), recipient.peer(), recipient.at());
+                apply(Receipt.Kind.valueOf(recipient.state().name()), recipient, recipient.at(), job);
             }
         }
         openFutures(peer -> !recipients.contains(peer))
@@ -133,16 +200,24 @@ final class MessageTracker implements DeliveryTracker {
     }
 
     void failOpen(PeerLinkException error) {
+        openWorker().ifPresent(future -> future.completeExceptionally(error));
         openFutures(peer -> true).forEach(future -> future.completeExceptionally(error));
     }
 
-    private void apply(Receipt.Kind kind, String peer, Instant at) {
-        apply(new Receipt(kind, peer, id.conversation(), id.sequence(), id.sequence(), at));
+    private void apply(Receipt.Kind kind, MessageStatus.RecipientStatus recipient, Instant at, boolean job) {
+        apply(new Receipt(
+                kind, recipient.peer(), id.conversation(), id.sequence(), id.sequence(), at, recipient.failure(), job));
     }
 
     void apply(Receipt receipt) {
         synchronized (applying) {
-            applyInOrder(receipt);
+            try {
+                applyInOrder(receipt);
+            } finally {
+                if (receipt.job()) {
+                    openWorker().ifPresent(future -> completeWorker(future, receipt));
+                }
+            }
         }
     }
 
@@ -151,9 +226,14 @@ final class MessageTracker implements DeliveryTracker {
         CompletableFuture<Instant> deliveredFuture;
         CompletableFuture<Instant> readFuture;
         synchronized (this) {
-            Receipt before = latest.get(receipt.peer());
-            if (before != null && !rises(before.kind(), receipt.kind())) {
+            // A job has one state, whichever worker it names.
+            Receipt before =
+                    receipt.job() ? latest.values().stream().findAny().orElse(null) : latest.get(receipt.peer());
+            if (before != null && !rises(before.kind(), receipt.kind()) && !followsRetry(before, receipt)) {
                 return;
+            }
+            if (receipt.job()) {
+                latest.clear();
             }
             latest.put(receipt.peer(), receipt);
             told = List.copyOf(listeners);
@@ -169,14 +249,20 @@ final class MessageTracker implements DeliveryTracker {
         told.forEach(listener -> listener.accept(receipt.peer(), receipt.kind()));
     }
 
+    private static boolean followsRetry(Receipt before, Receipt after) {
+        return before.job()
+                && before.failure().isPresent()
+                && (after.failure().isEmpty() || after.at().isAfter(before.at()));
+    }
+
     private static boolean rises(Receipt.Kind from, Receipt.Kind to) {
         return switch (from) {
             case DELIVERED -> to == Receipt.Kind.READ;
-            case READ, LEFT, EXPIRED -> false;
+            case READ, LEFT, EXPIRED, FAILED -> false;
         };
     }
 
-    private static void complete(CompletableFuture<Instant> future, Receipt receipt, Receipt.Kind wanted) {
+    private void complete(CompletableFuture<Instant> future, Receipt receipt, Receipt.Kind wanted) {
         switch (receipt.kind()) {
             case DELIVERED -> {
                 if (wanted == Receipt.Kind.DELIVERED) {
@@ -184,6 +270,7 @@ final class MessageTracker implements DeliveryTracker {
                 }
             }
             case READ -> future.complete(receipt.at());
+            case FAILED -> future.completeExceptionally(failed(receipt));
             case LEFT ->
                 future.completeExceptionally(new PeerLinkException(
                         ErrorCode.RECIPIENT_LEFT, receipt.peer() + " left the group before delivery", "", false));

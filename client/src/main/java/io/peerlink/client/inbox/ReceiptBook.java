@@ -39,6 +39,18 @@ public final class ReceiptBook {
 
     private Consumer<MessageTracker> watch = tracker -> {};
 
+    private volatile boolean reportsFailures;
+
+    /** Reports FAILED as such from now on, instead of as EXPIRED. */
+    public void reportFailures() {
+        reportsFailures = true;
+    }
+
+    /** Returns true if the application has asked for the state FAILED. */
+    public boolean reportsFailures() {
+        return reportsFailures;
+    }
+
     /** Lets {@code poller} complete the futures of trackers created from now on. */
     public synchronized void pollWith(TrackerPoller poller) {
         watch = poller::watch;

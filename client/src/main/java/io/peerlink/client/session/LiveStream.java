@@ -1,5 +1,11 @@
 package io.peerlink.client.session;
 
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.MetadataUtils;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.inbox.CursorAcker;
@@ -14,9 +20,12 @@ import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.Ping;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.protocol.v1.Signal;
+import io.peerlink.protocol.v1.Watch;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +38,11 @@ final class LiveStream implements Connection.Events {
     /** The log format that added headers and replies. */
     private static final int METADATA_FORMAT = 12;
 
+    /** The log format that added signals. */
+    private static final int SIGNALS_FORMAT = 13;
+
+    private static final Metadata.Key<String> TOKEN =
+            Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);
     private static final Logger LOGGER = LoggerFactory.getLogger(LiveStream.class);
     /** After so many frames other tasks of the session thread get their turn. */
     private static final int FRAMES_PER_TURN = 16;
@@ -49,6 +63,9 @@ final class LiveStream implements Connection.Events {
 
         /** The router reported an error and goes on. */
         void onRouterError(PeerLinkException error);
+
+        /** A signal arrived. */
+        void onSignal(Signal signal);
 
         /** Looks here again soon: at once, or after some nanoseconds to flush confirmations. */
         void comeBack(long nanos);
@@ -108,6 +125,21 @@ final class LiveStream implements Connection.Events {
 
     String sessionToken() {
         return attached.getSessionToken();
+    }
+
+    /** Creates a unary call that is authenticated as this session. */
+    <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, long timeoutNanos) {
+        Metadata headers = new Metadata();
+        headers.put(TOKEN, sessionToken());
+        return ClientInterceptors.intercept(connection.channel(), MetadataUtils.newAttachHeadersInterceptor(headers))
+                .newCall(method, CallOptions.DEFAULT.withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS));
+    }
+
+    /** Selects this stream's signals, unless the router is too old to send any. */
+    void watch(Watch selection) {
+        if (attached.getSupportedFormat() >= SIGNALS_FORMAT) {
+            send(ClientFrame.newBuilder().setWatch(selection));
+        }
     }
 
     /**
@@ -258,6 +290,7 @@ final class LiveStream implements Connection.Events {
                                 "",
                                 true),
                         frame.getGoingAway().getLeaderAddress());
+            case SIGNAL -> owner.onSignal(frame.getSignal());
             case PONG -> {}
             case CHALLENGE, ATTACHED, KIND_NOT_SET -> LOGGER.debug("unexpected frame {}", frame.getKindCase());
         }

@@ -1,12 +1,8 @@
 package io.peerlink.client.session;
 
-import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ClientInterceptors;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
@@ -45,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -63,10 +58,8 @@ public final class Queries {
     private static final int ASKED_MAX = 16;
 
     private static final long RETRY_NANOS = 50_000_000;
-    private static final Metadata.Key<String> TOKEN =
-            Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);
     /** What another attempt may cure. */
-    private static final Set<ErrorCode> RETRIED = EnumSet.of(
+    static final Set<ErrorCode> RETRIED = EnumSet.of(
             ErrorCode.NOT_LEADER,
             ErrorCode.UNAVAILABLE,
             ErrorCode.UNAUTHENTICATED,
@@ -176,6 +169,11 @@ public final class Queries {
                 .thenApply(done -> null);
     }
 
+    /** Calls a method that is safe to repeat and does not wait. */
+    public <Q, R> CompletableFuture<R> call(Rpc<Q, R> rpc, Q request) {
+        return ask(rpc.method(), request);
+    }
+
     private <Q, R> CompletableFuture<R> ask(MethodDescriptor<Q, R> method, Q request) {
         return ask(method, live -> request, answers);
     }
@@ -255,14 +253,7 @@ public final class Queries {
             asked++;
             underWay = true;
             sent = true;
-            Metadata headers = new Metadata();
-            headers.put(TOKEN, live.get().sessionToken());
-            ClientCall<Q, R> call = ClientInterceptors.intercept(
-                            live.get().connection().channel(), MetadataUtils.newAttachHeadersInterceptor(headers))
-                    .newCall(
-                            method,
-                            CallOptions.DEFAULT.withDeadlineAfter(
-                                    Math.max(1, deadlineNanos - nanoTime.getAsLong()), TimeUnit.NANOSECONDS));
+            ClientCall<Q, R> call = live.get().newCall(method, Math.max(1, deadlineNanos - nanoTime.getAsLong()));
             ClientCalls.asyncUnaryCall(call, request.apply(live.get()), new Answer());
         }
 

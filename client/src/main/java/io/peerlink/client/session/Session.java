@@ -14,14 +14,19 @@ import io.peerlink.protocol.v1.Attached;
 import io.peerlink.protocol.v1.ExpireDeliveries;
 import io.peerlink.protocol.v1.InboxRange;
 import io.peerlink.protocol.v1.MarkRead;
+import io.peerlink.protocol.v1.RejectDelivery;
 import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.Signal;
+import io.peerlink.protocol.v1.Watch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +51,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private final SessionThread thread;
     private final LeaderSearch search;
     private final Queries queries;
+    private final LeaderCalls calls;
     private final AtomicBoolean wakeScheduled = new AtomicBoolean();
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -54,6 +60,8 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private volatile SessionState state = new SessionState.Searching();
     private volatile @Nullable Attachment attachment;
     private @Nullable Inbox inbox;
+    private @Nullable Watch watch;
+    private Consumer<Signal> signals = signal -> {};
     private long incarnation;
     private int gaps;
     private int quickLosses;
@@ -72,6 +80,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
                 new SessionThread(platform.threads().apply(settings.credential().name()));
         this.search = new LeaderSearch(settings, thread, this, platform, answers);
         this.queries = new Queries(settings, thread, this::liveStream, answers, platform.nanoTime());
+        this.calls = new LeaderCalls(thread, this::liveStream);
     }
 
     /** Begins to look for the leader; deliveries go to {@code deliveries}. Once. */
@@ -87,6 +96,30 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     /** Linearizable reads. */
     public Queries queries() {
         return queries;
+    }
+
+    /** Long polls, and other calls without a request timeout. */
+    public LeaderCalls calls() {
+        return calls;
+    }
+
+    /** Like {@link #after}, but the caller can cancel the task. Any thread. */
+    public Future<?> timer(long nanos, Runnable task) {
+        return thread.after(nanos, task);
+    }
+
+    /** Selects the signals of this and every later stream. {@code listener} runs on the session thread. Any thread. */
+    public void watch(Watch selection, Consumer<Signal> listener) {
+        thread.execute(() -> {
+            watch = selection;
+            signals = listener;
+            liveStream().ifPresent(stream -> stream.watch(selection));
+        });
+    }
+
+    @Override
+    public void onSignal(Signal signal) {
+        signals.accept(signal);
     }
 
     /** The state as programs see it. Any thread. */
@@ -142,16 +175,23 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
 
     @Override
     public CompletableFuture<Void> expire(List<InboxRange> ranges) {
-        PendingRequest.Doing<Void> expiring = new PendingRequest.Doing<>(
-                Request.newBuilder()
-                        .setExpireDeliveries(ExpireDeliveries.newBuilder().addAllRanges(ranges))
-                        .build(),
-                requestDeadline(),
-                (peer, at) -> null);
+        return submit(Request.newBuilder()
+                .setExpireDeliveries(ExpireDeliveries.newBuilder().addAllRanges(ranges))
+                .build());
+    }
+
+    @Override
+    public CompletableFuture<Void> reject(RejectDelivery rejection) {
+        return submit(Request.newBuilder().setRejectDelivery(rejection).build());
+    }
+
+    /** Submits a request that has no result. It never blocks, and completes on a callback thread. Any thread. */
+    public CompletableFuture<Void> submit(Request request) {
+        PendingRequest.Doing<Void> pending = new PendingRequest.Doing<>(request, requestDeadline(), (peer, at) -> null);
         // It does not queue for room in the window, so the deliveries lane never blocks on it.
-        outbox.addAfter(expiring, 0);
+        outbox.addAfter(pending, 0);
         wake();
-        return expiring.future();
+        return pending.future();
     }
 
     @Override
@@ -316,6 +356,10 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         deliveries.ackScheduled(false);
         drain();
         queries.retryAll();
+        calls.repeatAll();
+        if (watch != null) {
+            stream.watch(watch);
+        }
         listener.onEvent(new ConnectionEvent.Attached(now));
         attached.complete(now);
     }
@@ -375,6 +419,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         search.stop();
         outbox.close(error);
         queries.close(error);
+        calls.close(error);
         listener.onEvent(new ConnectionEvent.Refused(error));
         failAttached(error);
         if (closing.get()) {
@@ -429,6 +474,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         search.stop();
         outbox.close(error);
         queries.close(error);
+        calls.close(error);
         drains.fail(error);
         failAttached(error);
         listener.onEvent(new ConnectionEvent.Closed());

@@ -15,6 +15,7 @@ import io.peerlink.protocol.v1.Deliveries;
 import io.peerlink.protocol.v1.Delivery;
 import io.peerlink.protocol.v1.InboxRange;
 import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.RejectDelivery;
 import io.peerlink.protocol.v1.Subscribe;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,8 @@ class InboxTest {
     private final List<Runnable> later = new ArrayList<>();
     private final List<List<InboxRange>> expiries = new ArrayList<>();
     private CompletableFuture<Void> expiry = new CompletableFuture<>();
+    private final List<RejectDelivery> rejections = new ArrayList<>();
+    private final CompletableFuture<Void> rejection = new CompletableFuture<>();
     private long nanoTime;
     private long stored;
     private boolean cannotOpen;
@@ -83,6 +86,34 @@ class InboxTest {
         assertThat(deliver(1, "bob [sealed]", "")).isFalse();
         assertThat(deliver(1, "bob", "team")).isFalse();
         assertThat(deliver(1, "bob", "")).isTrue();
+    }
+
+    @Test
+    void theCursorPassesARejectedMessageOnlyAfterTheOutcome() {
+        inbox.subscribe(SubscribeOptions.auto().withMaxAttempts(2), message -> {
+            handled.add(message.text() + "#" + message.attempt());
+            if (message.text().equals("m1")) {
+                throw new IllegalStateException("broken");
+            }
+        });
+        deliver(1);
+        deliver(2);
+        later.remove(0).run();
+
+        assertThat(handled).containsExactly("m1#1", "m1#2", "m2#1");
+        assertThat(rejections).singleElement().satisfies(request -> {
+            assertThat(request.getInboxSequence()).isEqualTo(1);
+            assertThat(request.getFailure().getReason()).isEqualTo("broken");
+            assertThat(request.getFailure().getAttempts()).isEqualTo(2);
+        });
+        assertThat(inbox.confirmed()).isZero();
+        assertThat(stored).isZero();
+        assertThat(inbox.idle()).isNotDone();
+
+        rejection.complete(null);
+
+        assertThat(inbox.confirmed()).isEqualTo(2);
+        assertThat(stored).isEqualTo(2);
     }
 
     @Test
@@ -229,6 +260,12 @@ class InboxTest {
     }
 
     private final class Host implements InboxHost {
+        @Override
+        public CompletableFuture<Void> reject(RejectDelivery request) {
+            rejections.add(request);
+            return rejection;
+        }
+
         @Override
         public void wake() {}
 

@@ -23,9 +23,11 @@ import io.peerlink.client.outbox.Outbox;
 import io.peerlink.client.outbox.PendingRequest;
 import io.peerlink.protocol.v1.Attached;
 import io.peerlink.protocol.v1.InboxRange;
+import io.peerlink.protocol.v1.RejectDelivery;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.Send;
+import io.peerlink.protocol.v1.Signal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -150,6 +152,11 @@ final class RouterFrameFuzzTest {
 
     private static final class NoHost implements InboxHost {
         @Override
+        public CompletableFuture<Void> reject(RejectDelivery rejection) {
+            throw new AssertionError("no message is rejected");
+        }
+
+        @Override
         public long nanoTime() {
             return 0;
         }
@@ -183,6 +190,9 @@ final class RouterFrameFuzzTest {
     }
 
     private final class Owner implements LiveStream.Owner {
+        @Override
+        public void onSignal(Signal signal) {}
+
         @Override
         public void onLost(LiveStream stream, PeerLinkException why, String leaderAddress) {
             lost = true;

@@ -1,0 +1,203 @@
+package io.peerlink.client;
+
+import io.peerlink.client.encryption.Opener;
+import io.peerlink.client.session.Queries;
+import io.peerlink.client.session.Rpc;
+import io.peerlink.protocol.v1.ConversationSummary;
+import io.peerlink.protocol.v1.GetPresenceRequest;
+import io.peerlink.protocol.v1.GetProfileRequest;
+import io.peerlink.protocol.v1.GetProfileResponse;
+import io.peerlink.protocol.v1.HidePresence;
+import io.peerlink.protocol.v1.ListConversationsRequest;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.SearchPeersRequest;
+import io.peerlink.protocol.v1.SendTypingRequest;
+import io.peerlink.protocol.v1.SetProfile;
+import io.peerlink.protocol.v1.Watch;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
+
+/**
+ * What a chat needs beyond sending, receiving, {@link PeerLinkClient#markRead} and {@link PeerLinkClient#history}: the
+ * conversation list, presence, typing, this peer's other devices and the directory. Obtain it from {@link PeerLinkClient#chat}.
+ * Thread-safe.
+ *
+ * <p>Paged methods take an empty cursor for the first page, and a limit of up to 1,000, where 0 means 100.
+ */
+public final class Chat {
+    private static final int WATCHED_MAX = 1_000;
+    /** Above any valid profile. An oversized frame would end the stream instead of failing the request. */
+    private static final int PROFILE_BYTES_MAX = 16 << 10;
+
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+
+    private final SessionClient client;
+    private final Queries queries;
+    private final Opener opener;
+    private final ChatSignals signals;
+
+    Chat(SessionClient client, Queries queries, Opener opener, ChatSignals signals) {
+        this.client = client;
+        this.queries = queries;
+        this.opener = opener;
+        this.signals = signals;
+    }
+
+    /** Returns one page of this peer's direct conversations and groups, most recently active first. */
+    public CompletableFuture<Page<Conversation>> conversations(String cursor, int limit) {
+        ListConversationsRequest request = ListConversationsRequest.newBuilder()
+                .setAfter(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.LIST_CONVERSATIONS, request)
+                .thenApply(page -> new Page<>(
+                        page.getConversationsList().stream()
+                                .map(this::conversation)
+                                .toList(),
+                        page.getCursor()));
+    }
+
+    private Conversation conversation(ConversationSummary summary) {
+        return new Conversation(
+                summary.getConversation(),
+                summary.getName(),
+                summary.getGroup(),
+                Instant.ofEpochMilli(summary.getActiveAtMs()),
+                summary.hasLastMessage()
+                        ? Optional.of(HistoryMessage.first(summary.getLastMessage(), opener))
+                        : Optional.empty(),
+                summary.getReadUpToSequence(),
+                summary.getUnread(),
+                summary.getUnreadIsMinimum());
+    }
+
+    /**
+     * Starts to report typing, this peer's activity on other devices, and the presence of the given peers. It replaces this
+     * client's previous watch, needs no subscription and survives reconnects.
+     *
+     * @throws IllegalArgumentException if there are more than 1,000 peers, or a name is not valid
+     */
+    public void watch(Collection<String> presenceOf, ChatListener listener) {
+        List<String> peers =
+                presenceOf.stream().map(SessionClient::fold).distinct().toList();
+        if (peers.size() > WATCHED_MAX || !peers.stream().allMatch(NAME.asMatchPredicate())) {
+            throw new IllegalArgumentException("watch at most 1,000 valid peer names");
+        }
+        signals.watch(
+                Watch.newBuilder()
+                        .setOwnActivity(true)
+                        .setTyping(true)
+                        .addAllPresenceOf(peers)
+                        .build(),
+                Objects.requireNonNull(listener));
+    }
+
+    /** Ends the watch. A listener call that has begun finishes normally. */
+    public void unwatch() {
+        signals.watch(Watch.getDefaultInstance(), null);
+    }
+
+    /** Returns the presence of up to 1,000 peers, in the given order. */
+    public CompletableFuture<List<Presence>> presence(Collection<String> peers) {
+        GetPresenceRequest request = GetPresenceRequest.newBuilder()
+                .addAllPeers(peers.stream().map(SessionClient::fold).toList())
+                .build();
+        return queries.call(Rpc.GET_PRESENCE, request)
+                .thenApply(response ->
+                        response.getPeersList().stream().map(Presence::of).toList());
+    }
+
+    /** Hides this peer's presence and typing from all other peers, or shows them again. */
+    public CompletableFuture<Void> hidePresence(boolean hidden) {
+        return client.submitWhenSupported(Request.newBuilder()
+                .setHidePresence(HidePresence.newBuilder().setHidden(hidden))
+                .build());
+    }
+
+    /** Returns true if this peer hides its presence. */
+    public CompletableFuture<Boolean> isPresenceHidden() {
+        return queries.call(Rpc.GET_PROFILE, GetProfileRequest.getDefaultInstance())
+                .thenApply(GetProfileResponse::getPresenceHidden);
+    }
+
+    /**
+     * Signals that this peer is typing, or has stopped without sending a message. Repeat it every 3 seconds while typing.
+     *
+     * @param conversation the other peer's name, a group's name, or a conversation id
+     */
+    public CompletableFuture<Void> typing(String conversation, boolean typing) {
+        SendTypingRequest request = SendTypingRequest.newBuilder()
+                .setConversation(SessionClient.fold(conversation))
+                .setStopped(!typing)
+                .build();
+        return queries.call(Rpc.SEND_TYPING, request).thenApply(response -> null);
+    }
+
+    /** Lists this peer in the directory, replacing its previous {@link Profile}. Fails with BAD_PROFILE. */
+    public CompletableFuture<Void> setProfile(String displayName, String description, Collection<String> tags) {
+        SetProfile.Builder change = SetProfile.newBuilder();
+        change.getProfileBuilder()
+                .setDisplayName(displayName)
+                .setDescription(description)
+                .addAllTags(tags);
+        Request request = Request.newBuilder().setSetProfile(change).build();
+        return request.getSerializedSize() > PROFILE_BYTES_MAX
+                ? CompletableFuture.failedFuture(
+                        new PeerLinkException(ErrorCode.BAD_PROFILE, "the profile is too large", "", false))
+                : client.submitWhenSupported(request);
+    }
+
+    /** Removes this peer from the directory. */
+    public CompletableFuture<Void> removeProfile() {
+        return client.submitWhenSupported(Request.newBuilder()
+                .setSetProfile(SetProfile.getDefaultInstance())
+                .build());
+    }
+
+    /** Returns a peer's profile, or empty if the peer has none, blocks this peer or does not exist. */
+    public CompletableFuture<Optional<Profile>> profile(String peer) {
+        return queries.call(
+                        Rpc.GET_PROFILE,
+                        GetProfileRequest.newBuilder()
+                                .setPeer(SessionClient.fold(peer))
+                                .build())
+                .handle((response, failure) -> {
+                    if (failure == null) {
+                        return response.hasProfile()
+                                ? Optional.of(Profile.of(response.getPeer(), response.getProfile()))
+                                : Optional.empty();
+                    }
+                    if (failure instanceof PeerLinkException error && error.code() == ErrorCode.UNKNOWN_NAME) {
+                        return Optional.empty();
+                    }
+                    throw new CompletionException(failure);
+                });
+    }
+
+    /**
+     * Returns one page of the directory.
+     *
+     * @param prefix matches the start of a peer's name or of a word in its display name, ignoring case and accents; may be empty
+     * @param tag a tag that the profile must have; empty for any
+     */
+    public CompletableFuture<Page<Profile>> search(String prefix, String tag, String cursor, int limit) {
+        SearchPeersRequest request = SearchPeersRequest.newBuilder()
+                .setPrefix(prefix)
+                .setTag(tag)
+                .setAfter(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.SEARCH_PEERS, request)
+                .thenApply(page -> new Page<>(
+                        page.getPeersList().stream()
+                                .map(entry -> Profile.of(entry.getPeer(), entry.getProfile()))
+                                .toList(),
+                        page.getCursor()));
+    }
+}

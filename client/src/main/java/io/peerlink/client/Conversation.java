@@ -1,0 +1,26 @@
+package io.peerlink.client;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * An entry of {@link Chat#conversations}.
+ *
+ * @param id the conversation's id
+ * @param name the other peer's name or the group's name
+ * @param group true for a group
+ * @param activeAt the time of the last message, or of this peer's joining the group if that is later
+ * @param lastMessage empty if the history holds no message that this peer may see
+ * @param readUpTo the sequence of this peer's read mark
+ * @param unread the number of messages from others after the read mark
+ * @param unreadIsMinimum true if the router stopped counting, so that there may be more
+ */
+public record Conversation(
+        String id,
+        String name,
+        boolean group,
+        Instant activeAt,
+        Optional<HistoryMessage> lastMessage,
+        long readUpTo,
+        long unread,
+        boolean unreadIsMinimum) {}

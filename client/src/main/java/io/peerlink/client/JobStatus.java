@@ -1,0 +1,104 @@
+package io.peerlink.client;
+
+import io.peerlink.protocol.v1.JobAttempt;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The progress of a job. See {@link MessageStatus#job}.
+ *
+ * @param state the current state
+ * @param attempts the attempts since the job was sent or last retried as a dead letter, including one in progress
+ * @param history the last 10 attempts, oldest first
+ * @param until when a DELAYED job becomes available, or when the lease of a LEASED job ends
+ */
+public record JobStatus(State state, int attempts, List<Attempt> history, Optional<Instant> until) {
+    /** Copies the list. */
+    public JobStatus {
+        history = List.copyOf(history);
+    }
+
+    /** Returns the worker of the latest attempt, or empty if there was none. */
+    public Optional<String> worker() {
+        return history.isEmpty()
+                ? Optional.empty()
+                : Optional.of(history.get(history.size() - 1).worker());
+    }
+
+    /** The state of a job. */
+    public enum State {
+        /** Available to a worker. */
+        READY,
+        /** Waiting for a retry. */
+        DELAYED,
+        /** Held by a worker. */
+        LEASED,
+        /** Done. */
+        CONFIRMED,
+        /** Failed, and kept as a dead letter. */
+        DEAD,
+        /** Failed, and purged or dropped with its queue. */
+        FAILED,
+        /** Its time to live ended first. */
+        EXPIRED
+    }
+
+    /** How an attempt ended. */
+    public enum Result {
+        /** The worker still holds the job. */
+        IN_PROGRESS,
+        /** The worker finished the job. */
+        CONFIRMED,
+        /** The handler threw, or asked for a retry. */
+        RELEASED,
+        /** The worker rejected the job. */
+        REJECTED,
+        /** The lease ended without a result. */
+        TIMED_OUT
+    }
+
+    /**
+     * One attempt at a job.
+     *
+     * @param worker the worker's name
+     * @param startedAt when the job was leased
+     * @param endedAt empty while the attempt is in progress
+     * @param result how it ended
+     * @param reason why it failed, or an empty string
+     */
+    public record Attempt(String worker, Instant startedAt, Optional<Instant> endedAt, Result result, String reason) {}
+
+    static JobStatus of(io.peerlink.protocol.v1.JobStatus job) {
+        State state = switch (job.getState()) {
+            case JOB_READY, JOB_STATE_UNSPECIFIED, UNRECOGNIZED -> State.READY;
+            case JOB_DELAYED -> State.DELAYED;
+            case JOB_LEASED -> State.LEASED;
+            case JOB_CONFIRMED -> State.CONFIRMED;
+            case JOB_DEAD -> State.DEAD;
+            case JOB_FAILED -> State.FAILED;
+            case JOB_EXPIRED -> State.EXPIRED;
+        };
+        return new JobStatus(
+                state,
+                job.getAttempts(),
+                job.getHistoryList().stream().map(JobStatus::attempt).toList(),
+                Reads.time(job.getUntilMs()));
+    }
+
+    private static Attempt attempt(JobAttempt attempt) {
+        Result result = switch (attempt.getResult()) {
+            case ATTEMPT_IN_PROGRESS -> Result.IN_PROGRESS;
+            case ATTEMPT_CONFIRMED -> Result.CONFIRMED;
+            case ATTEMPT_RELEASED, UNRECOGNIZED -> Result.RELEASED;
+            case ATTEMPT_REJECTED -> Result.REJECTED;
+            case ATTEMPT_TIMED_OUT -> Result.TIMED_OUT;
+        };
+        return new Attempt(
+                attempt.getWorker(),
+                Instant.ofEpochMilli(attempt.getStartedAtMs()),
+                Reads.time(attempt.getEndedAtMs()),
+                result,
+                attempt.getReason());
+    }
+}

@@ -1,0 +1,32 @@
+package io.peerlink.client;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Whether a peer is connected.
+ *
+ * @param peer the peer's name
+ * @param state its presence
+ * @param lastSeen when an OFFLINE peer was last connected
+ */
+public record Presence(String peer, State state, Optional<Instant> lastSeen) {
+    /** The presence of a peer. */
+    public enum State {
+        /** The peer has not connected since this leader took over, hides its presence, blocks this peer or does not exist. */
+        UNKNOWN,
+        /** The peer is connected, or was in the last 5 seconds. */
+        ONLINE,
+        /** The peer has disconnected. */
+        OFFLINE
+    }
+
+    static Presence of(io.peerlink.protocol.v1.Presence presence) {
+        State state = switch (presence.getState()) {
+            case PRESENCE_ONLINE -> State.ONLINE;
+            case PRESENCE_OFFLINE -> State.OFFLINE;
+            case PRESENCE_UNKNOWN, UNRECOGNIZED -> State.UNKNOWN;
+        };
+        return new Presence(presence.getPeer(), state, Reads.time(presence.getLastSeenMs()));
+    }
+}

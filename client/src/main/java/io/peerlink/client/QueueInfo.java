@@ -1,0 +1,62 @@
+package io.peerlink.client;
+
+import io.peerlink.protocol.v1.QueueSettings;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The settings and counts of a work queue.
+ *
+ * @param name the queue's name
+ * @param options its settings
+ * @param members the number of members
+ * @param workers the members that asked the leader for a job or extended a lease in the last two minutes
+ * @param ready the jobs that are available to a worker
+ * @param delayed the jobs that wait for a retry
+ * @param leased the jobs that workers hold
+ * @param dead the dead letters
+ * @param totals the counts since the queue was created
+ * @param oldestReadyAt when the oldest ready job was sent
+ */
+public record QueueInfo(
+        String name,
+        QueueOptions options,
+        int members,
+        int workers,
+        long ready,
+        long delayed,
+        long leased,
+        long dead,
+        Totals totals,
+        Optional<Instant> oldestReadyAt) {
+    /**
+     * Numbers of jobs since the queue was created.
+     *
+     * @param sent the jobs that were added
+     * @param confirmed the jobs that a worker finished
+     * @param failed the jobs that became dead letters
+     * @param expired the jobs whose time to live ended first
+     */
+    public record Totals(long sent, long confirmed, long failed, long expired) {}
+
+    static QueueInfo of(io.peerlink.protocol.v1.QueueInfo info) {
+        QueueSettings settings = info.getSettings();
+        return new QueueInfo(
+                info.getQueue(),
+                new QueueOptions(
+                        settings.getMaxAttempts(),
+                        Duration.ofMillis(settings.getLeaseMs()),
+                        Duration.ofMillis(settings.getBackoffMs()),
+                        info.getPrivate()),
+                info.getMembers(),
+                info.getWorkers(),
+                info.getReady(),
+                info.getDelayed(),
+                info.getLeased(),
+                info.getDead(),
+                new Totals(
+                        info.getSentTotal(), info.getConfirmedTotal(), info.getFailedTotal(), info.getExpiredTotal()),
+                Reads.time(info.getOldestReadyAtMs()));
+    }
+}

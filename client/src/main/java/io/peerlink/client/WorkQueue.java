@@ -1,0 +1,186 @@
+package io.peerlink.client;
+
+import io.peerlink.client.encryption.Opener;
+import io.peerlink.client.inbox.Failures;
+import io.peerlink.client.outbox.PendingRequest;
+import io.peerlink.client.queue.QueueWorker;
+import io.peerlink.client.session.Queries;
+import io.peerlink.client.session.Rpc;
+import io.peerlink.protocol.v1.CreateQueue;
+import io.peerlink.protocol.v1.DeadLetterChange;
+import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.GetQueueRequest;
+import io.peerlink.protocol.v1.ListDeadLettersRequest;
+import io.peerlink.protocol.v1.QueueSettings;
+import io.peerlink.protocol.v1.Request;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A work queue, which leases each of its jobs to one worker at a time. Obtain it from {@link PeerLinkClient#queue}. Thread-safe.
+ *
+ * <p>To add a job, send a message to the queue's name. Senders and workers must be members. {@link PeerLinkClient#manage} and
+ * {@link PeerLinkClient#members} work as for a group. Futures can fail with UNKNOWN_NAME, NOT_A_QUEUE or NOT_A_MEMBER.
+ */
+public final class WorkQueue {
+    private final String name;
+    private final SessionClient client;
+    private final QueueWorker.Context context;
+
+    WorkQueue(String name, SessionClient client, QueueWorker.Context context) {
+        this.name = name;
+        this.client = client;
+        this.context = context;
+    }
+
+    /** Returns the queue's name in lower case. */
+    public String name() {
+        return name;
+    }
+
+    /** Creates the queue with this peer as its owner. Fails with GROUP_EXISTS, NAME_TAKEN, BAD_NAME or BAD_QUEUE_SETTINGS. */
+    public CompletableFuture<Void> create(QueueOptions options) {
+        long leaseMs = TimeUnit.MILLISECONDS.convert(options.lease());
+        long backoffMs = TimeUnit.MILLISECONDS.convert(options.backoff());
+        // On the wire, 0 would select the default.
+        if (options.maxAttempts() < 1 || leaseMs < 1 || backoffMs < 1) {
+            return CompletableFuture.failedFuture(new PeerLinkException(
+                    ErrorCode.BAD_QUEUE_SETTINGS, "the attempt limit, lease and backoff must be positive", "", false));
+        }
+        if (name.length() > SessionClient.NAME_LENGTH_MAX) {
+            return CompletableFuture.failedFuture(PendingRequest.badName());
+        }
+        return client.submitWhenSupported(Request.newBuilder()
+                .setCreateQueue(CreateQueue.newBuilder()
+                        .setQueue(name)
+                        .setPrivate(options.isPrivate())
+                        .setSettings(QueueSettings.newBuilder()
+                                .setMaxAttempts(options.maxAttempts())
+                                .setLeaseMs(leaseMs)
+                                .setBackoffMs(backoffMs)))
+                .build());
+    }
+
+    /** Joins the queue like {@link PeerLinkClient#joinGroup}, but also succeeds if this peer is already a member. */
+    public CompletableFuture<Void> join() {
+        CompletableFuture<Void> joined = new CompletableFuture<>();
+        client.joinGroup(name).whenComplete((change, failure) -> {
+            if (failure == null
+                    || (failure instanceof PeerLinkException error && error.code() == ErrorCode.ALREADY_A_MEMBER)) {
+                joined.complete(null);
+            } else {
+                joined.completeExceptionally(failure);
+            }
+        });
+        return joined;
+    }
+
+    /** Leaves the queue. Fails with LAST_OWNER. */
+    public CompletableFuture<Void> leave() {
+        return client.leaveGroup(name).thenApply(change -> null);
+    }
+
+    /** Returns the queue's settings and counts. */
+    public CompletableFuture<QueueInfo> info() {
+        return queries()
+                .call(Rpc.GET_QUEUE, GetQueueRequest.newBuilder().setQueue(name).build())
+                .thenApply(QueueInfo::of);
+    }
+
+    /** Starts a worker with {@link WorkOptions#defaults()}. */
+    public Worker work(JobHandler handler) {
+        return work(WorkOptions.defaults(), handler);
+    }
+
+    /**
+     * Starts a worker. It needs no subscription, and a client can run several. A lost lease, and an error that stops the worker,
+     * are reported to {@link ErrorListener#failed}.
+     */
+    public Worker work(WorkOptions options, JobHandler handler) {
+        return QueueWorker.start(name, options, Objects.requireNonNull(handler), context);
+    }
+
+    /**
+     * Returns one page of dead letters, oldest first.
+     *
+     * @param cursor empty for the first page, and otherwise {@link Page#cursor}
+     * @param limit the maximum number of entries, up to 1,000; 0 means 100
+     * @throws IllegalArgumentException if the cursor is malformed or the limit is negative
+     */
+    public CompletableFuture<Page<DeadLetter>> deadLetters(String cursor, int limit) {
+        ListDeadLettersRequest request = ListDeadLettersRequest.newBuilder()
+                .setQueue(name)
+                .setAfterSequence(cursor.isEmpty() ? 0 : Long.parseUnsignedLong(cursor))
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries().call(Rpc.LIST_DEAD_LETTERS, request).thenApply(page -> {
+            List<DeadLetter> letters = page.getDeadLettersList().stream()
+                    .map(letter -> new DeadLetter(
+                            HistoryMessage.first(letter.getMessage(), Opener.none()),
+                            letter.getWorker(),
+                            Failures.of(letter.getFailure()),
+                            Instant.ofEpochMilli(letter.getFailedAtMs())))
+                    .toList();
+            boolean more = page.getMore() && !letters.isEmpty();
+            return new Page<>(
+                    letters,
+                    more
+                            ? Long.toString(letters.get(letters.size() - 1)
+                                    .message()
+                                    .id()
+                                    .sequence())
+                            : "");
+        });
+    }
+
+    /**
+     * Makes all dead letters available again with a new attempt count, and returns their number. After a failover during the
+     * call, the number can be too low. Owners and admins only (ROLE_TOO_LOW).
+     */
+    public CompletableFuture<Long> retry() {
+        return change(Rpc.RETRY_DEAD_LETTERS, 0, 0, 0);
+    }
+
+    /** Retries one dead letter. Returns 0 if the job is not a dead letter. Fails with BAD_ID for another queue's job. */
+    public CompletableFuture<Long> retry(MessageId id) {
+        return change(Rpc.RETRY_DEAD_LETTERS, id);
+    }
+
+    /** Discards all dead letters, and returns their number like {@link #retry()}. Their state stays FAILED. */
+    public CompletableFuture<Long> purge() {
+        return change(Rpc.PURGE_DEAD_LETTERS, 0, 0, 0);
+    }
+
+    /** Discards one dead letter. Returns 0 if the job is not a dead letter. Fails with BAD_ID for another queue's job. */
+    public CompletableFuture<Long> purge(MessageId id) {
+        return change(Rpc.PURGE_DEAD_LETTERS, id);
+    }
+
+    private CompletableFuture<Long> change(Rpc<DeadLetterSelection, DeadLetterChange> rpc, MessageId id) {
+        return id.conversation().equals(name)
+                ? change(rpc, id.sequence(), id.sequence(), 0)
+                : CompletableFuture.failedFuture(
+                        new PeerLinkException(ErrorCode.BAD_ID, id + " is not a job of queue " + name, "", false));
+    }
+
+    private CompletableFuture<Long> change(
+            Rpc<DeadLetterSelection, DeadLetterChange> rpc, long first, long last, long changed) {
+        DeadLetterSelection selection = DeadLetterSelection.newBuilder()
+                .setQueue(name)
+                .setFirstSequence(first)
+                .setLastSequence(last)
+                .build();
+        return queries()
+                .call(rpc, selection)
+                .thenCompose(change -> change.getNextSequence() > first
+                        ? change(rpc, change.getNextSequence(), last, changed + change.getCount())
+                        : CompletableFuture.completedFuture(changed + change.getCount()));
+    }
+
+    private Queries queries() {
+        return context.session().queries();
+    }
+}

@@ -1,0 +1,20 @@
+package io.peerlink.client;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Takes jobs from a queue until it is closed. Obtain it from {@link WorkQueue#work}. It survives failovers. Thread-safe. */
+public interface Worker extends AutoCloseable {
+    /**
+     * Returns a future that completes when the worker has stopped. It fails if an error stopped the worker, such as UNKNOWN_NAME,
+     * NOT_A_QUEUE, NOT_A_MEMBER or CLIENT_CLOSED.
+     */
+    CompletableFuture<Void> stopped();
+
+    /**
+     * Stops taking jobs, and returns unstarted jobs to the queue without using up an attempt. It blocks until the running
+     * handler calls have ended, and for up to 10 more seconds until their results are committed. Inside the handler it returns
+     * immediately. Call it before {@link PeerLinkClient#close}. Idempotent.
+     */
+    @Override
+    void close();
+}

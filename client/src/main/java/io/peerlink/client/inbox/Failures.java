@@ -1,0 +1,31 @@
+package io.peerlink.client.inbox;
+
+import io.peerlink.client.Failure;
+import io.peerlink.client.MessageId;
+
+/** Converts failures to and from their wire form. */
+public final class Failures {
+    /** Routers keep 500 bytes, so longer text would only enlarge the request. */
+    private static final int REASON_LENGTH_MAX = 500;
+
+    private Failures() {}
+
+    public static Failure of(io.peerlink.protocol.v1.Failure failure) {
+        return new Failure(failure.getReason(), failure.getAttempts());
+    }
+
+    /** Returns the exception's message, or its class name if it has none. */
+    public static String reason(Throwable error) {
+        String message = error.getMessage();
+        return shorten(message == null || message.isBlank() ? error.getClass().getName() : message);
+    }
+
+    public static String shorten(String reason) {
+        return reason.length() <= REASON_LENGTH_MAX ? reason : reason.substring(0, REASON_LENGTH_MAX);
+    }
+
+    /** Returns the text of a MESSAGE_FAILED error. */
+    public static String describe(MessageId id, String peer, Failure failure) {
+        return id + " failed at " + peer + " on attempt " + failure.attempts() + ": " + failure.reason();
+    }
+}

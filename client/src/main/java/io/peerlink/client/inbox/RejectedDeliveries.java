@@ -1,0 +1,68 @@
+package io.peerlink.client.inbox;
+
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.PeerLinkException;
+import io.peerlink.protocol.v1.RejectDelivery;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Has the routers end rejected messages as FAILED.
+ *
+ * <p>A rejected message may be confirmed only after that request succeeded; otherwise its sender could see DELIVERED.
+ * Thread-safe; the inbox's credit bounds the entries.
+ */
+final class RejectedDeliveries {
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final InboxHost host;
+    private final Consumer<InboxEntry> confirm;
+    private final BiConsumer<String, Throwable> report;
+    private final Set<CompletableFuture<Void>> open = ConcurrentHashMap.newKeySet();
+
+    /** {@code confirm} is given each rejected entry once it has ended at the routers. */
+    RejectedDeliveries(InboxHost host, Consumer<InboxEntry> confirm, BiConsumer<String, Throwable> report) {
+        this.host = host;
+        this.confirm = confirm;
+        this.report = report;
+    }
+
+    boolean isEmpty() {
+        return open.isEmpty();
+    }
+
+    /** Completes when the messages rejected so far are confirmed. */
+    CompletableFuture<Void> settled() {
+        return CompletableFuture.allOf(open.toArray(new CompletableFuture<?>[0]));
+    }
+
+    /** Registers a rejection, and returns the action that sends it. The caller runs that action without its lock. */
+    Runnable add(InboxEntry entry, String reason) {
+        RejectDelivery.Builder builder = RejectDelivery.newBuilder().setInboxSequence(entry.sequence());
+        builder.getFailureBuilder().setReason(Failures.shorten(reason)).setAttempts(entry.attempts());
+        RejectDelivery rejection = builder.build();
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        open.add(done);
+        return () -> request(entry, rejection, done, true);
+    }
+
+    private void request(InboxEntry entry, RejectDelivery rejection, CompletableFuture<Void> done, boolean first) {
+        host.reject(rejection).whenComplete((nothing, failure) -> {
+            ErrorCode code = failure instanceof PeerLinkException error ? error.code() : ErrorCode.INTERNAL;
+            if (failure == null || code == ErrorCode.ALREADY_ACKNOWLEDGED) {
+                confirm.accept(entry);
+                open.remove(done);
+                done.complete(null);
+            } else if (code != ErrorCode.CLIENT_CLOSED) {
+                if (first && (code == ErrorCode.UPGRADE_PENDING || code == ErrorCode.BAD_REQUEST)) {
+                    report.accept("cannot reject a message until every router is upgraded", failure);
+                }
+                host.after(RETRY, () -> request(entry, rejection, done, false));
+            }
+        });
+    }
+}

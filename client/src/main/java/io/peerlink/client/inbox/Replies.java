@@ -1,0 +1,17 @@
+package io.peerlink.client.inbox;
+
+import io.peerlink.client.SendReceipt;
+import io.peerlink.protocol.v1.Messages;
+import java.util.concurrent.CompletableFuture;
+
+/** Connects received messages and jobs to request and reply. Thread-safe. */
+public interface Replies {
+    /** Sends a reply to message {@code place} of the run, and blocks until the routers accept it. */
+    SendReceipt send(Messages request, int place, byte[] body, String contentType);
+
+    /** Returns true if the messages answer a pending or recent request of this client. */
+    boolean claims(Messages run);
+
+    /** Completes when each request made so far has its id or has failed. Dependent stages must not block. */
+    CompletableFuture<Void> requestsIdentified();
+}

@@ -1,0 +1,166 @@
+package io.peerlink.client.queue;
+
+import io.peerlink.client.Job;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.SendReceipt;
+import io.peerlink.client.encryption.Opened;
+import io.peerlink.client.encryption.Opener;
+import io.peerlink.client.inbox.Failures;
+import io.peerlink.client.inbox.Replies;
+import io.peerlink.protocol.v1.JobAction;
+import io.peerlink.protocol.v1.JobResult;
+import io.peerlink.protocol.v1.LeasedJobs;
+import io.peerlink.protocol.v1.Messages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A job as its handler sees it, with the result that the handler chose. Thread-safe. */
+final class LeasedJob implements Job {
+    private static final Duration DELAY_MAX = Duration.ofHours(24);
+
+    private final Lease lease;
+    private final Messages run;
+    private final int place;
+    private final int attempt;
+    private final Replies replies;
+    private final CompletableFuture<Void> settled = new CompletableFuture<>();
+    private JobResult.@Nullable Builder result;
+
+    LeasedJob(Lease lease, LeasedJobs jobs, int place, Replies replies) {
+        this.lease = lease;
+        this.run = jobs.getMessages();
+        this.place = place;
+        this.attempt = jobs.getAttempt();
+        this.replies = replies;
+    }
+
+    Lease lease() {
+        return lease;
+    }
+
+    int bytes() {
+        return run.getBodies(place).size();
+    }
+
+    /** Returns the result of the handler call, which threw {@code error} unless that is null. */
+    synchronized Lease.Result finish(@Nullable Throwable error) {
+        JobResult.Builder chosen = result != null
+                ? result
+                : JobResult.newBuilder().setAction(error == null ? JobAction.JOB_CONFIRM : JobAction.JOB_RELEASE);
+        result = chosen;
+        if (error != null && chosen.getAction() == JobAction.JOB_RELEASE) {
+            chosen.setReason(Failures.reason(error));
+        }
+        return new Lease.Result(run.getFirstSequence() + place, chosen.build(), settled);
+    }
+
+    /** Returns the result of a job that was not started. */
+    Lease.Result unstarted() {
+        return new Lease.Result(
+                run.getFirstSequence() + place,
+                JobResult.newBuilder().setAction(JobAction.JOB_RETURN).build(),
+                settled);
+    }
+
+    @Override
+    public void reject(String reason) {
+        choose(JobResult.newBuilder().setAction(JobAction.JOB_REJECT).setReason(Failures.shorten(reason)));
+    }
+
+    @Override
+    public void retryAfter(Duration delay) {
+        if (delay.isNegative() || delay.compareTo(DELAY_MAX) > 0) {
+            throw new IllegalArgumentException("the delay must be 0 to 24 hours: " + delay);
+        }
+        choose(JobResult.newBuilder()
+                .setAction(JobAction.JOB_RELEASE)
+                .setDelayMs(delay.toMillis())
+                .setReason("the worker asked for a retry"));
+    }
+
+    private synchronized void choose(JobResult.Builder chosen) {
+        if (result != null) {
+            throw new IllegalStateException("job " + id() + " already has a result");
+        }
+        result = chosen;
+    }
+
+    private Opened opened() {
+        return Opener.none().open(run, place, Opener.Source.DELIVERY);
+    }
+
+    @Override
+    public MessageId id() {
+        return new MessageId(run.getConversation(), run.getFirstSequence() + place);
+    }
+
+    @Override
+    public String from() {
+        return run.getSender();
+    }
+
+    @Override
+    public Instant sentAt() {
+        return Instant.ofEpochMilli(run.getSentAtMs());
+    }
+
+    @Override
+    public Instant expiresAt() {
+        return run.getExpiresAtMs() == 0 ? Instant.MAX : Instant.ofEpochMilli(run.getExpiresAtMs());
+    }
+
+    @Override
+    public byte[] body() {
+        return run.getBodies(place).toByteArray();
+    }
+
+    @Override
+    public String text() {
+        return run.getBodies(place).toStringUtf8();
+    }
+
+    @Override
+    public String contentType() {
+        return run.getContentType().isEmpty() ? OutgoingMessage.TEXT : run.getContentType();
+    }
+
+    @Override
+    public Map<String, String> headers() {
+        return opened().metadata().headerMap();
+    }
+
+    @Override
+    public Optional<MessageId> inReplyTo() {
+        return opened().metadata().replyTarget();
+    }
+
+    @Override
+    public int attempt() {
+        return attempt;
+    }
+
+    @Override
+    public int maxAttempts() {
+        return lease.maxAttempts();
+    }
+
+    @Override
+    public SendReceipt reply(byte[] body, String contentType) {
+        return replies.send(run, place, body, contentType);
+    }
+
+    @Override
+    public CompletableFuture<Void> settled() {
+        return settled;
+    }
+
+    @Override
+    public String toString() {
+        return "Job[" + id() + " from " + from() + ", attempt " + attempt + "]";
+    }
+}

@@ -1,0 +1,345 @@
+package io.peerlink.client.queue;
+
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.ErrorListener;
+import io.peerlink.client.Job;
+import io.peerlink.client.JobHandler;
+import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.WorkOptions;
+import io.peerlink.client.Worker;
+import io.peerlink.client.inbox.MessageForm;
+import io.peerlink.client.inbox.Replies;
+import io.peerlink.client.session.Rpc;
+import io.peerlink.client.session.Session;
+import io.peerlink.protocol.v1.JobAction;
+import io.peerlink.protocol.v1.JobResult;
+import io.peerlink.protocol.v1.LeaseJobsRequest;
+import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.LeasedJobs;
+import io.peerlink.protocol.v1.SettleJobsRequest;
+import io.peerlink.protocol.v1.SettleJobsResponse;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Leases jobs as far as it has room, and runs the handler on them.
+ *
+ * <p>One LeaseJobs call is open at a time, and it overlaps the reports of earlier results. Responses and timers arrive on the
+ * session thread, so busy handlers cannot delay an extension. Every change of state goes through {@link #update}. Guarded by
+ * itself; application code runs without the lock.
+ */
+public final class QueueWorker implements Worker {
+    private static final Logger LOGGER = LoggerFactory.getLogger(QueueWorker.class);
+    private static final SecureRandom LEASE_IDS = new SecureRandom();
+    /** Shorter than the default lease, so that a job which arrives late in the wait can start without an extension. */
+    private static final int WAIT_MILLIS = 20_000;
+
+    private static final int LEASE_JOBS_MAX = 1_000;
+    private static final long READY_BYTES_MAX = 8L << 20;
+    /** The worker stops leasing while this many times its capacity in results have no response. */
+    private static final int RESULTS_PER_SLOT_MAX = 4;
+
+    private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+     * What a worker needs from its client.
+     *
+     * @param callbacks runs each task independently of the others
+     * @param errors called on the thread of a failed handler
+     * @param report passes an error to the application without blocking
+     */
+    public record Context(
+            Session session,
+            Executor callbacks,
+            ErrorListener errors,
+            Consumer<PeerLinkException> report,
+            Replies replies) {}
+
+    private final String queue;
+    private final WorkOptions options;
+    private final JobHandler handler;
+    private final Context context;
+    private final Session session;
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final CountDownLatch finished = new CountDownLatch(1);
+
+    private final ArrayDeque<LeasedJob> ready = new ArrayDeque<>();
+    private final Set<Lease> leases = new HashSet<>();
+    private final ArrayDeque<Lease> toFlush = new ArrayDeque<>();
+    private final Set<Thread> running = new HashSet<>();
+    private long readyBytes;
+    private int results;
+    /** Tasks on the callback executor that run jobs, started or not. */
+    private int runners;
+
+    private long leaseId;
+    private volatile long requestedNanos;
+    private @Nullable CompletableFuture<LeaseJobsResponse> leasing;
+    private @Nullable CompletableFuture<SettleJobsResponse> returning;
+    private @Nullable Future<?> closeTimer;
+    private @Nullable PeerLinkException error;
+    private boolean pausing;
+    private boolean closing;
+
+    private QueueWorker(String queue, WorkOptions options, JobHandler handler, Context context) {
+        this.queue = queue;
+        this.options = options;
+        this.handler = handler;
+        this.context = context;
+        this.session = context.session();
+    }
+
+    /** Starts a worker. */
+    public static Worker start(String queue, WorkOptions options, JobHandler handler, Context context) {
+        QueueWorker worker = new QueueWorker(queue, options, handler, context);
+        worker.update(() -> {});
+        return worker;
+    }
+
+    /** Applies a change under the lock, and then starts whatever it has made possible. */
+    synchronized void update(Runnable change) {
+        change.run();
+        advance();
+    }
+
+    private void advance() {
+        while (!ready.isEmpty() && mustReturn(ready.element())) {
+            LeasedJob job = take();
+            job.lease().finish(job.unstarted());
+        }
+        for (Lease lease = toFlush.poll(); lease != null; lease = toFlush.poll()) {
+            lease.flush();
+        }
+        if (closing) {
+            finishClosing();
+            return;
+        }
+        while (canStart() && runners < Math.min(options.concurrency(), running.size() + ready.size())) {
+            runners++;
+            context.callbacks().execute(this::runJobs);
+        }
+        int capacity = options.concurrency() + options.prefetch();
+        int room = capacity - ready.size() - running.size();
+        if (leasing == null
+                && !pausing
+                && room >= Math.max(1, options.prefetch() / 2)
+                && readyBytes < READY_BYTES_MAX
+                && results < RESULTS_PER_SLOT_MAX * capacity) {
+            lease(Math.min(room, LEASE_JOBS_MAX));
+        }
+    }
+
+    private boolean mustReturn(LeasedJob job) {
+        return closing || job.lease().isLost() || job.lease().isPast(job.expiresAt());
+    }
+
+    /** A job whose lease is in doubt waits for the outcome of the extension, which is due by then. */
+    private boolean canStart() {
+        return !ready.isEmpty()
+                && !mustReturn(ready.element())
+                && ready.element().lease().isValid();
+    }
+
+    private LeasedJob take() {
+        LeasedJob job = ready.remove();
+        readyBytes -= job.bytes();
+        return job;
+    }
+
+    private void lease(int jobs) {
+        leaseId = LEASE_IDS.nextLong() | 1;
+        LeaseJobsRequest request = LeaseJobsRequest.newBuilder()
+                .setQueue(queue)
+                .setLeaseId(leaseId)
+                .setJobsMax(jobs)
+                .setWaitMs(WAIT_MILLIS)
+                .build();
+        CompletableFuture<LeaseJobsResponse> call = session.calls().call(Rpc.LEASE_JOBS, () -> {
+            requestedNanos = session.nanoTime();
+            return request;
+        });
+        leasing = call;
+        call.whenComplete((response, failure) -> update(() -> leased(response, failure)));
+    }
+
+    private void leased(@Nullable LeaseJobsResponse response, @Nullable Throwable failure) {
+        leasing = null;
+        if (response != null) {
+            accept(response);
+        } else if (failure instanceof PeerLinkException refusal) {
+            failed(refusal);
+        } else {
+            returnCancelledLease();
+        }
+    }
+
+    private void accept(LeaseJobsResponse response) {
+        if (response.getJobsCount() == 0) {
+            return;
+        }
+        if (!response.getJobsList().stream()
+                .allMatch(jobs -> jobs.getMessages().getBodiesCount() > 0 && MessageForm.isSound(jobs.getMessages()))) {
+            failed(new PeerLinkException(
+                    ErrorCode.PROTOCOL_VIOLATION, "the router returned malformed jobs", "", false));
+            return;
+        }
+        Lease lease = new Lease(this, queue, session, response, requestedNanos);
+        leases.add(lease);
+        for (LeasedJobs jobs : response.getJobsList()) {
+            for (int place = 0; place < jobs.getMessages().getBodiesCount(); place++) {
+                LeasedJob job = new LeasedJob(lease, jobs, place, context.replies());
+                ready.add(job);
+                readyBytes += job.bytes();
+            }
+        }
+        lease.scheduleExtension();
+    }
+
+    private void failed(PeerLinkException refusal) {
+        if (refusal.code() != ErrorCode.CLIENT_CLOSED) {
+            report(refusal);
+        }
+        if (refusal.code() == ErrorCode.INTERNAL) {
+            pausing = true;
+            session.after(PAUSE_AFTER_ERROR, () -> update(() -> pausing = false));
+        } else {
+            error = refusal;
+            closing = true;
+        }
+    }
+
+    /** The routers may have granted the lease just before the call was cancelled. */
+    private void returnCancelledLease() {
+        SettleJobsRequest request = SettleJobsRequest.newBuilder()
+                .setQueue(queue)
+                .setLeaseId(leaseId)
+                .addResults(JobResult.newBuilder().setAction(JobAction.JOB_RETURN))
+                .build();
+        CompletableFuture<SettleJobsResponse> call = session.calls().call(Rpc.SETTLE_JOBS, () -> request);
+        returning = call;
+        call.whenComplete((response, failure) -> update(() -> returning = null));
+    }
+
+    private void runJobs() {
+        for (LeasedJob job = next(null, null); job != null; ) {
+            Throwable failure = null;
+            try {
+                handler.onJob(job);
+            } catch (Throwable e) {
+                failure = e;
+                reportHandler(job, e);
+            }
+            job = next(job, failure);
+        }
+    }
+
+    /** Records the result of the previous job, and takes the next one. Returns null if the calling runner must end. */
+    private synchronized @Nullable LeasedJob next(@Nullable LeasedJob previous, @Nullable Throwable failure) {
+        if (previous != null) {
+            previous.lease().finish(previous.finish(failure));
+        }
+        LeasedJob job = canStart() ? take() : null;
+        if (job == null) {
+            runners--;
+            running.remove(Thread.currentThread());
+        } else {
+            running.add(Thread.currentThread());
+        }
+        advance();
+        return job;
+    }
+
+    private void reportHandler(Job job, Throwable failure) {
+        try {
+            context.errors().jobFailed(job, failure);
+        } catch (Throwable e) {
+            LOGGER.warn("an error listener threw an exception", e);
+        }
+    }
+
+    void resultsChanged(int change, Lease lease) {
+        results += change;
+        toFlush.add(lease);
+    }
+
+    void remove(Lease lease) {
+        leases.remove(lease);
+    }
+
+    void report(PeerLinkException problem) {
+        context.report().accept(problem);
+    }
+
+    void callBack(Runnable task) {
+        context.callbacks().execute(task);
+    }
+
+    private void finishClosing() {
+        if (!running.isEmpty() || finished.getCount() == 0) {
+            return;
+        }
+        if (leasing != null || returning != null || !leases.isEmpty()) {
+            if (closeTimer == null) {
+                closeTimer = session.timer(CLOSE_TIMEOUT.toNanos(), () -> update(this::abandon));
+            }
+            return;
+        }
+        if (closeTimer != null) {
+            closeTimer.cancel(false);
+        }
+        finished.countDown();
+        PeerLinkException cause = error;
+        callBack(() -> {
+            if (cause == null) {
+                stopped.complete(null);
+            } else {
+                stopped.completeExceptionally(cause);
+            }
+        });
+    }
+
+    private void abandon() {
+        List.copyOf(leases).forEach(Lease::end);
+        if (returning != null) {
+            returning.cancel(false);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> stopped() {
+        return stopped;
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closing = true;
+            if (leasing != null) {
+                leasing.cancel(false);
+            }
+            advance();
+            if (running.contains(Thread.currentThread())) {
+                return;
+            }
+        }
+        try {
+            finished.await();
+        } catch (InterruptedException e) {
+            // The worker still stops; only the wait ends.
+            Thread.currentThread().interrupt();
+        }
+    }
+}

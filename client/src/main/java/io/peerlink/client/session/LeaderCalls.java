@@ -1,0 +1,161 @@
+package io.peerlink.client.session;
+
+import io.grpc.ClientCall;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.PeerLinkException;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Idempotent unary calls that are repeated until they have a definite result: long polls and the calls of workers.
+ *
+ * <p>Unlike {@link Queries}, they have no request timeout and no shared slots, so callers must bound their number. When the
+ * session attaches again, each open call is abandoned and repeated at the new leader. Callable from any thread. Attempts run,
+ * and futures complete, on the session thread.
+ */
+public final class LeaderCalls {
+    /** Exceeds the longest wait that the SDK requests. */
+    private static final long ATTEMPT_SECONDS_MAX = 45;
+
+    private static final long RETRY_MILLIS_MIN = 25;
+    private static final long RETRY_MILLIS_MAX = 1_000;
+
+    private final SessionThread thread;
+    private final Supplier<Optional<LiveStream>> stream;
+    private final Set<Call<?, ?>> open = Collections.synchronizedSet(new LinkedHashSet<>());
+    private volatile @Nullable PeerLinkException closed;
+
+    LeaderCalls(SessionThread thread, Supplier<Optional<LiveStream>> stream) {
+        this.thread = thread;
+        this.stream = stream;
+    }
+
+    /**
+     * Starts a call. The future fails with a {@link PeerLinkException}; cancelling it cancels the call.
+     *
+     * @param request called just before each attempt
+     */
+    public <Q, R> CompletableFuture<R> call(Rpc<Q, R> rpc, Supplier<Q> request) {
+        Call<Q, R> call = new Call<>(rpc.method(), request);
+        open.add(call);
+        call.future.whenComplete((response, failure) -> {
+            open.remove(call);
+            if (failure != null) {
+                thread.execute(call::abandon);
+            }
+        });
+        // Read after the add, so that close either sees the call or is seen here.
+        PeerLinkException end = closed;
+        if (end != null) {
+            call.future.completeExceptionally(end);
+        } else {
+            thread.execute(call::attempt);
+        }
+        return call.future;
+    }
+
+    void repeatAll() {
+        for (Call<?, ?> call : List.copyOf(open)) {
+            call.abandon();
+            call.attempt();
+        }
+    }
+
+    void close(PeerLinkException error) {
+        closed = error;
+        for (Call<?, ?> call : List.copyOf(open)) {
+            call.abandon();
+            call.future.completeExceptionally(error);
+        }
+    }
+
+    private final class Call<Q, R> {
+        private final MethodDescriptor<Q, R> method;
+        private final Supplier<Q> request;
+        private final CompletableFuture<R> future = new CompletableFuture<>();
+        private @Nullable ClientCall<Q, R> current;
+        /** Changes with each attempt that ends, so that the response to an abandoned attempt is ignored. */
+        private int generation;
+
+        private int failures;
+
+        Call(MethodDescriptor<Q, R> method, Supplier<Q> request) {
+            this.method = method;
+            this.request = request;
+        }
+
+        void attempt() {
+            Optional<LiveStream> live = stream.get();
+            if (current != null || live.isEmpty() || future.isDone()) {
+                return;
+            }
+            ClientCall<Q, R> call = live.get().newCall(method, TimeUnit.SECONDS.toNanos(ATTEMPT_SECONDS_MAX));
+            current = call;
+            ClientCalls.asyncUnaryCall(call, request.get(), new Response(generation));
+        }
+
+        void abandon() {
+            ClientCall<Q, R> call = current;
+            current = null;
+            generation++;
+            if (call != null) {
+                call.cancel("abandoned", null);
+            }
+        }
+
+        private void ended(int attempt, @Nullable R response, @Nullable Throwable failure) {
+            if (attempt != generation) {
+                return;
+            }
+            current = null;
+            generation++;
+            if (failure == null && response != null) {
+                future.complete(response);
+                return;
+            }
+            PeerLinkException error = failure == null
+                    ? new PeerLinkException(ErrorCode.INTERNAL, "the router returned an empty response", "", true)
+                    : ErrorMapper.of(failure);
+            if (Queries.RETRIED.contains(error.code()) || (error.retryable() && error.code() != ErrorCode.INTERNAL)) {
+                long millis = Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN << Math.min(failures++, 10));
+                thread.schedule(TimeUnit.MILLISECONDS.toNanos(millis), this::attempt);
+            } else {
+                future.completeExceptionally(error);
+            }
+        }
+
+        private final class Response implements StreamObserver<R> {
+            private final int attempt;
+            private @Nullable R response;
+
+            Response(int attempt) {
+                this.attempt = attempt;
+            }
+
+            @Override
+            public void onNext(R value) {
+                response = value;
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                thread.execute(() -> ended(attempt, null, failure));
+            }
+
+            @Override
+            public void onCompleted() {
+                thread.execute(() -> ended(attempt, response, null));
+            }
+        }
+    }
+}
