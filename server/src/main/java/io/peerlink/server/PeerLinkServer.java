@@ -23,6 +23,7 @@ import io.peerlink.server.edge.relay.RelayEndpoint;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionRegistry;
+import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.edge.web.WebServer;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.format.ClusterFormatLog;
@@ -148,6 +149,7 @@ public final class PeerLinkServer implements AutoCloseable {
         ReplicaAgreement agreement = part("agreement", agreement(config, batcher));
         LeaderGate leadership = new LeaderGate(raft::otherLeaderAddress, System::nanoTime);
         FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);
+        Signals signals = new Signals(raft, queries, clock::millis);
         EdgeContext context = new EdgeContext(
                 config,
                 batcher,
@@ -156,6 +158,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 format,
                 raft::clientAddresses,
                 sessions,
+                signals,
                 new ApiTokens(raft),
                 JwtIssuers.of(config.access().issuers(), raft, work),
                 ClientLimits.of(config, raft),
@@ -179,7 +182,12 @@ public final class PeerLinkServer implements AutoCloseable {
                 leadership,
                 dispatcher,
                 agreement::onCompared,
-                List.of(ticker::setLeading, agreement::setLeading, edge::setServing, raiser::setLeading),
+                List.of(
+                        ticker::setLeading,
+                        agreement::setLeading,
+                        edge::setServing,
+                        raiser::setLeading,
+                        signals::setLeading),
                 sessions,
                 () -> servingTerm(clock)));
         raft.start();
@@ -197,6 +205,7 @@ public final class PeerLinkServer implements AutoCloseable {
         each(timer, CHECK_MS, () -> edge.setReady(readiness.look().ready()));
         each(timer, CHECK_MS, duties::check);
         each(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
+        each(timer, Signals.SWEEP_MS, signals::sweep);
         each(timer, MEET_MS, raiser::poll);
         each(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
         each(timer, MEET_MS, () -> verifyWithOthers(work));

@@ -19,8 +19,14 @@ public sealed interface Effect {
      */
     record CursorMoved(String peer, long cursor) implements Effect {}
 
-    /** Unconfirmed messages in the peer's inbox became EXPIRED or LEFT. */
+    /** Unconfirmed messages in the peer's inbox ended ahead of its cursor. */
     record MessagesEnded(String peer) implements Effect {}
+
+    /** The entry used the queue and left this many jobs available. It is {@code Long.MAX_VALUE} for a deleted queue. */
+    record JobsAvailable(String queue, long count) implements Effect {}
+
+    /** These messages got a reply or failed. */
+    record RequestsAnswered(String conversation, long first, long last) implements Effect {}
 
     /**
      * The leader's running hash after an earlier entry arrived for comparison. The only effect that differs between routers.

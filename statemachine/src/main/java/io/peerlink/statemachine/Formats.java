@@ -16,12 +16,16 @@ public final class Formats {
     /** Adds API tokens, requests without a session, idempotency keys, message headers and the expiry of receipts. */
     public static final int TOKENS_AND_HEADERS = 12;
 
+    /** Adds work queues, rejected messages, the reply index, conversation lists, inbox shares and profiles. */
+    public static final int QUEUES_AND_CHAT = 13;
+
     /** The highest log format that this version reads and writes. */
-    public static final int NEWEST = TOKENS_AND_HEADERS;
+    public static final int NEWEST = QUEUES_AND_CHAT;
 
     private static final int BASELINE_TABLES = 3;
     private static final int SESSION_DELIVERY_TABLES = 4;
     private static final int TOKENS_AND_HEADERS_TABLES = 5;
+    private static final int QUEUES_AND_CHAT_TABLES = 6;
 
     private Formats() {}
 
@@ -42,6 +46,9 @@ public final class Formats {
 
     /** The table format of a state in this cluster format. */
     public static int tables(int clusterFormat) {
+        if (clusterFormat >= QUEUES_AND_CHAT) {
+            return QUEUES_AND_CHAT_TABLES;
+        }
         if (clusterFormat >= TOKENS_AND_HEADERS) {
             return TOKENS_AND_HEADERS_TABLES;
         }

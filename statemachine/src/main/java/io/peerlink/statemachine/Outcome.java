@@ -73,6 +73,29 @@ public sealed interface Outcome {
     /** The cluster format was raised, or had been raised before. */
     record FormatRaised() implements Outcome {}
 
+    /**
+     * The jobs that a lease holds.
+     *
+     * @param exists false if no job was available, so that the lease id is still unused
+     */
+    record Leased(boolean exists, List<LeasedRange> jobs, long endsAtMs, long leaseMs, int maxAttempts)
+            implements Outcome {}
+
+    /** Consecutive jobs with the same attempt number. */
+    record LeasedRange(long first, long last, int attempt) {}
+
+    record LeaseExtended(long endsAtMs) implements Outcome {}
+
+    /**
+     * @param lost the jobs whose result does not count
+     */
+    record JobsSettled(List<Long> lost) implements Outcome {}
+
+    /**
+     * @param nextSequence where to continue; 0 if no dead letter is left in the range
+     */
+    record DeadLettersChanged(long count, long nextSequence) implements Outcome {}
+
     /** The whole command was refused. */
     record Refused(Rejection rejection) implements Outcome {}
 

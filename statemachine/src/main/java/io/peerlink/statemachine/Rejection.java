@@ -103,7 +103,25 @@ public enum Rejection {
     /** Refused by the edge: the headers are too many, too large or malformed. */
     BAD_HEADERS(58),
     /** Refused by the edge: {@code in_reply_to} is not a message id. */
-    BAD_ID(59);
+    BAD_ID(59),
+    /** The name belongs to a peer or a group. */
+    NOT_A_QUEUE(60),
+    /** Refused by the edge: a queue setting is out of range. */
+    BAD_QUEUE_SETTINGS(61),
+    /** The lease has ended. */
+    LEASE_LOST(62),
+    /** Refused by the edge: a profile field is too long or malformed. */
+    BAD_PROFILE(63),
+    /** The cursor has passed the message, so it cannot be rejected. */
+    ALREADY_ACKNOWLEDGED(64),
+    /** The queue has reached its limit of unfinished jobs and dead letters. */
+    QUEUE_FULL(65),
+    /** The same, in body bytes. */
+    QUEUE_BYTES_FULL(66),
+    /** The sender has used its share of the recipient's inbox. */
+    SHARE_FULL(67),
+    /** The same, in body bytes. */
+    SHARE_BYTES_FULL(68);
 
     private final int number;
 

@@ -88,6 +88,7 @@ public final class StateMachine implements AutoCloseable {
         EntryState.Entry entry = new EntryState.Entry(position, batch.getFormat(), epoch, clusterFormat);
         EntryState state = new EntryState(transaction, entry, clockMs, memory);
         CommandApplier applier = new CommandApplier(state);
+        applier.migrate(view.clusterFormat());
         List<Outcome> outcomes = new ArrayList<>(batch.getCommandsCount());
         boolean ticked = false;
         for (Command command : batch.getCommandsList()) {

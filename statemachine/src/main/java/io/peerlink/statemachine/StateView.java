@@ -61,7 +61,7 @@ public interface StateView {
     /**
      * States of a message per recipient, by recipient name.
      *
-     * @param viewer sees it only as its sender or one of its recipients
+     * @param viewer sees it only as its sender, as one of its recipients, or as a member of its queue
      * @param lackingOnly only recipients in state SENT
      * @param afterPeer only recipients whose name is greater; empty for all
      * @return empty if there is no such message or the viewer may not see it
@@ -96,7 +96,7 @@ public interface StateView {
     /** The sequences in {@code first..last} that the peer sent, ascending; empty if one of the messages is no longer stored. */
     Optional<List<Long>> sentBy(String sender, String conversation, long first, long last);
 
-    /** Groups the peer is a member of, by name. */
+    /** Groups the peer is a member of, by name, without queues. */
     List<String> groupsOf(String peer, String afterGroup, int groupsMax);
 
     /** Groups that the peer was invited to and has not joined, by name; some may have been deleted since. */
@@ -145,6 +145,12 @@ public interface StateView {
      * @param peersMax looks at no more
      */
     Backlog backlog(int peersMax);
+
+    /** Reads work queues. */
+    QueueView queues();
+
+    /** Reads conversation lists, replies and the directory. */
+    ChatView chat();
 
     /** Reads everything. */
     StateDigest digest();
@@ -277,7 +283,28 @@ public interface StateView {
     }
 
     record ReceiptView(
-            RecipientState state, String peer, String conversation, long fromSequence, long upToSequence, long atMs) {}
+            RecipientState state,
+            String peer,
+            String conversation,
+            long fromSequence,
+            long upToSequence,
+            long atMs,
+            Optional<FailureView> failure,
+            boolean job) {
+        /** A receipt for a message that is not a job and did not fail. */
+        public ReceiptView(
+                RecipientState state,
+                String peer,
+                String conversation,
+                long fromSequence,
+                long upToSequence,
+                long atMs) {
+            this(state, peer, conversation, fromSequence, upToSequence, atMs, Optional.empty(), false);
+        }
+    }
+
+    /** Why a message is FAILED. */
+    record FailureView(String reason, int attempts) {}
 
     /** State of one message for one recipient. A receipt never has SENT. */
     enum RecipientState {
@@ -285,14 +312,21 @@ public interface StateView {
         DELIVERED,
         READ,
         LEFT,
-        EXPIRED
+        EXPIRED,
+        FAILED
     }
 
     /**
      * @param atMs when the state was reached
      * @param deliveredAtMs when the peer confirmed it; 0: it did not
      */
-    record RecipientView(String peer, RecipientState state, long atMs, long deliveredAtMs) {}
+    record RecipientView(
+            String peer, RecipientState state, long atMs, long deliveredAtMs, Optional<FailureView> failure) {
+        /** A state other than FAILED. */
+        public RecipientView(String peer, RecipientState state, long atMs, long deliveredAtMs) {
+            this(peer, state, atMs, deliveredAtMs, Optional.empty());
+        }
+    }
 
     /**
      * @param position of the log entry that brought it; {@code NONE} if that was not noted
@@ -303,7 +337,8 @@ public interface StateView {
             long sentAtMs,
             long expiresAtMs,
             List<RecipientView> recipients,
-            boolean more) {}
+            boolean more,
+            Optional<QueueView.Job> job) {}
 
     record PendingPage(long count, boolean more, List<PendingView> oldest) {}
 

@@ -162,7 +162,7 @@ final class Model {
             case ADVANCE_CURSOR -> advance(command.getAdvanceCursor());
             case COMPARE_STATE -> new Outcome.Compared();
             case RAISE_FORMAT -> new Outcome.FormatRaised();
-            case CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST ->
+            case CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST, QUEUE_COMMAND ->
                 throw new AssertionError("the generator makes no " + command.getKindCase());
             case TICK -> new ModelTick(this).apply(command.getTick());
             case KIND_NOT_SET -> throw new IllegalArgumentException("empty command");
@@ -247,7 +247,8 @@ final class Model {
                 peer(peer).published = request.getPublishKeys();
                 yield peer;
             }
-            case EXPIRE_DELIVERIES -> throw new IllegalArgumentException("not generated; see ExpireDeliveriesTest");
+            case EXPIRE_DELIVERIES, CREATE_QUEUE, END_DELIVERY, SET_PROFILE, HIDE_PRESENCE ->
+                throw new AssertionError("the generator makes no " + request.getKindCase());
             case REFUSED -> Rejection.of(request.getRefused().getRejection()).orElseThrow();
             case KIND_NOT_SET -> Rejection.BAD_REQUEST;
         };

@@ -210,7 +210,13 @@ final class ModelComparison {
             assertThat(found)
                     .as("status of %s/%d", message.conversation, message.sequence)
                     .contains(new MessageStatus(
-                            message.sender, position(found), message.sentAtMs, message.expiresAtMs, recipients, false));
+                            message.sender,
+                            position(found),
+                            message.sentAtMs,
+                            message.expiresAtMs,
+                            recipients,
+                            false,
+                            Optional.empty()));
             List<RecipientView> lacking = recipients.stream()
                     .filter(recipient -> recipient.state() == RecipientState.SENT
                             && recipient.peer().compareTo("p1") > 0)
@@ -222,7 +228,8 @@ final class ModelComparison {
                             message.sentAtMs,
                             message.expiresAtMs,
                             lacking.stream().limit(1).toList(),
-                            lacking.size() > 1));
+                            lacking.size() > 1,
+                            Optional.empty()));
         }
     }
 

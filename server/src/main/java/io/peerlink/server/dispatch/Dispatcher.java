@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Wakes the pumps of online peers when their inboxes grow. Thread-safe. */
+/** Wakes the pumps, polls and workers that wait for what an entry changed. Thread-safe. */
 public final class Dispatcher implements AutoCloseable {
     private static final int PUMP_THREADS = 2;
 
@@ -19,6 +19,7 @@ public final class Dispatcher implements AutoCloseable {
     private final ConcurrentHashMap<String, Set<InboxPump>> online = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Set<Runnable>> watchers = new ConcurrentHashMap<>();
     private final AtomicInteger stalledPumps = new AtomicInteger();
+    private final JobWaiters workers = new JobWaiters();
     private final ExecutorService executor;
 
     /** Pumps on two threads of its own. */
@@ -58,22 +59,35 @@ public final class Dispatcher implements AutoCloseable {
         });
     }
 
-    /** Runs a non-blocking task on a pump thread whenever the peer's inbox grows, until {@link #unwatch}. */
-    public void watch(String peer, Runnable task) {
-        watchers.compute(peer, (name, tasks) -> {
+    public JobWaiters workers() {
+        return workers;
+    }
+
+    /** The subject for {@link #watch} that stands for the reply to a message, or its failure. No peer has such a name. */
+    public static String answerTo(String conversation, long sequence) {
+        return conversation + "/" + sequence;
+    }
+
+    /**
+     * Runs a non-blocking task on a pump thread whenever the subject changes, until {@link #unwatch}.
+     *
+     * @param subject a peer's name for its inbox, or {@link #answerTo}
+     */
+    public void watch(String subject, Runnable task) {
+        watchers.compute(subject, (name, tasks) -> {
             Set<Runnable> all = tasks == null ? new CopyOnWriteArraySet<>() : tasks;
             all.add(task);
             return all;
         });
     }
 
-    public void unwatch(String peer, Runnable task) {
-        watchers.computeIfPresent(peer, (name, tasks) -> tasks.remove(task) && tasks.isEmpty() ? null : tasks);
+    public void unwatch(String subject, Runnable task) {
+        watchers.computeIfPresent(subject, (name, tasks) -> tasks.remove(task) && tasks.isEmpty() ? null : tasks);
     }
 
     /** Takes note of what an entry changed. Called on the apply thread: only hands off. */
     public void onApplied(List<Effect> effects) {
-        if (!effects.isEmpty() && !(online.isEmpty() && watchers.isEmpty())) {
+        if (!effects.isEmpty() && !(online.isEmpty() && watchers.isEmpty() && workers.isEmpty())) {
             execute(() -> effects.forEach(this::wake));
         }
     }
@@ -89,6 +103,13 @@ public final class Dispatcher implements AutoCloseable {
             watchers.getOrDefault(appended.peer(), Set.of()).forEach(Runnable::run);
         } else if (effect instanceof Effect.MessagesEnded ended) {
             online.getOrDefault(ended.peer(), Set.of()).forEach(InboxPump::messagesEnded);
+        } else if (effect instanceof Effect.JobsAvailable jobs) {
+            workers.available(jobs.queue(), jobs.count());
+        } else if (effect instanceof Effect.RequestsAnswered answered && !watchers.isEmpty()) {
+            for (long sequence = answered.first(); sequence <= answered.last(); sequence++) {
+                watchers.getOrDefault(answerTo(answered.conversation(), sequence), Set.of())
+                        .forEach(Runnable::run);
+            }
         }
     }
 

@@ -58,6 +58,7 @@ public final class RouterMeters implements AutoCloseable {
         RatisMetrics measures = new RatisMetrics(() ->
                 raft.status().members().stream().map(RouterStatus.Member::id).toList());
         registry.getPrometheusRegistry().register(new RatisCollector(measures));
+        registry.getPrometheusRegistry().register(new QueueCollector(raft));
     }
 
     public RelayObserver relay() {

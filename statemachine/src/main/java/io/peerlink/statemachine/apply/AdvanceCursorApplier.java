@@ -19,8 +19,17 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class AdvanceCursorApplier {
     private final EntryState state;
+    private final boolean keepsRows;
 
     AdvanceCursorApplier(EntryState state) {
+        this(state, false);
+    }
+
+    /**
+     * @param keepsRows keep the confirmed rows as if the peer had several sessions
+     */
+    AdvanceCursorApplier(EntryState state, boolean keepsRows) {
+        this.keepsRows = keepsRows;
         this.state = state;
     }
 
@@ -45,7 +54,7 @@ final class AdvanceCursorApplier {
         }
         state.looked(upTo - inbox.confirmed());
         PassedMessages passed = new PassedMessages(state, peer);
-        ConfirmedInboxRows rows = new ConfirmedInboxRows(state, peer);
+        ConfirmedInboxRows rows = new ConfirmedInboxRows(state, peer, keepsRows);
         inbox.confirm(
                 state.transaction(),
                 upTo,

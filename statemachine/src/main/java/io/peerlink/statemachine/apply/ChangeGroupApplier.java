@@ -37,7 +37,7 @@ final class ChangeGroupApplier {
         Rejection refusal = switch (state.nameKind(group)) {
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> Rejection.UNKNOWN_NAME;
             case PEER -> Rejection.NOT_A_GROUP;
-            case GROUP -> {
+            case GROUP, QUEUE -> {
                 MemberRecord member = state.groups().member(group, caller);
                 if (member == null) {
                     yield Rejection.NOT_A_MEMBER;
@@ -196,6 +196,9 @@ final class ChangeGroupApplier {
             return Rejection.RATE_LIMITED;
         }
         ended += state.groups().members(group).size();
+        if (state.nameKind(group) == NameKind.QUEUE) {
+            new QueueApplier(state).delete(group);
+        }
         state.groups().delete(group, state.messages().of(group).lastSequence());
         return null;
     }

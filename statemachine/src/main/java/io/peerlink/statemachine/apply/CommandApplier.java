@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.apply;
 
 import io.peerlink.log.v1.Command;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.state.EntryState;
 
@@ -19,6 +20,8 @@ public final class CommandApplier {
     private final AccessApplier access;
     private final TokenApplier tokens;
     private final PeerRequestApplier peerRequest;
+    private final QueueApplier queues;
+    private final EntryState state;
 
     public CommandApplier(EntryState state) {
         registerPeer = new RegisterPeerApplier(state);
@@ -32,6 +35,15 @@ public final class CommandApplier {
         tick = new TickApplier(state);
         compareState = new CompareStateApplier(state);
         access = new AccessApplier(state);
+        queues = new QueueApplier(state);
+        this.state = state;
+    }
+
+    /** Starts the migrations for the formats that this entry brings into force. */
+    public void migrate(int formatBefore) {
+        if (formatBefore < Formats.QUEUES_AND_CHAT && state.entry().hasQueuesAndChat()) {
+            new ConversationListMigration(state).listAfter("");
+        }
     }
 
     /**
@@ -53,6 +65,7 @@ public final class CommandApplier {
             case CREATE_TOKEN -> tokens.create(command.getCreateToken());
             case REVOKE_TOKEN -> tokens.revoke(command.getRevokeToken());
             case PEER_REQUEST -> peerRequest.apply(command.getPeerRequest());
+            case QUEUE_COMMAND -> queues.apply(command.getQueueCommand());
             // The format of the entry that carries the command is what raises the cluster format.
             case RAISE_FORMAT -> new Outcome.FormatRaised();
             case KIND_NOT_SET -> throw new IllegalStateException("unknown command in the log");

@@ -24,11 +24,11 @@ final class ConfirmedInboxRows {
     private long firstKey;
     private long lastKey;
 
-    ConfirmedInboxRows(EntryState state, String peer) {
+    ConfirmedInboxRows(EntryState state, String peer, boolean alwaysKept) {
         this.state = state;
         this.peer = peer;
         this.kept = state.entry().supports(Formats.SESSION_DELIVERY)
-                && state.sessions().sharesInbox(peer);
+                && (alwaysKept || state.sessions().sharesInbox(peer));
     }
 
     /** Takes the row that starts at this inbox sequence. Rows come in ascending order. */

@@ -1,12 +1,13 @@
 package io.peerlink.statemachine.apply;
 
 import io.peerlink.log.v1.CreateGroup;
+import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 
-/** Takes a free name for a group; its creator owns it and is the first member. */
+/** Takes a free name for a group or a queue; its creator owns it and is the first member. */
 final class CreateGroupApplier {
     private final EntryState state;
 
@@ -14,11 +15,13 @@ final class CreateGroupApplier {
         this.state = state;
     }
 
-    RequestResult apply(String peer, CreateGroup request) {
+    RequestResult apply(String peer, CreateGroup request, NameKind kind) {
         String group = request.getGroup();
         return switch (state.nameKind(group)) {
             case PEER, DELETED_GROUP -> new RequestResult.Refused(Rejection.NAME_TAKEN);
-            case GROUP -> new RequestResult.Refused(Rejection.GROUP_EXISTS);
+            case GROUP, QUEUE ->
+                new RequestResult.Refused(
+                        state.nameKind(group) == kind ? Rejection.GROUP_EXISTS : Rejection.NAME_TAKEN);
             case NAME_KIND_UNSPECIFIED -> {
                 if (!Names.isStorable(group)) {
                     yield new RequestResult.Refused(Rejection.BAD_NAME);
@@ -27,7 +30,7 @@ final class CreateGroupApplier {
                     yield new RequestResult.Refused(Rejection.TOO_MANY_GROUPS);
                 }
 
-                state.groups().create(group, peer, Role.ROLE_OWNER, request.getPrivate());
+                state.groups().create(kind, group, peer, Role.ROLE_OWNER, request.getPrivate());
                 yield new RequestResult.Done(group, state.clockMs());
             }
             case UNRECOGNIZED -> throw new IllegalStateException("name " + group + " of unknown kind");

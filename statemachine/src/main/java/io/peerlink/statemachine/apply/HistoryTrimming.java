@@ -2,12 +2,16 @@ package io.peerlink.statemachine.apply;
 
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.JobRange;
+import io.peerlink.statemachine.state.OpenQueue;
 import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
 import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,13 +46,36 @@ final class HistoryTrimming {
         }
         budget.chargeFor(row);
         StoredRun run = new StoredRun(row);
-        ScheduledTask next = nextLook(due, run, retainedMs);
+        OpenQueue queue = state.entry().hasQueuesAndChat() ? state.queues().find(due.name()) : null;
+        ScheduledTask next = queue == null ? nextLook(due, run, retainedMs) : trimJobs(queue, due, run, retainedMs);
         if (next != null) {
             state.taskQueue().put(next);
             return;
         }
         state.transaction().delete(Tables.MESSAGES, key);
         pruner.begin(due, due.number() + run.length() - 1, retainedMs);
+    }
+
+    /** Deletes the rows of a run's jobs if all have been finished for the retention time, or else returns the follow-up task. */
+    private @Nullable ScheduledTask trimJobs(OpenQueue queue, ScheduledTask due, StoredRun run, long retainedMs) {
+        long last = due.number() + run.length() - 1;
+        List<JobRange> rows = new ArrayList<>();
+        long finalAtMs = 0;
+        JobRange row = JobRange.find(state.transaction(), queue.name(), due.number(), last);
+        while (row != null && finalAtMs <= retainedMs) {
+            rows.add(row);
+            finalAtMs = switch (row.state()) {
+                case JOB_CONFIRMED, JOB_FAILED, JOB_EXPIRED -> row.run().getAtMs();
+                default -> Math.max(state.clockMs(), retainedMs + 1);
+            };
+            row = JobRange.find(state.transaction(), queue.name(), row.last() + 1, last);
+        }
+        budget.charge(rows.size());
+        if (finalAtMs > retainedMs) {
+            return new ScheduledTask(ScheduledTask.Type.RETENTION, finalAtMs, due.name(), due.number());
+        }
+        rows.forEach(queue::delete);
+        return null;
     }
 
     /**

@@ -21,7 +21,7 @@ final class JoinGroupApplier {
         return switch (state.nameKind(group)) {
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> new RequestResult.Refused(Rejection.UNKNOWN_NAME);
             case PEER -> new RequestResult.Refused(Rejection.NOT_A_GROUP);
-            case GROUP -> {
+            case GROUP, QUEUE -> {
                 boolean invited = state.peers().isInvited(peer, group);
                 Rejection refusal = refusal(peer, request, invited);
                 if (refusal != null) {

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.apply;
 import io.peerlink.log.v1.LeaveGroup;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.MessageSpan;
+import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Outcome.RequestResult;
@@ -54,7 +55,7 @@ final class LeaveGroupApplier {
         return switch (state.nameKind(group)) {
             case NAME_KIND_UNSPECIFIED -> new RequestResult.Refused(Rejection.UNKNOWN_NAME);
             case PEER -> new RequestResult.Refused(Rejection.NOT_A_GROUP);
-            case GROUP, DELETED_GROUP -> {
+            case GROUP, QUEUE, DELETED_GROUP -> {
                 if (state.peers().isInvited(peer, group)) {
                     decline(peer, group);
                     yield new RequestResult.Done(group, state.clockMs());
@@ -91,7 +92,7 @@ final class LeaveGroupApplier {
         // The inbox, which may be long, is read only where something can be found: who may join may come and go all the
         // time.
         long passed = Math.max(member.getAfterSequence(), Marks.DELIVERED.watermark(state.transaction(), group, peer));
-        if (passed < last) {
+        if (passed < last && state.nameKind(group) != NameKind.QUEUE) {
             long before = Math.max(inbox.confirmed(), member.getAfterInboxSequence());
             ScheduledTask owed = new ScheduledTask(
                     ScheduledTask.Type.LEAVING, state.clockMs(), group, before + 1, inbox.head(), peer);

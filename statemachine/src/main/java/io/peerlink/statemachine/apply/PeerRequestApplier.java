@@ -40,7 +40,9 @@ final class PeerRequestApplier {
         requests.beginCommand();
         String peer = command.getCaller().getPeer();
         return new Outcome.Executed(
-                command.hasIdempotency() ? sendOnce(peer, command) : requests.apply(peer, command.getRequest(), 0));
+                command.hasIdempotency()
+                        ? sendOnce(peer, command)
+                        : requests.apply(peer, command.getRequest(), 0, Integer.MAX_VALUE));
     }
 
     private RequestResult sendOnce(String sender, PeerRequest command) {
@@ -63,7 +65,7 @@ final class PeerRequestApplier {
                             sent.getRecipients())
                     : new RequestResult.Refused(Rejection.IDEMPOTENCY_CONFLICT);
         }
-        RequestResult result = requests.apply(sender, command.getRequest(), 0);
+        RequestResult result = requests.apply(sender, command.getRequest(), 0, Integer.MAX_VALUE);
         if (result instanceof RequestResult.Sent sent) {
             IdempotencyRecord record = IdempotencyRecord.newBuilder()
                     .setContent(idempotency.getContent())

@@ -33,7 +33,7 @@ final class RegisterPeerApplier {
                 yield registered(command, true);
             }
             case PEER -> command.getIssuer().isEmpty() ? again(command) : againForIssuer(command);
-            case GROUP, DELETED_GROUP -> new Outcome.Refused(Rejection.NAME_TAKEN);
+            case GROUP, QUEUE, DELETED_GROUP -> new Outcome.Refused(Rejection.NAME_TAKEN);
             case UNRECOGNIZED -> throw new IllegalStateException("name " + name + " of unknown kind");
         };
     }

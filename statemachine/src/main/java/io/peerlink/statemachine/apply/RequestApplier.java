@@ -3,10 +3,12 @@ package io.peerlink.statemachine.apply;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SendMessage;
+import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Executes one request of a peer, with or without a session, by passing it to the applier for its kind. */
 final class RequestApplier {
@@ -19,6 +21,7 @@ final class RequestApplier {
     private final ChangeGroupApplier changeGroup;
     private final SetBlockedApplier setBlocked;
     private final ExpireDeliveriesApplier expireDeliveries;
+    private final EntryState state;
 
     RequestApplier(EntryState state) {
         sendMessage = new SendMessageApplier(state);
@@ -30,18 +33,27 @@ final class RequestApplier {
         changeGroup = new ChangeGroupApplier(state, leaveGroup);
         setBlocked = new SetBlockedApplier(state);
         expireDeliveries = new ExpireDeliveriesApplier(state);
+        this.state = state;
     }
 
     void beginCommand() {
         markRead.begin();
     }
 
-    /** Executes the request. For a send, it skips the messages before index {@code from}. */
-    RequestResult apply(String peer, Request request, int from) {
+    /** How many of a request's sequences, starting at index {@code from}, get one result. */
+    int alike(String peer, Request request, int from) {
+        return request.hasSendMessage()
+                ? sendMessage.alike(
+                        peer, request.getSendMessage(), bodies(request.getSendMessage(), from, Integer.MAX_VALUE))
+                : Math.max(1, request.getChecksumsCount()) - from;
+    }
+
+    /** Executes the request. For a send, it sends at most {@code count} messages, starting at index {@code from}. */
+    RequestResult apply(String peer, Request request, int from, int count) {
         return switch (request.getKindCase()) {
             case SEND_MESSAGE ->
-                sendMessage.apply(peer, request.getSendMessage(), bodies(request.getSendMessage(), from));
-            case CREATE_GROUP -> createGroup.apply(peer, request.getCreateGroup());
+                sendMessage.apply(peer, request.getSendMessage(), bodies(request.getSendMessage(), from, count));
+            case CREATE_GROUP -> createGroup.apply(peer, request.getCreateGroup(), NameKind.GROUP);
             case JOIN_GROUP -> joinGroup.apply(peer, request.getJoinGroup());
             case LEAVE_GROUP -> leaveGroup.apply(peer, request.getLeaveGroup());
             case MARK_READ -> markRead.apply(peer, request.getMarkRead());
@@ -49,6 +61,11 @@ final class RequestApplier {
             case CHANGE_GROUP -> changeGroup.apply(peer, request.getChangeGroup());
             case SET_BLOCKED -> setBlocked.apply(peer, request.getSetBlocked());
             case EXPIRE_DELIVERIES -> expireDeliveries.apply(peer, request.getExpireDeliveries());
+            case CREATE_QUEUE -> sinceQueues(() -> new QueueApplier(state).create(peer, request.getCreateQueue()));
+            case END_DELIVERY -> sinceQueues(() -> new EndDeliveryApplier(state).apply(peer, request.getEndDelivery()));
+            case SET_PROFILE -> sinceQueues(() -> new ProfileApplier(state).setProfile(peer, request.getSetProfile()));
+            case HIDE_PRESENCE ->
+                sinceQueues(() -> new ProfileApplier(state).hidePresence(peer, request.getHidePresence()));
             // A number from a later version still refuses; which words it had does not matter here.
             case REFUSED ->
                 new RequestResult.Refused(
@@ -57,8 +74,14 @@ final class RequestApplier {
         };
     }
 
-    private static List<ByteString> bodies(SendMessage send, int from) {
+    /** In an earlier format the request is unknown, as it is to an older router. */
+    private RequestResult sinceQueues(Supplier<RequestResult> request) {
+        return state.entry().hasQueuesAndChat() ? request.get() : new RequestResult.Refused(Rejection.BAD_REQUEST);
+    }
+
+    private static List<ByteString> bodies(SendMessage send, int from, int count) {
         List<ByteString> bodies = send.getBodiesCount() == 0 ? List.of(ByteString.EMPTY) : send.getBodiesList();
-        return from == 0 ? bodies : bodies.subList(from, bodies.size());
+        int taken = Math.min(count, bodies.size() - from);
+        return taken == bodies.size() ? bodies : bodies.subList(from, from + taken);
     }
 }

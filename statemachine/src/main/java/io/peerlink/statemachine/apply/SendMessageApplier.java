@@ -4,13 +4,18 @@ import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
+import io.peerlink.state.v1.ReplyRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.InboxShares;
 import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.OpenInbox;
+import io.peerlink.statemachine.state.OpenInbox.Accounting;
+import io.peerlink.statemachine.state.OpenQueue;
+import io.peerlink.statemachine.state.Replies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +46,13 @@ final class SendMessageApplier {
         this.state = state;
     }
 
-    /** Where messages of one sender to one addressee go: to all of these but a group's sender. */
-    private record Route(String sender, String to, OpenConversation conversation, List<OpenInbox> inboxes) {
+    /** Where messages of one sender to one addressee go: to the queue, or to all of these inboxes but a group's sender's. */
+    private record Route(
+            String sender,
+            String to,
+            OpenConversation conversation,
+            List<OpenInbox> inboxes,
+            @Nullable OpenQueue queue) {
         boolean isDirect() {
             return Conversations.isDirect(conversation.conversation());
         }
@@ -69,10 +79,17 @@ final class SendMessageApplier {
         }
         lastRoute = route;
         boolean direct = route.isDirect();
-        Rejection full = direct ? fullness(route.inboxes().get(0), request) : tooMany();
+        if (route.queue() != null) {
+            return enqueue(route, route.queue(), request, bodies);
+        }
+        InboxAdmission admission =
+                direct ? new InboxAdmission(state, route.inboxes().get(0), sender, request) : null;
+        Rejection full = admission == null ? tooMany() : admission.refusal();
         if (full != null) {
             return new RequestResult.Refused(full);
         }
+        Accounting accounting =
+                admission == null ? Accounting.GROUP : admission.isCharged() ? Accounting.CHARGED : Accounting.DIRECT;
         OpenConversation conversation = route.conversation();
         long sequence = conversation.append(sender, request, bodies);
         long bytes = bytes(bodies) + request.getMetadata().size();
@@ -85,9 +102,16 @@ final class SendMessageApplier {
                             sequence,
                             bodies.size(),
                             bytes,
-                            request.getNoReceipts())) {
+                            request.getNoReceipts(),
+                            accounting)) {
                 pointers++;
             }
+        }
+        if (accounting == Accounting.CHARGED) {
+            InboxShares.add(state.transaction(), route.to(), sender, bodies.size(), bytes);
+        }
+        if (direct) {
+            indexReply(route, request, sequence, bodies.size());
         }
         return new RequestResult.Sent(
                 conversation.conversation(),
@@ -100,15 +124,49 @@ final class SendMessageApplier {
         return pointers >= POINTERS_MAX ? Rejection.FANOUT_LIMITED : null;
     }
 
-    /** Returns a rejection if the inbox is at its message or byte limit. One request may exceed a limit; 0 disables it. */
-    private @Nullable Rejection fullness(OpenInbox inbox, SendMessage request) {
-        if (reaches(inbox.waitingMessages(), request.getInboxMax())) {
-            return Rejection.INBOX_FULL;
+    /** One request may take a queue past its limits. */
+    private RequestResult enqueue(Route route, OpenQueue queue, SendMessage request, List<ByteString> bodies) {
+        if (InboxAdmission.reaches(queue.size(), request.getInboxMax())) {
+            return new RequestResult.Refused(Rejection.QUEUE_FULL);
         }
-        if (reaches(inbox.waitingBytes(), request.getInboxBytesMax())) {
-            return Rejection.INBOX_BYTES_FULL;
+        if (InboxAdmission.reaches(queue.record().getBytes(), request.getInboxBytesMax())) {
+            return new RequestResult.Refused(Rejection.QUEUE_BYTES_FULL);
         }
-        return null;
+        route.conversation().holdsJobs();
+        long first = route.conversation().append(route.sender(), request, bodies);
+        // A lease returns the metadata once for each range of jobs, so it counts for each job.
+        long bytes =
+                bytes(bodies) + (long) bodies.size() * request.getMetadata().size();
+        new JobLifecycle(state, queue).add(first, bodies.size(), bytes, route.sender(), request);
+        return new RequestResult.Sent(queue.name(), first, state.clockMs(), 1);
+    }
+
+    /** Indexes the first of the messages, which the recipient's inbox has just received, if they answer another one. */
+    private void indexReply(Route route, SendMessage request, long sequence, int count) {
+        String conversation = request.getReplyToConversation();
+        if (request.getReplyToSequence() > 0
+                && conversation.indexOf(0) < 0
+                && state.entry().hasQueuesAndChat()) {
+            state.replies()
+                    .add(
+                            new Replies.Request(route.to(), conversation, request.getReplyToSequence()),
+                            route.sender(),
+                            ReplyRecord.newBuilder()
+                                    .setSequence(sequence)
+                                    .setInboxSequence(route.inboxes().get(0).head() - count + 1)
+                                    .build());
+        }
+    }
+
+    /** How many of these messages, from the first, the recipient's inbox treats alike. Each such part is applied on its own. */
+    int alike(String sender, SendMessage request, List<ByteString> bodies) {
+        boolean limited = bodies.size() > 1
+                && (request.getInboxMax() != 0 || request.getInboxBytesMax() != 0)
+                && state.entry().hasQueuesAndChat()
+                && state.nameKind(request.getTo()) == NameKind.PEER;
+        return limited
+                ? new InboxAdmission(state, state.inboxes().of(request.getTo()), sender, request).alike(bodies)
+                : bodies.size();
     }
 
     private static long bytes(List<ByteString> bodies) {
@@ -119,15 +177,11 @@ final class SendMessageApplier {
         return bytes;
     }
 
-    private static boolean reaches(long waiting, long limit) {
-        return limit != 0 && Long.compareUnsigned(waiting, limit) >= 0;
-    }
-
     private @Nullable Rejection refusal(String sender, String to, NameKind kind) {
         return switch (kind) {
             // Whom the addressee blocks sees what it would see if nobody were there.
             case PEER -> state.peers().isBlocked(to, sender) ? Rejection.UNKNOWN_NAME : null;
-            case GROUP -> {
+            case GROUP, QUEUE -> {
                 MemberRecord member = state.groups().member(to, sender);
                 if (member == null) {
                     yield Rejection.NOT_A_MEMBER;
@@ -193,8 +247,16 @@ final class SendMessageApplier {
                         sender,
                         to,
                         state.messages().of(Conversations.direct(sender, to)),
-                        List.of(state.inboxes().of(to)));
-            case GROUP -> new Route(sender, to, state.messages().of(to), inboxesOfMembers(to));
+                        List.of(state.inboxes().of(to)),
+                        null);
+            case GROUP -> new Route(sender, to, state.messages().of(to), inboxesOfMembers(to), null);
+            case QUEUE ->
+                new Route(
+                        sender,
+                        to,
+                        state.messages().of(to),
+                        List.of(),
+                        state.queues().of(to));
             case NAME_KIND_UNSPECIFIED, DELETED_GROUP, UNRECOGNIZED ->
                 throw new IllegalStateException("no route to " + to);
         };

@@ -69,16 +69,21 @@ final class SessionRequestsApplier {
     /** A request with several sequences may be a repeat at first and new from one of them on. */
     private void settle(
             SessionLedger ledger, long firstSequence, Request request, List<Integer> checksums, RequestRuns runs) {
-        for (int i = 0; i < checksums.size(); i++) {
+        for (int i = 0; i < checksums.size(); ) {
             long sequence = firstSequence + i;
             if (sequence == ledger.lastSequence() + 1) {
-                RequestResult result = execute(ledger.peer(), request, i);
-                List<Integer> settled = from(i, checksums);
-                ledger.record(result, settled, state.clockMs());
-                runs.add(sequence, settled.size(), result);
-                return;
+                int count = requests.alike(ledger.peer(), request, i);
+                RequestResult result = execute(ledger.peer(), request, i, count);
+                ledger.record(
+                        result,
+                        count == checksums.size() ? checksums : checksums.subList(i, i + count),
+                        state.clockMs());
+                runs.add(sequence, count, result);
+                i += count;
+            } else {
+                runs.add(sequence, 1, answer(ledger, sequence, checksums.get(i)));
+                i++;
             }
-            runs.add(sequence, 1, answer(ledger, sequence, checksums.get(i)));
         }
     }
 
@@ -105,11 +110,7 @@ final class SessionRequestsApplier {
         return checksums;
     }
 
-    private static <T> List<T> from(int first, List<T> all) {
-        return first == 0 ? all : all.subList(first, all.size());
-    }
-
-    private RequestResult execute(String peer, Request request, int from) {
-        return requests.apply(peer, request, from);
+    private RequestResult execute(String peer, Request request, int from, int count) {
+        return requests.apply(peer, request, from, count);
     }
 }

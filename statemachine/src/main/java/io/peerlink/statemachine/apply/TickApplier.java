@@ -29,7 +29,21 @@ final class TickApplier {
         RecipientPager recipients = new RecipientPager(state, budget);
         MessageExpiry expiry = new MessageExpiry(state, recipients, budget);
         HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
-        // First: senders are told of what is stored.
+        if (state.entry().hasQueuesAndChat()) {
+            // Workers wait for these, so they come first, with a part of the budget.
+            QueueApplier queues = new QueueApplier(state);
+            work(
+                    ScheduledTask.Type.LEASE,
+                    state.clockMs(),
+                    due -> budget.takeAbove(rowsMax / 2),
+                    due -> queues.timeOutLease(due, budget));
+            work(
+                    ScheduledTask.Type.JOBS,
+                    state.clockMs(),
+                    due -> budget.takeAbove(rowsMax * 3 / 8),
+                    due -> queues.checkJobs(due, budget));
+        }
+        // Before trimming: senders are told of what is stored.
         work(
                 ScheduledTask.Type.READING,
                 state.clockMs(),
@@ -59,6 +73,15 @@ final class TickApplier {
                         due -> budget.take(),
                         new ReceiptExpiry(state, budget, cutoffMs)::expire);
             }
+        }
+        if (state.entry().hasQueuesAndChat()) {
+            work(ScheduledTask.Type.REPLY, retainedMs, due -> budget.take(), state.replies()::expire);
+            ConversationListMigration migration = new ConversationListMigration(state);
+            work(
+                    ScheduledTask.Type.LISTING,
+                    state.clockMs(),
+                    due -> budget.take(),
+                    due -> budget.charge(migration.listAfter(due.name())));
         }
         long rememberedMs = state.clockMs() - Math.max(0, command.getIncarnationRetentionMs());
         work(ScheduledTask.Type.INCARNATION, rememberedMs, due -> budget.take(), due -> forget(due, budget));

@@ -31,6 +31,8 @@ public final class EntryState {
     private final Peers peers;
     private final Invites invites;
     private final Tokens tokens;
+    private final Queues queues;
+    private final Replies replies;
     private final TaskQueue taskQueue;
     private final RunningHash hashes;
     private long looks;
@@ -50,6 +52,14 @@ public final class EntryState {
         public boolean supports(int least) {
             return format >= least;
         }
+
+        /**
+         * Whether the cluster has reached {@link Formats#QUEUES_AND_CHAT}. Its counts and indexes must follow every later entry,
+         * whatever the entry's own format.
+         */
+        public boolean hasQueuesAndChat() {
+            return clusterFormat >= Formats.QUEUES_AND_CHAT;
+        }
     }
 
     /** What lives longer than an entry. */
@@ -68,10 +78,12 @@ public final class EntryState {
         this.entry = entry;
         this.clockMs = clockMs;
         this.hashes = memory.hashes();
-        this.inboxes = new Inboxes(transaction, entry.supports(Formats.TOKENS_AND_HEADERS));
+        this.inboxes = new Inboxes(transaction, entry);
         this.taskQueue = new TaskQueue(
                 transaction, memory.taskProgress(), entry.position().index());
-        this.messages = new Messages(transaction, entry.position(), clockMs, taskQueue);
+        this.messages = new Messages(transaction, entry.position(), clockMs, taskQueue, entry.hasQueuesAndChat());
+        this.queues = new Queues(transaction);
+        this.replies = new Replies(transaction, taskQueue, clockMs);
         this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());
         this.groups = new Groups(transaction, memory.members(), inboxes, clockMs);
         this.tokens = new Tokens(transaction, clockMs);
@@ -119,6 +131,14 @@ public final class EntryState {
         return invites;
     }
 
+    public Queues queues() {
+        return queues;
+    }
+
+    public Replies replies() {
+        return replies;
+    }
+
     public TaskQueue taskQueue() {
         return taskQueue;
     }
@@ -144,7 +164,8 @@ public final class EntryState {
 
     /** Commits everything together with the position, and tells what changed for whom. */
     public List<Effect> commit() {
-        messages.store();
+        messages.store(inboxes);
+        List<Effect> jobs = queues.store();
         inboxes.store(taskQueue, clockMs);
         sessions.store();
         taskQueue.store();
@@ -161,6 +182,8 @@ public final class EntryState {
                         .setChain(hashes.extend(entry.position(), changes))
                         .build());
         List<Effect> effects = new ArrayList<>(inboxes.effects());
+        effects.addAll(jobs);
+        effects.addAll(replies.effects());
         effects.addAll(hashes.takeComparisons());
         return effects;
     }

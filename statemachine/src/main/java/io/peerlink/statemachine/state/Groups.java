@@ -40,13 +40,10 @@ public final class Groups {
         return changes;
     }
 
-    /** A new group under a name that is free, with its creator in it. */
-    public void create(String group, String creator, Role role, boolean isPrivate) {
+    /** A new group or queue under a name that is free, with its creator in it. */
+    public void create(NameKind kind, String group, String creator, Role role, boolean isPrivate) {
         byte[] key = KeyCodec.name(group);
-        transaction.put(
-                Tables.NAMES,
-                key,
-                NameRecord.newBuilder().setKind(NameKind.GROUP).build());
+        transaction.put(Tables.NAMES, key, NameRecord.newBuilder().setKind(kind).build());
         transaction.put(
                 Tables.GROUPS,
                 key,

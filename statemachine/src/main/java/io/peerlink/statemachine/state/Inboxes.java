@@ -15,10 +15,10 @@ public final class Inboxes {
     private final TreeMap<String, OpenInbox> open = new TreeMap<>();
     private final TreeSet<String> withEnded = new TreeSet<>();
 
-    private final boolean countsReceipts;
+    private final EntryState.Entry entry;
 
-    Inboxes(Transaction transaction, boolean countsReceipts) {
-        this.countsReceipts = countsReceipts;
+    Inboxes(Transaction transaction, EntryState.Entry entry) {
+        this.entry = entry;
         this.transaction = transaction;
     }
 
@@ -30,7 +30,7 @@ public final class Inboxes {
             if (stored == null) {
                 return null;
             }
-            inbox = new OpenInbox(peer, stored, countsReceipts);
+            inbox = new OpenInbox(peer, stored, entry);
             open.put(peer, inbox);
         }
         return inbox;

@@ -14,12 +14,14 @@ public final class Messages {
     private final LogPosition position;
     private final long clockMs;
     private final TaskQueue taskQueue;
+    private final boolean tracksActivity;
     private final TreeMap<String, OpenConversation> open = new TreeMap<>();
 
     /**
      * @param position recorded with each message
      */
-    Messages(Transaction transaction, LogPosition position, long clockMs, TaskQueue taskQueue) {
+    Messages(Transaction transaction, LogPosition position, long clockMs, TaskQueue taskQueue, boolean tracksActivity) {
+        this.tracksActivity = tracksActivity;
         this.transaction = transaction;
         this.position = position;
         this.clockMs = clockMs;
@@ -37,7 +39,11 @@ public final class Messages {
         if (known == null) {
             var stored = transaction.get(Tables.CONVERSATIONS, KeyCodec.name(conversation));
             known = new OpenConversation(
-                    conversation, position, clockMs, stored == null ? ConversationRecord.getDefaultInstance() : stored);
+                    conversation,
+                    position,
+                    clockMs,
+                    stored == null ? ConversationRecord.getDefaultInstance() : stored,
+                    tracksActivity);
             open.put(conversation, known);
         }
         return known;
@@ -55,8 +61,8 @@ public final class Messages {
         open.values().forEach(conversation -> conversation.seal(transaction, taskQueue));
     }
 
-    void store() {
-        open.values().forEach(conversation -> conversation.store(transaction, taskQueue));
+    void store(Inboxes inboxes) {
+        open.values().forEach(conversation -> conversation.store(transaction, taskQueue, inboxes));
     }
 
     /** Visits the rows that hold {@code first..last}, as far as they still exist. */

@@ -27,6 +27,9 @@ public final class OpenConversation {
     private long firstSequence;
     private long forgottenBelow;
     private boolean changed;
+    private final ConversationActivity activity;
+    private final boolean tracksActivity;
+    private boolean holdsJobs;
 
     private MessageRun.@Nullable Builder run;
     private long runFirst;
@@ -38,7 +41,14 @@ public final class OpenConversation {
     private String lastSender = "";
     private int lastSenderIndex = -1;
 
-    OpenConversation(String conversation, LogPosition position, long clockMs, ConversationRecord stored) {
+    OpenConversation(
+            String conversation,
+            LogPosition position,
+            long clockMs,
+            ConversationRecord stored,
+            boolean tracksActivity) {
+        this.activity = new ConversationActivity(conversation, stored);
+        this.tracksActivity = tracksActivity;
         this.conversation = conversation;
         this.position = position;
         this.clockMs = clockMs;
@@ -77,11 +87,35 @@ public final class OpenConversation {
         changed = true;
     }
 
+    /** Declares that the messages are jobs, whose expiry the queue schedules. */
+    public void holdsJobs() {
+        holdsJobs = true;
+    }
+
+    /** Whether the conversation has messages, all of which predate the conversation lists. */
+    public boolean needsListing() {
+        return lastSequence > 0 && !activity.isKnown();
+    }
+
+    /** Adds a conversation that {@link #needsListing} to the lists. */
+    public void list(Transaction transaction, long lastMessageAtMs) {
+        activity.migrate(transaction, lastSequence, lastMessageAtMs);
+        changed = true;
+    }
+
+    /** A time to live within the range that keeps tasks in order. The edge enforces a much lower limit. */
+    public static long ttlMs(SendMessage request) {
+        return Math.max(1, Math.min(request.getTtlMs(), TTL_MS_MAX));
+    }
+
     /** Appends messages and gives the sequence of the first. */
     public long append(String sender, SendMessage request, List<ByteString> bodies) {
         MessageRun.Builder open = run;
         long first = lastSequence + 1;
         lastSequence += bodies.size();
+        if (tracksActivity) {
+            activity.appended(sender, first, clockMs);
+        }
         changed = true;
         if (open == null) {
             open = MessageRun.newBuilder().setSentAtMs(clockMs);
@@ -89,8 +123,7 @@ public final class OpenConversation {
             run = open;
             runFirst = first;
         }
-        // The edge resolves and bounds it; no value may break the order of due work.
-        long expiresAtMs = clockMs + Math.max(1, Math.min(request.getTtlMs(), TTL_MS_MAX));
+        long expiresAtMs = clockMs + ttlMs(request);
         int senderIndex = senderIndex(open, sender);
         StoredSpan.Builder last = span;
         if (last == null
@@ -118,7 +151,9 @@ public final class OpenConversation {
             return;
         }
         transaction.put(Tables.MESSAGES, KeyCodec.numbered(conversation, runFirst), sealed.build());
-        taskQueue.putExpiries(conversation, runFirst, expiries);
+        if (!holdsJobs) {
+            taskQueue.putExpiries(conversation, runFirst, expiries);
+        }
         taskQueue.put(new ScheduledTask(ScheduledTask.Type.RETENTION, clockMs, conversation, runFirst));
         run = null;
         span = null;
@@ -128,17 +163,15 @@ public final class OpenConversation {
         lastSenderIndex = -1;
     }
 
-    void store(Transaction transaction, TaskQueue taskQueue) {
+    void store(Transaction transaction, TaskQueue taskQueue, Inboxes inboxes) {
         seal(transaction, taskQueue);
         if (changed) {
-            transaction.put(
-                    Tables.CONVERSATIONS,
-                    KeyCodec.name(conversation),
-                    ConversationRecord.newBuilder()
-                            .setLastSequence(lastSequence)
-                            .setFirstSequence(firstSequence)
-                            .setForgottenBelow(forgottenBelow < firstSequence ? forgottenBelow : 0)
-                            .build());
+            ConversationRecord.Builder record = ConversationRecord.newBuilder()
+                    .setLastSequence(lastSequence)
+                    .setFirstSequence(firstSequence)
+                    .setForgottenBelow(forgottenBelow < firstSequence ? forgottenBelow : 0);
+            activity.store(transaction, inboxes, record);
+            transaction.put(Tables.CONVERSATIONS, KeyCodec.name(conversation), record.build());
         }
     }
 

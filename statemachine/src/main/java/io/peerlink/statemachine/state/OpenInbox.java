@@ -5,6 +5,8 @@ import io.peerlink.state.v1.InboxRun;
 import io.peerlink.state.v1.InboxSpan;
 import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.ReceiptEntry;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.function.Consumer;
@@ -25,7 +27,13 @@ public final class OpenInbox {
     private final boolean countsReceipts;
     private long waitingReceipts;
     private boolean expiryScheduled;
-    private boolean expiryChanged;
+    /** Whether a field of the record other than the head and the cursor has changed. */
+    private boolean changed;
+
+    private final boolean countsGroups;
+    private long waitingGroupMessages;
+    private long waitingGroupBytes;
+    private long listPosition;
 
     private InboxRun.@Nullable Builder run;
     private long runFirst;
@@ -37,9 +45,14 @@ public final class OpenInbox {
     private int count;
     private long bytes;
     private boolean noReceipts;
+    private boolean charged;
 
-    OpenInbox(String peer, CursorRecord stored, boolean countsReceipts) {
-        this.countsReceipts = countsReceipts;
+    OpenInbox(String peer, CursorRecord stored, EntryState.Entry entry) {
+        this.countsReceipts = entry.supports(Formats.TOKENS_AND_HEADERS);
+        this.countsGroups = entry.hasQueuesAndChat();
+        this.waitingGroupMessages = stored.getWaitingGroupMessages();
+        this.waitingGroupBytes = stored.getWaitingGroupBytes();
+        this.listPosition = stored.getListPosition();
         this.waitingReceipts = stored.getWaitingReceipts();
         this.expiryScheduled = stored.getReceiptExpiryScheduled();
         this.peer = peer;
@@ -62,20 +75,29 @@ public final class OpenInbox {
         return confirmed;
     }
 
-    /** Of the bodies that are not confirmed. */
+    /** The body bytes of {@link #waitingMessages}. */
     public long waitingBytes() {
-        return waitingBytes;
+        return waitingBytes - waitingGroupBytes;
     }
 
-    /** Unconfirmed messages, including those that have ended. */
+    /** The unconfirmed messages that count towards the inbox limit, including those that have ended. */
     public long waitingMessages() {
-        return head - confirmed - waitingReceipts;
+        return head - confirmed - waitingReceipts - waitingGroupMessages;
+    }
+
+    long listPosition() {
+        return listPosition;
+    }
+
+    void setListPosition(long position) {
+        listPosition = position;
+        changed = true;
     }
 
     /** Records that the task which expires receipts has finished. The next receipt schedules a new one. */
     public void receiptExpiryFinished() {
         expiryScheduled = false;
-        expiryChanged = true;
+        changed = true;
     }
 
     boolean hasGrown() {
@@ -84,6 +106,16 @@ public final class OpenInbox {
 
     boolean hasMoved() {
         return confirmed != storedConfirmed;
+    }
+
+    /** How messages count towards the inbox's limits. */
+    public enum Accounting {
+        /** They count towards the limits. */
+        DIRECT,
+        /** They also count towards their sender's share. */
+        CHARGED,
+        /** They do not count, so that a group cannot lock out direct messages. */
+        GROUP
     }
 
     /**
@@ -97,12 +129,15 @@ public final class OpenInbox {
             long firstSequence,
             int messages,
             long bodyBytes,
-            boolean withoutReceipts) {
+            boolean withoutReceipts,
+            Accounting accounting) {
+        boolean isCharged = accounting == Accounting.CHARGED;
         boolean goesOn = count > 0
                 && firstSequence == first + count
                 && inConversation.equals(conversation)
                 && bySender.equals(sender)
-                && withoutReceipts == noReceipts;
+                && withoutReceipts == noReceipts
+                && isCharged == charged;
         if (goesOn) {
             count += messages;
             bytes += bodyBytes;
@@ -115,9 +150,14 @@ public final class OpenInbox {
             count = messages;
             bytes = bodyBytes;
             noReceipts = withoutReceipts;
+            charged = isCharged;
         }
         head += messages;
         waitingBytes += bodyBytes;
+        if (countsGroups && accounting == Accounting.GROUP) {
+            waitingGroupMessages += messages;
+            waitingGroupBytes += bodyBytes;
+        }
         return goesOn;
     }
 
@@ -151,6 +191,9 @@ public final class OpenInbox {
                 waitingBytes -= span.getMessages().getBytes();
                 // Receipts from before the count began leave first, so the count may be too low until the inbox drains.
                 waitingReceipts -= span.hasReceipt() && waitingReceipts > 0 ? 1 : 0;
+                if (span.hasMessages()) {
+                    release(transaction, span.getMessages());
+                }
                 passed.accept(span);
                 return true;
             });
@@ -162,14 +205,24 @@ public final class OpenInbox {
         confirmed = upTo;
     }
 
+    private void release(Transaction transaction, MessageSpan span) {
+        if (span.getCharged()) {
+            InboxShares.add(transaction, peer, span.getSender(), -span.getCount(), -span.getBytes());
+        } else if (!Conversations.isDirect(span.getConversation())) {
+            // As with receipts, the counts may be too low until older entries have left.
+            waitingGroupMessages = Math.max(0, waitingGroupMessages - span.getCount());
+            waitingGroupBytes = Math.max(0, waitingGroupBytes - span.getBytes());
+        }
+    }
+
     void store(Transaction transaction, TaskQueue tasks, long clockMs) {
         seal(transaction);
         if (waitingReceipts > 0 && !expiryScheduled) {
             tasks.put(new ScheduledTask(ScheduledTask.Type.RECEIPTS, clockMs, peer, 0));
             expiryScheduled = true;
-            expiryChanged = true;
+            changed = true;
         }
-        if (hasGrown() || hasMoved() || expiryChanged) {
+        if (hasGrown() || hasMoved() || changed) {
             transaction.put(
                     Tables.CURSORS,
                     KeyCodec.name(peer),
@@ -179,6 +232,9 @@ public final class OpenInbox {
                             .setWaitingBytes(waitingBytes)
                             .setWaitingReceipts(waitingReceipts)
                             .setReceiptExpiryScheduled(expiryScheduled)
+                            .setWaitingGroupMessages(waitingGroupMessages)
+                            .setWaitingGroupBytes(waitingGroupBytes)
+                            .setListPosition(listPosition)
                             .build());
         }
     }
@@ -204,7 +260,8 @@ public final class OpenInbox {
                             .setFirstSequence(first)
                             .setCount(count)
                             .setBytes(bytes)
-                            .setNoReceipts(noReceipts)));
+                            .setNoReceipts(noReceipts)
+                            .setCharged(charged)));
             count = 0;
         }
     }

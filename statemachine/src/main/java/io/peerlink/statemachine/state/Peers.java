@@ -105,6 +105,10 @@ public final class Peers {
         store(name, known(name).setEncryptionKey(encryptionKey).setEncryptionKeySignature(signature));
     }
 
+    public void hidePresence(String name, boolean hidden) {
+        store(name, known(name).setPresenceHidden(hidden));
+    }
+
     /** Rises with every change of any block list in this entry. */
     public long blockChanges() {
         return blockChanges;

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
 
 /**
  * A task that a tick runs when it is due. Immutable.
@@ -42,7 +43,15 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         /** Peer {@code name} may have unconfirmed receipts from this time or earlier, which expire. */
         RECEIPTS(7),
         /** The idempotency key {@code number, upTo} of sender {@code name} and recipient {@code peer} is deleted. */
-        IDEMPOTENCY_KEY(8);
+        IDEMPOTENCY_KEY(8),
+        /** Lease {@code number} of worker {@code peer} in queue {@code name} ends, unless it was extended. */
+        LEASE(9),
+        /** Jobs {@code number} to {@code upTo} of queue {@code name} expire, become available, or fail with their queue. */
+        JOBS(10),
+        /** The reply of peer {@code name} to message {@code number} is deleted; {@code peer} is "requester conversation". */
+        REPLY(11),
+        /** The conversations after {@code name} that predate the conversation lists are added to them. */
+        LISTING(12);
 
         private final byte number;
 
@@ -76,6 +85,12 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
     /** Whether a key of the table is of such work. */
     public static boolean isOf(Type type, byte[] key) {
         return key[0] == type.number;
+    }
+
+    /** Whether the table has a task of this type. */
+    public static boolean exists(Rows rows, Type type) {
+        byte[] first = firstKey(type);
+        return rows.ceiling(Tables.DUE, first, KeyCodec.endOf(first)) != null;
     }
 
     static byte[] firstKey(Type type) {

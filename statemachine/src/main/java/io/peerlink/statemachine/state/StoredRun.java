@@ -39,6 +39,11 @@ public final class StoredRun {
         return ends.length == 0 ? 0 : ends[ends.length - 1];
     }
 
+    /** The size of the row. */
+    public int bytes() {
+        return row.getSerializedSize();
+    }
+
     public long sentAtMs() {
         return row.getSentAtMs();
     }

@@ -13,12 +13,18 @@ import io.peerlink.state.v1.InboxRun;
 import io.peerlink.state.v1.IncarnationRecord;
 import io.peerlink.state.v1.InvitationRecord;
 import io.peerlink.state.v1.InviteRecord;
+import io.peerlink.state.v1.JobRun;
+import io.peerlink.state.v1.LeaseRecord;
 import io.peerlink.state.v1.MarkRecord;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.OutcomeRecord;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.state.v1.ProfileRecord;
+import io.peerlink.state.v1.QueueRecord;
+import io.peerlink.state.v1.ReplyRecord;
+import io.peerlink.state.v1.ShareRecord;
 import io.peerlink.state.v1.TenureRecord;
 import io.peerlink.state.v1.TokenRecord;
 import io.peerlink.statemachine.store.ColumnFamily;
@@ -56,6 +62,16 @@ public final class Tables {
     public static final Table<TokenRecord> TOKENS = new Table<>(ColumnFamily.TOKENS, TokenRecord.parser());
     public static final Table<IdempotencyRecord> IDEMPOTENCY_KEYS =
             new Table<>(ColumnFamily.IDEMPOTENCY_KEYS, IdempotencyRecord.parser());
+
+    public static final Table<QueueRecord> QUEUES = new Table<>(ColumnFamily.QUEUES, QueueRecord.parser());
+    public static final Table<JobRun> JOBS = new Table<>(ColumnFamily.JOBS, JobRun.parser());
+    public static final Table<Empty> JOB_INDEX = new Table<>(ColumnFamily.JOB_INDEX, Empty.parser());
+    public static final Table<LeaseRecord> LEASES = new Table<>(ColumnFamily.LEASES, LeaseRecord.parser());
+    public static final Table<ReplyRecord> REPLIES = new Table<>(ColumnFamily.REPLIES, ReplyRecord.parser());
+    public static final Table<Empty> CONVERSATION_LISTS = new Table<>(ColumnFamily.CONVERSATION_LISTS, Empty.parser());
+    public static final Table<ShareRecord> INBOX_SHARES = new Table<>(ColumnFamily.INBOX_SHARES, ShareRecord.parser());
+    public static final Table<ProfileRecord> PROFILES = new Table<>(ColumnFamily.PROFILES, ProfileRecord.parser());
+    public static final Table<Empty> DIRECTORY = new Table<>(ColumnFamily.DIRECTORY, Empty.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.EndingRecord;
+import io.peerlink.state.v1.FailureRecord;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
@@ -10,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the ranges of messages that a recipient never confirmed and is no longer owed, because they expired or the
- * recipient left the group.
+ * Stores the ranges of messages that ended before the recipient's cursor passed them: they expired, the recipient left
+ * the group or rejected them, or it acknowledged a reply on its own.
  *
  * <p>The ranges of one (conversation, peer) pair never overlap. Stateless.
  */
@@ -86,6 +87,31 @@ public final class UndeliveredRanges {
                         .setKind(kind)
                         .setAtMs(atMs)
                         .build());
+    }
+
+    /** Ends one message as FAILED. */
+    public static void putFailure(
+            Transaction transaction,
+            String conversation,
+            String peer,
+            long sequence,
+            FailureRecord failure,
+            long atMs) {
+        transaction.put(
+                Tables.ENDINGS,
+                KeyCodec.numbered(conversation, peer, sequence),
+                EndingRecord.newBuilder()
+                        .setFirstSequence(sequence)
+                        .setKind(ReceiptKind.FAILED)
+                        .setAtMs(atMs)
+                        .setFailure(failure)
+                        .build());
+    }
+
+    /** Why this message failed; null if it did not. */
+    public static @Nullable FailureRecord failure(Rows rows, String conversation, String peer, long sequence) {
+        EndingRecord row = rows.get(Tables.ENDINGS, KeyCodec.numbered(conversation, peer, sequence));
+        return row != null && row.hasFailure() ? row.getFailure() : null;
     }
 
     /** Makes two of an ending, behind one of its messages, and returns the first. */

@@ -55,7 +55,25 @@ public enum ColumnFamily {
     // peer |0| SHA-256 of the token -> TokenRecord
     TOKENS(23),
     // sender |0| recipient |0| 16 bytes of the key's SHA-256 -> IdempotencyRecord
-    IDEMPOTENCY_KEYS(24);
+    IDEMPOTENCY_KEYS(24),
+    // queue -> QueueRecord
+    QUEUES(25),
+    // queue |0| first sequence -> JobRun
+    JOBS(26),
+    // queue |0| state, first sequence -> empty: the JOBS rows that are available again or dead
+    JOB_INDEX(27),
+    // queue |0| worker |0| lease id -> LeaseRecord
+    LEASES(28),
+    // peer |0| conversation |0| sequence, replier -> ReplyRecord: replies to the peer's message
+    REPLIES(29),
+    // peer |0| Long.MAX_VALUE - position, conversation -> empty: direct conversations, newest first
+    CONVERSATION_LISTS(30),
+    // peer |0| sender -> ShareRecord
+    INBOX_SHARES(31),
+    // peer -> ProfileRecord
+    PROFILES(32),
+    // "n" and a term, or "t" and a tag |0| peer -> empty
+    DIRECTORY(33);
 
     private static final int LAST_OF_BASELINE = 22;
 

@@ -49,6 +49,14 @@ public final class KeyCodec {
         return key;
     }
 
+    /** {@code prefix} followed by the name. */
+    public static byte[] append(byte[] prefix, String name) {
+        byte[] bytes = name(name);
+        byte[] key = Arrays.copyOf(prefix, prefix.length + bytes.length);
+        System.arraycopy(bytes, 0, key, prefix.length, bytes.length);
+        return key;
+    }
+
     /** The smallest key above every key that starts with {@code prefix}; the prefix must not be all 0xFF. */
     public static byte[] endOf(byte[] prefix) {
         for (int i = prefix.length - 1; i >= 0; i--) {

@@ -24,10 +24,13 @@ final class RowCache {
             ColumnFamily.CONVERSATIONS,
             ColumnFamily.INBOX,
             ColumnFamily.CURSORS,
-            ColumnFamily.TOKENS);
+            ColumnFamily.TOKENS,
+            ColumnFamily.QUEUES,
+            ColumnFamily.JOBS,
+            ColumnFamily.LEASES);
 
     private static final int ROWS_PER_TABLE_MAX = 2_048;
-    /** Together with the above at most 9 MiB as stored. */
+    /** Together with the above at most 13 MiB as stored. */
     private static final int ROW_BYTES_MAX = 512;
 
     private final Map<ColumnFamily, Map<RowKey, MessageLite>> tables = new EnumMap<>(ColumnFamily.class);

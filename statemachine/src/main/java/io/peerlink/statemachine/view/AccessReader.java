@@ -3,6 +3,7 @@ package io.peerlink.statemachine.view;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.NameKind;
+import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.StateView.GroupRole;
 import io.peerlink.statemachine.StateView.InvitationView;
@@ -16,6 +17,7 @@ import io.peerlink.statemachine.store.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads who is in which group, who may come, and who may not. Stateless. */
 final class AccessReader {
@@ -32,6 +34,25 @@ final class AccessReader {
         return List.copyOf(names);
     }
 
+    /** The peer's groups or its queues, by name. */
+    static List<String> memberships(Rows rows, String peer, NameKind kind, String after, int max) {
+        List<String> names = new ArrayList<>();
+        byte[] prefix = KeyCodec.prefix(peer);
+        rows.scan(Tables.MEMBERSHIPS, from(peer, after), KeyCodec.endOf(prefix), row -> {
+            String name = KeyCodec.nameAt(row.key(), prefix.length);
+            NameRecord record = rows.get(Tables.NAMES, KeyCodec.name(name));
+            if (record != null && record.getKind() == kind) {
+                names.add(name);
+            }
+            return names.size() < max;
+        });
+        return List.copyOf(names);
+    }
+
+    private static boolean hasMembers(@Nullable NameRecord name) {
+        return name != null && (name.getKind() == NameKind.GROUP || name.getKind() == NameKind.QUEUE);
+    }
+
     /** Those to groups that are gone are not told. */
     static List<InvitationView> invitations(Rows rows, String peer, String afterGroup, int max) {
         List<InvitationView> invitations = new ArrayList<>();
@@ -39,7 +60,7 @@ final class AccessReader {
         rows.scan(Tables.INVITATIONS, from(peer, afterGroup), KeyCodec.endOf(prefix), row -> {
             String group = KeyCodec.nameAt(row.key(), prefix.length);
             var name = rows.get(Tables.NAMES, KeyCodec.name(group));
-            if (name != null && name.getKind() == NameKind.GROUP) {
+            if (hasMembers(name)) {
                 invitations.add(new InvitationView(
                         group, row.value().getBy(), row.value().getAtMs()));
             }
@@ -50,7 +71,7 @@ final class AccessReader {
 
     static Optional<List<MemberView>> members(Rows rows, String group, String afterPeer, int max) {
         var name = rows.get(Tables.NAMES, KeyCodec.name(group));
-        if (name == null || name.getKind() != NameKind.GROUP) {
+        if (!hasMembers(name)) {
             return Optional.empty();
         }
         List<MemberView> members = new ArrayList<>();

@@ -15,6 +15,7 @@ import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads one page of an inbox. Belongs to one call. */
 final class InboxReader {
@@ -166,6 +167,8 @@ final class InboxReader {
                 receipt.getConversation(),
                 receipt.getFromSequence(),
                 receipt.getUpToSequence(),
-                receipt.getAtMs());
+                receipt.getAtMs(),
+                receipt.hasFailure() ? Optional.of(StatusReader.failure(receipt.getFailure())) : Optional.empty(),
+                receipt.getJob());
     }
 }

@@ -1,10 +1,26 @@
 package io.peerlink.statemachine.view;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.state.v1.NameKind;
+import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.StateView.Backlog;
+import io.peerlink.statemachine.StateView.HistoryPage;
+import io.peerlink.statemachine.StateView.InboxFilter;
+import io.peerlink.statemachine.StateView.InboxPage;
+import io.peerlink.statemachine.StateView.InboxRange;
+import io.peerlink.statemachine.StateView.InboxState;
+import io.peerlink.statemachine.StateView.InvitationView;
+import io.peerlink.statemachine.StateView.InviteView;
+import io.peerlink.statemachine.StateView.MemberView;
+import io.peerlink.statemachine.StateView.MessageStatus;
+import io.peerlink.statemachine.StateView.PeerKeysView;
+import io.peerlink.statemachine.StateView.PendingPage;
+import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.RunningHash;
 import io.peerlink.statemachine.state.Tables;
@@ -147,7 +163,7 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public List<String> groupsOf(String peer, String afterGroup, int groupsMax) {
-        return ask(rows -> AccessReader.namesBehind(rows, Tables.MEMBERSHIPS, peer, afterGroup, groupsMax));
+        return ask(rows -> AccessReader.memberships(rows, peer, NameKind.GROUP, afterGroup, groupsMax));
     }
 
     @Override
@@ -211,6 +227,16 @@ public final class SnapshotStateView implements StateView {
     @Override
     public Backlog backlog(int peersMax) {
         return askWritten(rows -> BacklogReader.read(rows, peersMax));
+    }
+
+    @Override
+    public QueueView queues() {
+        return new SnapshotQueueView(store, runs);
+    }
+
+    @Override
+    public ChatView chat() {
+        return new SnapshotChatView(store, runs);
     }
 
     @Override

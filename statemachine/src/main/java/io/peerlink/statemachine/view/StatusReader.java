@@ -1,10 +1,14 @@
 package io.peerlink.statemachine.view;
 
+import io.peerlink.state.v1.FailureRecord;
 import io.peerlink.state.v1.ReceiptKind;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.MessageStatus;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.StateView.RecipientView;
 import io.peerlink.statemachine.state.Entitlements;
+import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
@@ -12,6 +16,7 @@ import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -40,6 +45,11 @@ final class StatusReader {
             return Optional.empty();
         }
         String sender = found.sender(sequence);
+        if (!Conversations.isDirect(conversation) && rows.get(Tables.QUEUES, KeyCodec.name(conversation)) != null) {
+            boolean permitted =
+                    viewer.equals(sender) || rows.get(Tables.MEMBERS, KeyCodec.names(conversation, viewer)) != null;
+            return permitted ? Optional.of(job(found, lackingOnly, afterPeer)) : Optional.empty();
+        }
         if (!viewer.equals(sender) && !Entitlements.isRecipient(rows, conversation, sequence, sender, viewer)) {
             return Optional.empty();
         }
@@ -63,13 +73,35 @@ final class StatusReader {
                 sentAtMs,
                 found.expiresAtMs(sequence),
                 recipients.stream().limit(recipientsMax).toList(),
-                recipients.size() > recipientsMax));
+                recipients.size() > recipientsMax,
+                Optional.empty()));
+    }
+
+    private MessageStatus job(MessageReader.Found found, boolean lackingOnly, String afterPeer) {
+        JobRange row = Objects.requireNonNull(JobRange.find(rows, conversation, sequence, sequence));
+        RecipientView recipient = JobStatusReader.recipient(conversation, row);
+        boolean listed = (!lackingOnly || recipient.state() == RecipientState.SENT)
+                && recipient.peer().compareTo(afterPeer) > 0;
+        return new MessageStatus(
+                found.sender(sequence),
+                found.run().position(),
+                found.run().sentAtMs(),
+                row.run().getExpiresAtMs(),
+                listed ? List.of(recipient) : List.of(),
+                false,
+                Optional.of(JobStatusReader.job(rows, conversation, row)));
     }
 
     private RecipientView recipient(String peer, long sentAtMs) {
         var ending = UndeliveredRanges.covering(rows, conversation, peer, sequence);
         if (ending != null) {
-            return new RecipientView(peer, state(ending.kind()), ending.atMs(), 0);
+            return new RecipientView(
+                    peer,
+                    state(ending.kind()),
+                    ending.atMs(),
+                    ending.kind() == ReceiptKind.DELIVERED ? ending.atMs() : 0,
+                    Optional.ofNullable(UndeliveredRanges.failure(rows, conversation, peer, sequence))
+                            .map(StatusReader::failure));
         }
         long deliveredAtMs =
                 Marks.DELIVERED.passedAt(rows, conversation, peer, sequence).orElse(0);
@@ -82,12 +114,17 @@ final class StatusReader {
                 : new RecipientView(peer, RecipientState.SENT, sentAtMs, 0);
     }
 
+    static StateView.FailureView failure(FailureRecord failure) {
+        return new StateView.FailureView(failure.getReason(), failure.getAttempts());
+    }
+
     static RecipientState state(ReceiptKind kind) {
         return switch (kind) {
             case DELIVERED -> RecipientState.DELIVERED;
             case READ -> RecipientState.READ;
             case LEFT -> RecipientState.LEFT;
             case EXPIRED -> RecipientState.EXPIRED;
+            case FAILED -> RecipientState.FAILED;
             case RECEIPT_KIND_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalStateException("stored kind " + kind);
         };
     }

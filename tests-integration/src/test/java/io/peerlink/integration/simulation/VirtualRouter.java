@@ -14,6 +14,7 @@ import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionRegistry;
+import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.metrics.EdgeMeters;
 import io.peerlink.server.submit.CommandBatcher;
@@ -60,6 +61,7 @@ final class VirtualRouter {
                         .map(router -> router.client().toString())
                         .toList(),
                 sessions,
+                new Signals(replica, process.pool("signals"), batcher::clockMs),
                 new ApiTokens(replica),
                 JwtIssuers.none(replica),
                 ClientLimits.of(config, replica),

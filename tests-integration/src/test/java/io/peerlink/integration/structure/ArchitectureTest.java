@@ -227,7 +227,8 @@ final class ArchitectureTest {
                 .resideInAPackage("io.peerlink.server.edge..")
                 .and()
                 .haveNameNotMatching(
-                        ".*\\.edge\\.\\w+\\.(FrameMapper|MetadataMapper|TokenMapper|CommandFuture|TokenHandler|SubmitHandler|InboxHandler|RequestMapper|GroupChangeMapper|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
+                        ".*\\.edge\\.\\w+\\.(\\w+Mapper|Signals|SessionSignals|QueueHandler|"
+                                + "CommandFuture|TokenHandler|SubmitHandler|InboxHandler|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.peerlink.log.."));

@@ -10,11 +10,13 @@ import io.peerlink.server.edge.admin.ClusterHandler;
 import io.peerlink.server.edge.admin.OperatorCall;
 import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.chat.ChatHandler;
 import io.peerlink.server.edge.inbox.InboxHandler;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.QueryHandler;
+import io.peerlink.server.edge.queue.QueueHandler;
 import io.peerlink.server.edge.session.AccountHandler;
 import io.peerlink.server.edge.session.Authenticator;
 import io.peerlink.server.edge.session.EdgeContext;
@@ -29,6 +31,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Executes calls and sessions on this router, by binding each {@link Operation} to its handler. */
@@ -68,6 +71,8 @@ public final class LocalApi implements ClientApi, BackupApi {
         this.authenticator = new Authenticator(context);
         this.queries = new QueryHandler(reads, context.queries());
         bindPeerOperations(reads);
+        bindQueueOperations(new QueueHandler(context, mapper, queries));
+        bindChatOperations(new ChatHandler(context, mapper));
         if (cluster == null) {
             this.admin = null;
         } else {
@@ -89,6 +94,11 @@ public final class LocalApi implements ClientApi, BackupApi {
                 Operations.RECEIVE,
                 (caller, request, call) -> inbox.receive(caller, request, call.closed(), () -> authenticate(call)));
         peer(Operations.ACKNOWLEDGE, (caller, request, call) -> inbox.acknowledge(caller, request));
+        peer(Operations.REJECT, (caller, request, call) -> inbox.reject(caller, request));
+        peer(
+                Operations.AWAIT_REPLY,
+                (caller, request, call) -> inbox.awaitReply(caller, request, call.closed(), () -> authenticate(call)));
+        peer(Operations.ACKNOWLEDGE_REPLY, (caller, request, call) -> inbox.acknowledgeReply(caller, request));
 
         query(Operations.GET_STATUS, PeerQueries::getStatus);
         query(Operations.LIST_PENDING, PeerQueries::listPending);
@@ -109,6 +119,25 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(Operations.CREATE_TOKEN, (caller, request, call) -> tokens.create(caller, request));
         query(Operations.LIST_TOKENS, (caller, view, request) -> PeerQueries.listTokens(caller, view));
         peer(Operations.REVOKE_TOKEN, (caller, request, call) -> tokens.revoke(caller, request));
+    }
+
+    private void bindQueueOperations(QueueHandler queues) {
+        peer(Operations.LEASE_JOBS, (caller, request, call) -> queues.lease(caller, request, call.closed()));
+        peer(Operations.EXTEND_LEASE, (caller, request, call) -> queues.extend(caller, request));
+        peer(Operations.SETTLE_JOBS, (caller, request, call) -> queues.settle(caller, request));
+        query(Operations.GET_QUEUE, queues::getQueue);
+        query(Operations.LIST_QUEUES, queues::listQueues);
+        query(Operations.LIST_DEAD_LETTERS, queues::listDeadLetters);
+        peer(Operations.RETRY_DEAD_LETTERS, (caller, request, call) -> queues.changeDead(caller, request, false));
+        peer(Operations.PURGE_DEAD_LETTERS, (caller, request, call) -> queues.changeDead(caller, request, true));
+    }
+
+    private void bindChatOperations(ChatHandler chat) {
+        query(Operations.LIST_CONVERSATIONS, chat::listConversations);
+        query(Operations.GET_PRESENCE, chat::getPresence);
+        query(Operations.SEND_TYPING, chat::sendTyping);
+        query(Operations.SEARCH_PEERS, chat::searchPeers);
+        query(Operations.GET_PROFILE, chat::getProfile);
     }
 
     private void bindClusterOperations(ClusterHandler cluster, AdminHandler admin) {
@@ -139,8 +168,20 @@ public final class LocalApi implements ClientApi, BackupApi {
                 operation,
                 (request, call) -> authenticate(call).thenCompose(caller -> {
                     call.onAuthenticated().accept(caller.peer());
-                    return handler.handle(caller, request, call);
+                    return whileOnline(caller.peer(), () -> handler.handle(caller, request, call));
                 }));
+    }
+
+    /** A peer counts as online while one of its calls is in progress. */
+    private <R> CompletableFuture<R> whileOnline(String peer, Supplier<CompletableFuture<R>> call) {
+        context.signals().connected(peer);
+        try {
+            return call.get()
+                    .whenComplete((response, failure) -> context.signals().disconnected(peer));
+        } catch (RuntimeException e) {
+            context.signals().disconnected(peer);
+            throw e;
+        }
     }
 
     private CompletableFuture<Principal> authenticate(CallContext call) {

@@ -1,32 +1,4 @@
 package io.peerlink.server.edge.api;
-import io.peerlink.protocol.v1.SettleJobsResponse;
-import io.peerlink.protocol.v1.GetPresenceResponse;
-import io.peerlink.protocol.v1.ExtendLeaseRequest;
-import io.peerlink.protocol.v1.AwaitReplyRequest;
-import io.peerlink.protocol.v1.GetQueueRequest;
-import io.peerlink.protocol.v1.QueueInfo;
-import io.peerlink.protocol.v1.ListDeadLettersResponse;
-import io.peerlink.protocol.v1.ListDeadLettersRequest;
-import io.peerlink.protocol.v1.GetProfileRequest;
-import io.peerlink.protocol.v1.DeadLetterSelection;
-import io.peerlink.protocol.v1.GetPresenceRequest;
-import io.peerlink.protocol.v1.ListConversationsResponse;
-import io.peerlink.protocol.v1.SearchPeersResponse;
-import io.peerlink.protocol.v1.ListQueuesResponse;
-import io.peerlink.protocol.v1.RejectRequest;
-import io.peerlink.protocol.v1.SettleJobsRequest;
-import io.peerlink.protocol.v1.ListQueuesRequest;
-import io.peerlink.protocol.v1.DeadLetterChange;
-import io.peerlink.protocol.v1.AwaitReplyResponse;
-import io.peerlink.protocol.v1.RejectResponse;
-import io.peerlink.protocol.v1.ListConversationsRequest;
-import io.peerlink.protocol.v1.GetProfileResponse;
-import io.peerlink.protocol.v1.ExtendLeaseResponse;
-import io.peerlink.protocol.v1.SendTypingResponse;
-import io.peerlink.protocol.v1.SearchPeersRequest;
-import io.peerlink.protocol.v1.LeaseJobsRequest;
-import io.peerlink.protocol.v1.LeaseJobsResponse;
-import io.peerlink.protocol.v1.SendTypingRequest;
 
 import static io.peerlink.server.edge.api.Operation.Trait.LEADER_ONLY;
 import static io.peerlink.server.edge.api.Operation.Trait.OPERATOR;
@@ -35,6 +7,8 @@ import static io.peerlink.server.edge.api.Operation.Trait.READ_ONLY;
 import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.AcknowledgeRequest;
 import io.peerlink.protocol.v1.AcknowledgeResponse;
+import io.peerlink.protocol.v1.AwaitReplyRequest;
+import io.peerlink.protocol.v1.AwaitReplyResponse;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
@@ -43,6 +17,10 @@ import io.peerlink.protocol.v1.CreateInviteRequest;
 import io.peerlink.protocol.v1.CreateInviteResponse;
 import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.CreateTokenResponse;
+import io.peerlink.protocol.v1.DeadLetterChange;
+import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.ExtendLeaseRequest;
+import io.peerlink.protocol.v1.ExtendLeaseResponse;
 import io.peerlink.protocol.v1.GetChallengeRequest;
 import io.peerlink.protocol.v1.GetChallengeResponse;
 import io.peerlink.protocol.v1.GetHistoryRequest;
@@ -51,6 +29,11 @@ import io.peerlink.protocol.v1.GetLeaderRequest;
 import io.peerlink.protocol.v1.GetLeaderResponse;
 import io.peerlink.protocol.v1.GetPeerKeysRequest;
 import io.peerlink.protocol.v1.GetPeerKeysResponse;
+import io.peerlink.protocol.v1.GetPresenceRequest;
+import io.peerlink.protocol.v1.GetPresenceResponse;
+import io.peerlink.protocol.v1.GetProfileRequest;
+import io.peerlink.protocol.v1.GetProfileResponse;
+import io.peerlink.protocol.v1.GetQueueRequest;
 import io.peerlink.protocol.v1.GetRouterRequest;
 import io.peerlink.protocol.v1.GetRouterResponse;
 import io.peerlink.protocol.v1.GetSelfRequest;
@@ -61,8 +44,14 @@ import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.IntroduceRequest;
 import io.peerlink.protocol.v1.IntroduceResponse;
+import io.peerlink.protocol.v1.LeaseJobsRequest;
+import io.peerlink.protocol.v1.LeaseJobsResponse;
 import io.peerlink.protocol.v1.ListBlockedRequest;
 import io.peerlink.protocol.v1.ListBlockedResponse;
+import io.peerlink.protocol.v1.ListConversationsRequest;
+import io.peerlink.protocol.v1.ListConversationsResponse;
+import io.peerlink.protocol.v1.ListDeadLettersRequest;
+import io.peerlink.protocol.v1.ListDeadLettersResponse;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListGroupsResponse;
 import io.peerlink.protocol.v1.ListInvitationsRequest;
@@ -73,19 +62,30 @@ import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
 import io.peerlink.protocol.v1.ListPendingResponse;
+import io.peerlink.protocol.v1.ListQueuesRequest;
+import io.peerlink.protocol.v1.ListQueuesResponse;
 import io.peerlink.protocol.v1.ListTokensRequest;
 import io.peerlink.protocol.v1.ListTokensResponse;
 import io.peerlink.protocol.v1.LockPeerRequest;
 import io.peerlink.protocol.v1.LockPeerResponse;
+import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.ReceiveRequest;
 import io.peerlink.protocol.v1.ReceiveResponse;
 import io.peerlink.protocol.v1.RegisterRequest;
+import io.peerlink.protocol.v1.RejectRequest;
+import io.peerlink.protocol.v1.RejectResponse;
 import io.peerlink.protocol.v1.RevokeInviteRequest;
 import io.peerlink.protocol.v1.RevokeInviteResponse;
 import io.peerlink.protocol.v1.RevokeTokenRequest;
 import io.peerlink.protocol.v1.RevokeTokenResponse;
 import io.peerlink.protocol.v1.RotateKeyRequest;
 import io.peerlink.protocol.v1.RotateKeyResponse;
+import io.peerlink.protocol.v1.SearchPeersRequest;
+import io.peerlink.protocol.v1.SearchPeersResponse;
+import io.peerlink.protocol.v1.SendTypingRequest;
+import io.peerlink.protocol.v1.SendTypingResponse;
+import io.peerlink.protocol.v1.SettleJobsRequest;
+import io.peerlink.protocol.v1.SettleJobsResponse;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
 import io.peerlink.protocol.v1.TransferLeadershipRequest;
@@ -113,26 +113,96 @@ public final class Operations {
             AcknowledgeRequest.getDefaultInstance(),
             AcknowledgeResponse.getDefaultInstance(),
             LEADER_ONLY);
-    public static final Operation<RejectRequest, RejectResponse> REJECT = define("Router/Reject", RejectRequest.getDefaultInstance(), RejectResponse.getDefaultInstance(), LEADER_ONLY);
-public static final Operation<AwaitReplyRequest, AwaitReplyResponse> AWAIT_REPLY = define("Router/AwaitReply", AwaitReplyRequest.getDefaultInstance(), AwaitReplyResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
-public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE_REPLY = define("Router/AcknowledgeReply", AcknowledgeRequest.getDefaultInstance(), AcknowledgeResponse.getDefaultInstance(), LEADER_ONLY);
+    public static final Operation<RejectRequest, RejectResponse> REJECT = define(
+            "Router/Reject", RejectRequest.getDefaultInstance(), RejectResponse.getDefaultInstance(), LEADER_ONLY);
+    public static final Operation<AwaitReplyRequest, AwaitReplyResponse> AWAIT_REPLY = define(
+            "Router/AwaitReply",
+            AwaitReplyRequest.getDefaultInstance(),
+            AwaitReplyResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE_REPLY = define(
+            "Router/AcknowledgeReply",
+            AcknowledgeRequest.getDefaultInstance(),
+            AcknowledgeResponse.getDefaultInstance(),
+            LEADER_ONLY);
 
-public static final Operation<LeaseJobsRequest, LeaseJobsResponse> LEASE_JOBS = define("Queues/LeaseJobs", LeaseJobsRequest.getDefaultInstance(), LeaseJobsResponse.getDefaultInstance(), LEADER_ONLY);
-public static final Operation<ExtendLeaseRequest, ExtendLeaseResponse> EXTEND_LEASE = define("Queues/ExtendLease", ExtendLeaseRequest.getDefaultInstance(), ExtendLeaseResponse.getDefaultInstance(), LEADER_ONLY);
-public static final Operation<SettleJobsRequest, SettleJobsResponse> SETTLE_JOBS = define("Queues/SettleJobs", SettleJobsRequest.getDefaultInstance(), SettleJobsResponse.getDefaultInstance(), LEADER_ONLY);
-public static final Operation<GetQueueRequest, QueueInfo> GET_QUEUE = define("Queues/GetQueue", GetQueueRequest.getDefaultInstance(), QueueInfo.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
-public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_QUEUES = define("Queues/ListQueues", ListQueuesRequest.getDefaultInstance(), ListQueuesResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
-public static final Operation<ListDeadLettersRequest, ListDeadLettersResponse> LIST_DEAD_LETTERS = define("Queues/ListDeadLetters", ListDeadLettersRequest.getDefaultInstance(), ListDeadLettersResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
-public static final Operation<DeadLetterSelection, DeadLetterChange> RETRY_DEAD_LETTERS = define("Queues/RetryDeadLetters", DeadLetterSelection.getDefaultInstance(), DeadLetterChange.getDefaultInstance(), LEADER_ONLY);
-public static final Operation<DeadLetterSelection, DeadLetterChange> PURGE_DEAD_LETTERS = define("Queues/PurgeDeadLetters", DeadLetterSelection.getDefaultInstance(), DeadLetterChange.getDefaultInstance(), LEADER_ONLY);
+    public static final Operation<LeaseJobsRequest, LeaseJobsResponse> LEASE_JOBS = define(
+            "Queues/LeaseJobs",
+            LeaseJobsRequest.getDefaultInstance(),
+            LeaseJobsResponse.getDefaultInstance(),
+            LEADER_ONLY);
+    public static final Operation<ExtendLeaseRequest, ExtendLeaseResponse> EXTEND_LEASE = define(
+            "Queues/ExtendLease",
+            ExtendLeaseRequest.getDefaultInstance(),
+            ExtendLeaseResponse.getDefaultInstance(),
+            LEADER_ONLY);
+    public static final Operation<SettleJobsRequest, SettleJobsResponse> SETTLE_JOBS = define(
+            "Queues/SettleJobs",
+            SettleJobsRequest.getDefaultInstance(),
+            SettleJobsResponse.getDefaultInstance(),
+            LEADER_ONLY);
+    public static final Operation<GetQueueRequest, QueueInfo> GET_QUEUE = define(
+            "Queues/GetQueue",
+            GetQueueRequest.getDefaultInstance(),
+            QueueInfo.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_QUEUES = define(
+            "Queues/ListQueues",
+            ListQueuesRequest.getDefaultInstance(),
+            ListQueuesResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<ListDeadLettersRequest, ListDeadLettersResponse> LIST_DEAD_LETTERS = define(
+            "Queues/ListDeadLetters",
+            ListDeadLettersRequest.getDefaultInstance(),
+            ListDeadLettersResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<DeadLetterSelection, DeadLetterChange> RETRY_DEAD_LETTERS = define(
+            "Queues/RetryDeadLetters",
+            DeadLetterSelection.getDefaultInstance(),
+            DeadLetterChange.getDefaultInstance(),
+            LEADER_ONLY);
+    public static final Operation<DeadLetterSelection, DeadLetterChange> PURGE_DEAD_LETTERS = define(
+            "Queues/PurgeDeadLetters",
+            DeadLetterSelection.getDefaultInstance(),
+            DeadLetterChange.getDefaultInstance(),
+            LEADER_ONLY);
 
-public static final Operation<ListConversationsRequest, ListConversationsResponse> LIST_CONVERSATIONS = define("Chat/ListConversations", ListConversationsRequest.getDefaultInstance(), ListConversationsResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
-public static final Operation<GetPresenceRequest, GetPresenceResponse> GET_PRESENCE = define("Chat/GetPresence", GetPresenceRequest.getDefaultInstance(), GetPresenceResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
-public static final Operation<SendTypingRequest, SendTypingResponse> SEND_TYPING = define("Chat/SendTyping", SendTypingRequest.getDefaultInstance(), SendTypingResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
-public static final Operation<SearchPeersRequest, SearchPeersResponse> SEARCH_PEERS = define("Chat/SearchPeers", SearchPeersRequest.getDefaultInstance(), SearchPeersResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
-public static final Operation<GetProfileRequest, GetProfileResponse> GET_PROFILE = define("Chat/GetProfile", GetProfileRequest.getDefaultInstance(), GetProfileResponse.getDefaultInstance(), LEADER_ONLY, READ_ONLY);
+    public static final Operation<ListConversationsRequest, ListConversationsResponse> LIST_CONVERSATIONS = define(
+            "Chat/ListConversations",
+            ListConversationsRequest.getDefaultInstance(),
+            ListConversationsResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<GetPresenceRequest, GetPresenceResponse> GET_PRESENCE = define(
+            "Chat/GetPresence",
+            GetPresenceRequest.getDefaultInstance(),
+            GetPresenceResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<SendTypingRequest, SendTypingResponse> SEND_TYPING = define(
+            "Chat/SendTyping",
+            SendTypingRequest.getDefaultInstance(),
+            SendTypingResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<SearchPeersRequest, SearchPeersResponse> SEARCH_PEERS = define(
+            "Chat/SearchPeers",
+            SearchPeersRequest.getDefaultInstance(),
+            SearchPeersResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
+    public static final Operation<GetProfileRequest, GetProfileResponse> GET_PROFILE = define(
+            "Chat/GetProfile",
+            GetProfileRequest.getDefaultInstance(),
+            GetProfileResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY);
 
-public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS = define(
+    public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS = define(
             "Queries/GetStatus",
             GetStatusRequest.getDefaultInstance(),
             GetStatusResponse.getDefaultInstance(),

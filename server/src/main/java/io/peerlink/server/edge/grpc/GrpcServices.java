@@ -1,6 +1,4 @@
 package io.peerlink.server.edge.grpc;
-import io.peerlink.protocol.v1.ChatGrpc;
-import io.peerlink.protocol.v1.QueuesGrpc;
 
 import com.google.protobuf.Message;
 import io.grpc.Grpc;
@@ -16,9 +14,11 @@ import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.BackupPart;
 import io.peerlink.protocol.v1.BackupRequest;
+import io.peerlink.protocol.v1.ChatGrpc;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.QueriesGrpc;
+import io.peerlink.protocol.v1.QueuesGrpc;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.RouterGrpc;
 import io.peerlink.server.edge.api.BackupApi;
@@ -51,7 +51,9 @@ public final class GrpcServices {
         return Stream.of(
                         RouterGrpc.getServiceDescriptor(),
                         QueriesGrpc.getServiceDescriptor(),
-                        QueuesGrpc.getServiceDescriptor(), ChatGrpc.getServiceDescriptor(), AccountsGrpc.getServiceDescriptor(),
+                        QueuesGrpc.getServiceDescriptor(),
+                        ChatGrpc.getServiceDescriptor(),
+                        AccountsGrpc.getServiceDescriptor(),
                         ClusterGrpc.getServiceDescriptor(),
                         AdministrationGrpc.getServiceDescriptor())
                 .map(this::define)

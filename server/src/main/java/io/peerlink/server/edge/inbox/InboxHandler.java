@@ -1,31 +1,36 @@
 package io.peerlink.server.edge.inbox;
 
+import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.AcknowledgeRequest;
 import io.peerlink.protocol.v1.AcknowledgeResponse;
-import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.AwaitReplyRequest;
+import io.peerlink.protocol.v1.AwaitReplyResponse;
 import io.peerlink.protocol.v1.ReceiveRequest;
 import io.peerlink.protocol.v1.ReceiveResponse;
+import io.peerlink.protocol.v1.RejectRequest;
+import io.peerlink.protocol.v1.RejectResponse;
+import io.peerlink.protocol.v1.SubmitResponse;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.Pages;
+import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.QueryHandler;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/** Serves {@code Receive} and {@code Acknowledge}. Both throw, or fail with, {@link RouterException}. Any thread. */
+/** Serves the unary calls on a peer's inbox. Every method throws, or fails with, {@link RouterException}. Any thread. */
 public final class InboxHandler {
-    private static final int WAIT_MS_MAX = 60_000;
-    private static final int PAGE_DEFAULT = 100;
-    private static final int PAGE_MAX = 1_000;
-
     private final EdgeContext context;
     private final FrameMapper mapper;
     private final QueryHandler queries;
@@ -53,9 +58,7 @@ public final class InboxHandler {
             Supplier<CompletableFuture<Principal>> authenticate) {
         boolean receiptsOnly = request.getReceiptsOnly() || !caller.has(Scope.RECEIVE);
         requireScope(caller, receiptsOnly);
-        if (Integer.toUnsignedLong(request.getWaitMs()) > WAIT_MS_MAX) {
-            throw new RouterException(ErrorCode.BAD_REQUEST, "the wait must be at most 60 s", "");
-        }
+        long waitMs = Pages.waitMs(request.getWaitMs());
         Optional<InboxCursor> after = Optional.of(request.getAfter())
                 .filter(text -> !text.isEmpty())
                 .map(text -> InboxCursor.parse(caller.peer(), text));
@@ -65,10 +68,59 @@ public final class InboxHandler {
                             ? "the cursor comes from a read that included messages"
                             : "the cursor comes from a read of receipts only");
         }
-        long asked = Integer.toUnsignedLong(request.getPageSize());
-        int entriesMax = asked == 0 ? PAGE_DEFAULT : (int) Math.min(asked, PAGE_MAX);
-        LongPoll.Request poll = new LongPoll.Request(after, receiptsOnly, entriesMax, request.getWaitMs());
-        return new LongPoll(context, queries, caller, poll, closed).start(authenticate);
+        InboxSource source = new InboxSource(caller.peer(), after, receiptsOnly, Pages.size(request.getPageSize()));
+        return new LongPoll<>(context, queries, caller, source, closed).start(waitMs, authenticate);
+    }
+
+    /** Returns the reply to a message of the caller. The other parameters are as in {@link #receive}. */
+    public CompletableFuture<AwaitReplyResponse> awaitReply(
+            Principal caller,
+            AwaitReplyRequest request,
+            CompletableFuture<Void> closed,
+            Supplier<CompletableFuture<Principal>> authenticate) {
+        String peer = Permissions.require(caller, Scope.RECEIVE);
+        long waitMs = Pages.waitMs(request.getWaitMs());
+        admission.requireFormat(Formats.QUEUES_AND_CHAT);
+        return CompletableFuture.supplyAsync(
+                        () -> reads.read(view -> PeerQueries.conversation(peer, view, request.getConversation())),
+                        context.work())
+                .thenCompose(conversation -> new LongPoll<>(
+                                context,
+                                queries,
+                                caller,
+                                new ReplySource(peer, conversation, request.getSequence()),
+                                closed)
+                        .start(waitMs, authenticate));
+    }
+
+    public CompletableFuture<AcknowledgeResponse> acknowledgeReply(Principal caller, AcknowledgeRequest request) {
+        return endDelivery(caller, request.getCursor(), sequence -> FrameMapper.acknowledgeReply(caller, sequence))
+                .thenApply(done -> AcknowledgeResponse.getDefaultInstance());
+    }
+
+    public CompletableFuture<RejectResponse> reject(Principal caller, RejectRequest request) {
+        return endDelivery(
+                        caller,
+                        request.getCursor(),
+                        sequence -> FrameMapper.reject(caller, sequence, request.getFailure()))
+                .thenApply(done -> RejectResponse.getDefaultInstance());
+    }
+
+    /** Ends the one message at a cursor. */
+    private CompletableFuture<SubmitResponse> endDelivery(
+            Principal caller, String text, LongFunction<Command> command) {
+        String peer = Permissions.require(caller, Scope.RECEIVE);
+        InboxCursor cursor = InboxCursor.parse(peer, text);
+        if (cursor.receiptsOnly() || cursor.atMs() == 0) {
+            throw InboxCursor.refusal("the cursor is not that of a message");
+        }
+        admission.requireFormat(Formats.QUEUES_AND_CHAT);
+        admission.admitAcknowledgement(peer);
+        return verified(peer, cursor)
+                .thenCompose(any -> new CommandFuture<>(
+                                Outcome.Executed.class, mapper::error, "the request is safe to repeat")
+                        .submit(context.batcher(), peer, command.apply(cursor.sequence())))
+                .thenApply(executed -> mapper.response(executed.result()));
     }
 
     /** Completes once the acknowledgement is committed. */
@@ -76,13 +128,16 @@ public final class InboxHandler {
         InboxCursor cursor = InboxCursor.parse(caller.peer(), request.getCursor());
         requireScope(caller, cursor.receiptsOnly());
         admission.admitAcknowledgement(caller.peer());
+        return verified(caller.peer(), cursor).thenCompose(verified -> advance(caller.peer(), verified, -1));
+    }
+
+    private CompletableFuture<InboxCursor> verified(String peer, InboxCursor cursor) {
         return CompletableFuture.supplyAsync(
-                        () -> reads.read(view -> {
-                            cursor.verify(caller.peer(), view);
-                            return cursor;
-                        }),
-                        context.work())
-                .thenCompose(verified -> advance(caller.peer(), verified, -1));
+                () -> reads.read(view -> {
+                    cursor.verify(peer, view);
+                    return cursor;
+                }),
+                context.work());
     }
 
     /** One command confirms a bounded number of entries. A receipts-only cursor stops before an undelivered message. */

@@ -81,7 +81,7 @@ final class InboxPageReader {
                 }
             }
         } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
-            addReceipt(receipt.inboxSequence(), FrameMapper.receipt(receipt.receipt()));
+            addReceipt(receipt.inboxSequence(), FrameMapper.receipt(receipt.receipt(), true));
         } else if (entry instanceof InboxEntry.GapEntry gap) {
             cursor = cursor.at(gap.lastSequence(), 0);
             item().getGapBuilder().setFirst(gap.inboxSequence()).setLast(gap.lastSequence());
@@ -96,6 +96,7 @@ final class InboxPageReader {
                 cursor = cursor.at(inboxSequence, range.getAtMs());
             }
             item().setReceipt(receipts.get(i));
+            repeatedBytes += range.getFailure().getSerializedSize();
         }
     }
 

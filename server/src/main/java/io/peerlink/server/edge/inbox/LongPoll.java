@@ -1,11 +1,10 @@
 package io.peerlink.server.edge.inbox;
 
-import io.peerlink.protocol.v1.ReceiveResponse;
+import com.google.protobuf.MessageLite;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.query.QueryHandler;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.statemachine.StateView;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -13,37 +12,52 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * One {@code Receive} call. It reads the inbox at the start and whenever the inbox grows, until it finds an item or its
- * time is up. At most one read runs at a time; {@link #wakeUps} orders them.
+ * One call that waits for a change of the state. It reads at the start and whenever its subject changes, until it has an
+ * answer or its time is up. At most one read runs at a time; {@link #wakeUps} orders them.
  */
-final class LongPoll {
+final class LongPoll<R extends MessageLite> {
     private final EdgeContext context;
     private final QueryHandler queries;
     private final Principal caller;
-    private final Request request;
+    private final Source<R> source;
     private final CompletableFuture<Void> closed;
-    private final CompletableFuture<ReceiveResponse> result = new CompletableFuture<>();
+    private final CompletableFuture<R> result = new CompletableFuture<>();
     private final AtomicInteger wakeUps = new AtomicInteger();
-    private volatile Optional<InboxCursor> after;
     private volatile boolean timeIsUp;
-    private volatile boolean more;
 
-    /** A validated {@code ReceiveRequest}. */
-    record Request(Optional<InboxCursor> after, boolean receiptsOnly, int entriesMax, long waitMs) {}
+    /** What a poll reads. Its methods are called one at a time. */
+    interface Source<R> {
+        /** See {@code Dispatcher.watch}. */
+        String subject();
 
+        /** Whether the next read must confirm the leadership first. */
+        boolean mustBeLinearizable(boolean timeIsUp);
+
+        R read(StateView view);
+
+        /** Whether the response ends the wait. */
+        boolean isAnswer(R response);
+
+        /** Whether the last read stopped early, so that another one must follow at once. */
+        default boolean hasMore() {
+            return false;
+        }
+    }
+
+    /**
+     * @param closed completes when the client has read the response or has gone
+     */
     LongPoll(
             EdgeContext context,
             QueryHandler queries,
             Principal caller,
-            Request request,
+            Source<R> source,
             CompletableFuture<Void> closed) {
         this.context = context;
         this.queries = queries;
         this.caller = caller;
-        this.request = request;
+        this.source = source;
         this.closed = closed;
-        this.after = request.after();
-        this.timeIsUp = request.waitMs() == 0;
     }
 
     /**
@@ -51,17 +65,17 @@ final class LongPoll {
      *
      * @param authenticate verifies the caller's credential again
      */
-    CompletableFuture<ReceiveResponse> start(Supplier<CompletableFuture<Principal>> authenticate) {
-        if (timeIsUp) {
-            wake();
+    CompletableFuture<R> start(long waitMs, Supplier<CompletableFuture<Principal>> authenticate) {
+        if (waitMs == 0) {
+            onTimeout();
             return result;
         }
         context.sessions().addPoll(caller, result);
         Runnable watcher = this::wake;
-        context.dispatcher().watch(caller.peer(), watcher);
-        Future<?> timeout = context.timer().schedule(this::onTimeout, request.waitMs(), TimeUnit.MILLISECONDS);
+        context.dispatcher().watch(source.subject(), watcher);
+        Future<?> timeout = context.timer().schedule(this::onTimeout, waitMs, TimeUnit.MILLISECONDS);
         result.whenComplete((response, failure) -> {
-            context.dispatcher().unwatch(caller.peer(), watcher);
+            context.dispatcher().unwatch(source.subject(), watcher);
             timeout.cancel(false);
         });
         closed.thenRun(() -> result.cancel(false));
@@ -90,20 +104,23 @@ final class LongPoll {
 
     private void read() {
         int seen = wakeUps.get();
-        // A read without items releases its query permit at once, so a waiting poll holds none.
+        boolean isLast = timeIsUp;
+        // A read without an answer releases its query permit at once, so a waiting poll holds none.
         CompletableFuture<Void> released = new CompletableFuture<>();
         try {
-            query(released).whenComplete((page, failure) -> {
+            CompletableFuture<R> read = source.mustBeLinearizable(isLast)
+                    ? queries.run(caller.peer(), source::read, released::thenRun)
+                    : queries.runOnApplied(caller.peer(), source::read, released::thenRun);
+            read.whenComplete((response, failure) -> {
                 if (failure != null) {
                     released.complete(null);
                     result.completeExceptionally(failure);
-                } else if (page.getItemsCount() > 0 || (timeIsUp && !more)) {
+                } else if (source.isAnswer(response) || (isLast && !source.hasMore())) {
                     closed.thenRun(() -> released.complete(null));
-                    result.complete(page);
+                    result.complete(response);
                 } else {
                     released.complete(null);
-                    after = Optional.of(InboxCursor.parse(caller.peer(), page.getCursor()));
-                    if (wakeUps.addAndGet(-seen) != 0 && !result.isDone()) {
+                    if ((source.hasMore() || wakeUps.addAndGet(-seen) != 0) && !result.isDone()) {
                         read();
                     }
                 }
@@ -111,25 +128,5 @@ final class LongPoll {
         } catch (RuntimeException e) {
             result.completeExceptionally(e);
         }
-    }
-
-    /**
-     * A read without a cursor starts at the peer's confirmed position, so it must be linearizable. The response to an
-     * acknowledgement can reach the client before the applied state shows it.
-     */
-    private CompletableFuture<ReceiveResponse> query(CompletableFuture<Void> released) {
-        return after.isEmpty()
-                ? queries.run(caller.peer(), this::readPage, released::thenRun)
-                : queries.runOnApplied(caller.peer(), this::readPage, released::thenRun);
-    }
-
-    private ReceiveResponse readPage(StateView view) {
-        InboxPageReader reader = new InboxPageReader(view, caller.peer(), request.receiptsOnly(), after);
-        ReceiveResponse page = reader.read(request.entriesMax());
-        more = reader.hasMore();
-        if (more) {
-            wakeUps.incrementAndGet();
-        }
-        return page;
     }
 }

@@ -38,6 +38,11 @@ public final class CommandWriter {
         this.sequence = header.getFirstSequence();
     }
 
+    /** The peer whose requests these are. */
+    String peer() {
+        return command.getPeer();
+    }
+
     /** The next sequence sends {@code body}. {@code alike}: the rest of the message. */
     void send(SendMessage alike, ByteString body, int checksum) {
         Request.Builder request = open;

@@ -19,9 +19,18 @@ import java.util.concurrent.RejectedExecutionException;
 public final class ErrorMapper {
     private ErrorMapper() {}
 
-    /** Returns the error for a rejection. Its code has the rejection's name. */
+    /** Returns the error for a rejection. */
     public static Error error(Rejection rejection) {
-        return error(ErrorCode.valueOf(rejection.name()), message(rejection), hint(rejection));
+        return error(code(rejection), message(rejection), hint(rejection));
+    }
+
+    /** A send is refused with the codes that released clients know. Every other code has its rejection's name. */
+    private static ErrorCode code(Rejection rejection) {
+        return switch (rejection) {
+            case QUEUE_FULL, SHARE_FULL -> ErrorCode.INBOX_FULL;
+            case QUEUE_BYTES_FULL, SHARE_BYTES_FULL -> ErrorCode.INBOX_BYTES_FULL;
+            default -> ErrorCode.valueOf(rejection.name());
+        };
     }
 
     /** Like {@link #error(Rejection)}, and names the configured limit that caused the rejection. */
@@ -52,8 +61,9 @@ public final class ErrorMapper {
                         + limit(limits.invitationsPerPeer(), "limits.invitations-per-peer")
                         + ", or for your tenth of the recipient's limit";
             case TOO_MANY_TOKENS -> limit(limits.tokensPerPeer(), "limits.tokens-per-peer");
-            case INBOX_FULL -> limit(limits.inboxMessages(), "limits.inbox-messages");
-            case INBOX_BYTES_FULL -> limit(limits.inboxBytes(), "limits.inbox-bytes");
+            case INBOX_FULL, QUEUE_FULL, SHARE_FULL -> limit(limits.inboxMessages(), "limits.inbox-messages");
+            case INBOX_BYTES_FULL, QUEUE_BYTES_FULL, SHARE_BYTES_FULL ->
+                limit(limits.inboxBytes(), "limits.inbox-bytes");
             default -> "";
         };
     }
@@ -61,13 +71,13 @@ public final class ErrorMapper {
     private static String message(Rejection rejection) {
         return switch (rejection) {
             case NAME_TAKEN -> "the name is already taken";
-            case UNKNOWN_NAME -> "no peer or group has this name";
+            case UNKNOWN_NAME -> "no peer, group or queue has this name";
             case NOT_REGISTERED -> "the name is not registered";
             case WRONG_KEY -> "the name is registered with another key, or an operator locked it";
             case UNKNOWN_INCARNATION -> "the incarnation was closed or has expired";
-            case GROUP_EXISTS -> "the group already exists";
+            case GROUP_EXISTS -> "the group or queue already exists";
             case NOT_A_GROUP -> "the name is a peer, not a group";
-            case NOT_A_MEMBER -> "you are not a member of the group";
+            case NOT_A_MEMBER -> "you are not a member of the group or queue";
             case ALREADY_A_MEMBER -> "the peer is already a member of the group";
             case SEQUENCE_CONFLICT -> "the sequence was used for a different request";
             case SEQUENCE_GAP -> "an earlier sequence is missing";
@@ -109,6 +119,15 @@ public final class ErrorMapper {
             case IDEMPOTENCY_CONFLICT -> "the idempotency key was already used for a different message";
             case BAD_HEADERS -> "the headers are invalid (limit 32 headers and 4,096 bytes)";
             case BAD_ID -> "in_reply_to is not a message id";
+            case NOT_A_QUEUE -> "the name is a peer or a group, not a queue";
+            case BAD_QUEUE_SETTINGS -> "a queue setting is out of range";
+            case LEASE_LOST -> "the lease has ended, so its jobs may be with another worker";
+            case BAD_PROFILE -> "the profile is invalid";
+            case ALREADY_ACKNOWLEDGED -> "the message was already acknowledged, so it cannot be rejected";
+            case QUEUE_FULL -> "the queue holds too many unfinished jobs and dead letters";
+            case QUEUE_BYTES_FULL -> "the queue's unfinished jobs and dead letters hold too many bytes";
+            case SHARE_FULL -> "your share of the recipient's inbox is full";
+            case SHARE_BYTES_FULL -> "your share of the recipient's inbox holds too many bytes";
         };
     }
 
@@ -134,7 +153,8 @@ public final class ErrorMapper {
             case FANOUT_LIMITED -> "retry later, send more slowly, or use smaller groups";
             case TOO_MANY_GROUPS -> "leave a group first";
             case GROUP_FULL -> "use another group";
-            case INBOX_FULL, INBOX_BYTES_FULL -> "retry after the recipient has received some messages";
+            case INBOX_FULL, INBOX_BYTES_FULL, SHARE_FULL, SHARE_BYTES_FULL ->
+                "retry after the recipient has received some messages";
             case REGISTRATION_CLOSED -> "ask an operator of this cluster";
             case INVITE_NEEDED -> "ask an operator for a code, then run: peerlink register NAME --invite CODE";
             case INVITE_INVALID -> "ask an operator for a new code";
@@ -157,6 +177,14 @@ public final class ErrorMapper {
             case BAD_HEADERS ->
                 "use distinct names of 1 to 64 characters from a-z 0-9 . _ -, and values without control characters";
             case BAD_ID -> "use an id such as alice~bob/17";
+            case NOT_A_QUEUE -> "list your queues with: peerlink queue ls";
+            case BAD_QUEUE_SETTINGS -> "use 1 to 1,000 attempts, a lease of 1 s to 12 h, and a backoff of at most 1 h";
+            case LEASE_LOST -> "extend a lease before it ends, or create the queue with a longer one";
+            case BAD_PROFILE ->
+                "use a display name of up to 64 characters, a description of up to 1,000, no control characters,"
+                        + " and up to 16 tags with the syntax of a name";
+            case ALREADY_ACKNOWLEDGED -> "reject a message before you acknowledge it or a later one";
+            case QUEUE_FULL, QUEUE_BYTES_FULL -> "add workers, or purge the dead letters";
             case NOT_A_GROUP,
                     ALREADY_A_MEMBER,
                     SEQUENCE_FORGOTTEN,

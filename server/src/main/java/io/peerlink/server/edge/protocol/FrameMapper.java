@@ -6,10 +6,12 @@ import io.peerlink.log.v1.AdvanceCursor;
 import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.CloseSession;
 import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.EndDelivery;
 import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.log.v1.OpenSession;
 import io.peerlink.log.v1.PeerRequest;
 import io.peerlink.log.v1.RegisterPeer;
+import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SessionRequests;
 import io.peerlink.protocol.v1.AcceptedSends;
 import io.peerlink.protocol.v1.Attach;
@@ -18,6 +20,7 @@ import io.peerlink.protocol.v1.Delivery;
 import io.peerlink.protocol.v1.Done;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.Failure;
 import io.peerlink.protocol.v1.InboxPosition;
 import io.peerlink.protocol.v1.Messages;
 import io.peerlink.protocol.v1.OutcomeRun;
@@ -177,7 +180,8 @@ public final class FrameMapper {
     /** The command for a request without a session. A send has at most one body. */
     public Command peerRequest(Principal caller, SubmitRequest submit) {
         var request = submit.getRequest();
-        CommandWriter writer = new CommandWriter(SessionRequests.getDefaultInstance());
+        CommandWriter writer = new CommandWriter(
+                SessionRequests.newBuilder().setPeer(caller.peer()).build());
         form.write(request, writer, Optional.empty());
         PeerRequest.Builder command = PeerRequest.newBuilder()
                 .setCaller(caller(caller))
@@ -193,6 +197,24 @@ public final class FrameMapper {
                             request.getSend().toBuilder().clearTo().build().toByteString()));
         }
         return Command.newBuilder().setPeerRequest(command).build();
+    }
+
+    /** The command that acknowledges one reply ahead of the cursor. */
+    public static Command acknowledgeReply(Principal caller, long inboxSequence) {
+        return peerRequest(
+                caller,
+                Request.newBuilder().setEndDelivery(EndDelivery.newBuilder().setInboxSequence(inboxSequence)));
+    }
+
+    public static Command reject(Principal caller, long inboxSequence, Failure failure) {
+        return peerRequest(caller, FailureMapper.reject(inboxSequence, failure));
+    }
+
+    private static Command peerRequest(Principal caller, Request.Builder request) {
+        return Command.newBuilder()
+                .setPeerRequest(
+                        PeerRequest.newBuilder().setCaller(caller(caller)).setRequest(request))
+                .build();
     }
 
     static Caller caller(Principal principal) {
@@ -281,20 +303,20 @@ public final class FrameMapper {
     }
 
     /** {@code clockMs}: see {@code Deliveries.clock_ms}. */
-    public RouterFrame deliveries(InboxPage page, long clockMs) {
+    public RouterFrame deliveries(InboxPage page, long clockMs, boolean reportFailures) {
         Deliveries.Builder deliveries = Deliveries.newBuilder()
                 .setUpToInboxSequence(page.upToSequence())
                 .setClockMs(clockMs);
-        page.entries().forEach(entry -> deliveries.addDeliveries(delivery(entry)));
+        page.entries().forEach(entry -> deliveries.addDeliveries(delivery(entry, reportFailures)));
         return RouterFrame.newBuilder().setDeliveries(deliveries).build();
     }
 
-    private static Delivery delivery(InboxEntry entry) {
+    private static Delivery delivery(InboxEntry entry, boolean reportFailures) {
         Delivery.Builder delivery = Delivery.newBuilder().setInboxSequence(entry.inboxSequence());
         if (entry instanceof InboxEntry.MessagesEntry messages) {
             delivery.setMessages(messages(messages.messages()));
         } else if (entry instanceof InboxEntry.ReceiptEntry receipt) {
-            delivery.setReceipt(receipt(receipt.receipt()));
+            delivery.setReceipt(receipt(receipt.receipt(), reportFailures));
         } else if (entry instanceof InboxEntry.GapEntry gap) {
             delivery.setInboxSequence(gap.lastSequence())
                     .getGapBuilder()
@@ -318,10 +340,18 @@ public final class FrameMapper {
                 .build();
     }
 
-    public static Receipt receipt(ReceiptView view) {
-        return Receipt.newBuilder()
-                .setKind(receiptKind(view.state()))
-                .setPeer(view.peer())
+    /** A client that did not ask for failures gets EXPIRED, the other final state of a message that was not delivered. */
+    public static Receipt receipt(ReceiptView view, boolean reportFailures) {
+        Receipt.Builder receipt =
+                Receipt.newBuilder().setKind(receiptKind(view.state())).setJob(view.job());
+        view.failure().ifPresent(failure -> {
+            if (reportFailures) {
+                receipt.setFailure(FailureMapper.failure(failure));
+            } else {
+                receipt.setKind(ReceiptKind.EXPIRED);
+            }
+        });
+        return receipt.setPeer(view.peer())
                 .setConversation(view.conversation())
                 .setFromSequence(view.fromSequence())
                 .setUpToSequence(view.upToSequence())
@@ -329,12 +359,13 @@ public final class FrameMapper {
                 .build();
     }
 
-    private static ReceiptKind receiptKind(RecipientState state) {
+    public static ReceiptKind receiptKind(RecipientState state) {
         return switch (state) {
             case DELIVERED -> ReceiptKind.DELIVERED;
             case READ -> ReceiptKind.READ;
             case LEFT -> ReceiptKind.LEFT;
             case EXPIRED -> ReceiptKind.EXPIRED;
+            case FAILED -> ReceiptKind.FAILED;
             case SENT -> throw new IllegalArgumentException("no receipt says SENT");
         };
     }

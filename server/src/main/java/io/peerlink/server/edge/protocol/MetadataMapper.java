@@ -3,6 +3,7 @@ package io.peerlink.server.edge.protocol;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.peerlink.log.v1.MessageMetadata;
+import io.peerlink.log.v1.SendMessage;
 import io.peerlink.protocol.v1.Header;
 import io.peerlink.protocol.v1.Messages;
 import io.peerlink.protocol.v1.Send;
@@ -61,6 +62,17 @@ final class MetadataMapper {
                 .forEach(header ->
                         metadata.addHeadersBuilder().setName(name(header)).setValue(header.getValue()));
         return metadata.build().toByteString();
+    }
+
+    /** A send command that names the message to which this one replies, if there is one. */
+    static SendMessage.Builder replyTarget(Send send) {
+        SendMessage.Builder command = SendMessage.newBuilder();
+        if (!send.getInReplyTo().isEmpty()) {
+            messageId(send.getInReplyTo())
+                    .ifPresent(id -> command.setReplyToConversation(id.substring(0, id.indexOf('/')))
+                            .setReplyToSequence(Long.parseLong(id.substring(id.indexOf('/') + 1))));
+        }
+        return command;
     }
 
     static Messages.Builder decode(ByteString stored) {

@@ -1,8 +1,9 @@
 package io.peerlink.server.edge.protocol;
 
+import io.peerlink.statemachine.Rejection;
 import java.util.Optional;
 
-/** Names of peers and groups: {@code [a-z0-9][a-z0-9._-]{0,63}} after lower-casing ASCII. */
+/** Names of peers, groups and queues: {@code [a-z0-9][a-z0-9._-]{0,63}} after lower-casing ASCII. */
 public final class Names {
     private static final int LENGTH_MAX = 64;
 
@@ -22,6 +23,11 @@ public final class Names {
             name.append(c);
         }
         return Optional.of(name.toString());
+    }
+
+    /** The canonical form. Throws {@link RouterException} with {@code BAD_NAME} if the text is not a legal name. */
+    public static String require(String text) {
+        return canonical(text).orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_NAME)));
     }
 
     /** ASCII only, on purpose: locale and Unicode rules would make different names equal or equal names different. */

@@ -31,8 +31,16 @@ public final class Permissions {
         return switch (request.getKindCase()) {
             // An empty request is rejected in any case.
             case SEND, KIND_NOT_SET -> Scope.SEND;
-            case MARK_READ, EXPIRE_DELIVERIES -> Scope.RECEIVE;
-            case CREATE_GROUP, JOIN_GROUP, LEAVE_GROUP, CHANGE_GROUP, SET_BLOCKED, PUBLISH_KEYS -> Scope.MANAGE;
+            case MARK_READ, EXPIRE_DELIVERIES, REJECT_DELIVERY -> Scope.RECEIVE;
+            case CREATE_GROUP,
+                    JOIN_GROUP,
+                    LEAVE_GROUP,
+                    CHANGE_GROUP,
+                    SET_BLOCKED,
+                    PUBLISH_KEYS,
+                    CREATE_QUEUE,
+                    SET_PROFILE,
+                    HIDE_PRESENCE -> Scope.MANAGE;
         };
     }
 }

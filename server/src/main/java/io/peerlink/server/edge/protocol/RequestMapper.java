@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.log.v1.ExpireDeliveries;
+import io.peerlink.log.v1.HidePresence;
 import io.peerlink.log.v1.InboxRange;
 import io.peerlink.log.v1.JoinGroup;
 import io.peerlink.log.v1.LeaveGroup;
@@ -92,6 +93,20 @@ public final class RequestMapper {
                                         .setPeer(peer)
                                         .setBlocked(request.getSetBlocked().getBlocked())
                                         .setBlockedMax(limits.blockedPerPeer())));
+            case CREATE_QUEUE -> QueueMapper.create(request, to, limits);
+            case REJECT_DELIVERY ->
+                to.other(
+                        FailureMapper.reject(
+                                request.getRejectDelivery().getInboxSequence(),
+                                request.getRejectDelivery().getFailure()),
+                        checksum(request));
+            case SET_PROFILE -> ProfileMapper.write(request, to);
+            case HIDE_PRESENCE ->
+                to.other(
+                        Request.newBuilder()
+                                .setHidePresence(HidePresence.newBuilder()
+                                        .setHidden(request.getHidePresence().getHidden())),
+                        checksum(request));
             case KIND_NOT_SET -> to.refuse(Rejection.BAD_REQUEST, checksum(request));
         }
     }
@@ -110,7 +125,11 @@ public final class RequestMapper {
         if (MetadataMapper.isPresent(request.getSend()) || request.getSend().getNoReceipts()) {
             return Formats.TOKENS_AND_HEADERS;
         }
-        return request.hasExpireDeliveries() ? Formats.SESSION_DELIVERY : Formats.BASELINE;
+        return switch (request.getKindCase()) {
+            case CREATE_QUEUE, REJECT_DELIVERY, SET_PROFILE, HIDE_PRESENCE -> Formats.QUEUES_AND_CHAT;
+            case EXPIRE_DELIVERIES -> Formats.SESSION_DELIVERY;
+            default -> Formats.BASELINE;
+        };
     }
 
     /** How many sequences a public request takes. */
@@ -129,7 +148,7 @@ public final class RequestMapper {
 
     private void send(Send send, CommandWriter to, Optional<Rejection> overdrawn) {
         Optional<Rejection> fault = fault(send, overdrawn);
-        SendMessage alike = SendMessage.newBuilder()
+        SendMessage alike = MetadataMapper.replyTarget(send)
                 .setTo(Names.canonical(send.getTo()).orElse(""))
                 .setContentType(send.getContentType())
                 .setTtlMs(send.getTtlMs() == 0 ? limits.ttl().toMillis() : send.getTtlMs())

@@ -28,6 +28,7 @@ import io.peerlink.protocol.v1.RecipientStatus;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.FailureMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.Permissions;
@@ -35,7 +36,6 @@ import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.HistoryPage;
 import io.peerlink.statemachine.StateView.InvitationView;
@@ -52,8 +52,6 @@ import java.util.Optional;
  * and throws {@link RouterException} otherwise. {@link QueryHandler} runs them.
  */
 public final class PeerQueries {
-    private static final int PAGE_MAX = 1_000;
-    private static final int PAGE_DEFAULT = 100;
     private static final int PENDING_ENTRIES_MAX = 100_000;
     private static final String SPELLING = "check the spelling; the name must be registered";
 
@@ -70,7 +68,7 @@ public final class PeerQueries {
                         request.getSequence(),
                         request.getLackingOnly(),
                         request.getAfterPeer(),
-                        pageSize(request.getPageSize()))
+                        Pages.size(request.getPageSize()))
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_MESSAGE, "you have no message with this id"));
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
                 .setConversation(conversation)
@@ -80,12 +78,21 @@ public final class PeerQueries {
                 .setLogTerm(status.position().term())
                 .setLogIndex(Math.max(0, status.position().index()))
                 .setMore(status.more());
-        status.recipients()
-                .forEach(recipient -> answer.addRecipients(RecipientStatus.newBuilder()
-                        .setPeer(recipient.peer())
-                        .setState(state(recipient.state()))
-                        .setAtMs(recipient.atMs())
-                        .setDeliveredAtMs(recipient.deliveredAtMs())));
+        for (StateView.RecipientView recipient : status.recipients()) {
+            RecipientStatus.Builder wire = answer.addRecipientsBuilder()
+                    .setPeer(recipient.peer())
+                    .setState(state(recipient.state()))
+                    .setAtMs(recipient.atMs())
+                    .setDeliveredAtMs(recipient.deliveredAtMs());
+            recipient.failure().ifPresent(failure -> {
+                if (request.getReportFailures()) {
+                    wire.setFailure(FailureMapper.failure(failure));
+                } else {
+                    wire.setState(RecipientState.STATE_EXPIRED);
+                }
+            });
+        }
+        status.job().ifPresent(job -> answer.setJob(JobStatusMapper.status(job)));
         return answer.build();
     }
 
@@ -96,17 +103,18 @@ public final class PeerQueries {
             case READ -> RecipientState.STATE_READ;
             case LEFT -> RecipientState.STATE_LEFT;
             case EXPIRED -> RecipientState.STATE_EXPIRED;
+            case FAILED -> RecipientState.STATE_FAILED;
         };
     }
 
     public static ListPendingResponse listPending(Principal principal, StateView view, ListPendingRequest request) {
         String caller = Permissions.require(principal, Scope.RECEIVE);
-        String peer = request.getPeer().isEmpty() ? caller : name(request.getPeer());
+        String peer = request.getPeer().isEmpty() ? caller : Names.require(request.getPeer());
         if (view.inboxState(peer).isEmpty()) {
             throw refusal(ErrorCode.UNKNOWN_NAME, "no peer has this name", SPELLING);
         }
         Optional<String> sender = peer.equals(caller) ? Optional.empty() : Optional.of(caller);
-        PendingPage page = view.pending(peer, sender, pageSize(request.getPageSize()), PENDING_ENTRIES_MAX);
+        PendingPage page = view.pending(peer, sender, Pages.size(request.getPageSize()), PENDING_ENTRIES_MAX);
         ListPendingResponse.Builder answer =
                 ListPendingResponse.newBuilder().setCount(page.count()).setMore(page.more());
         page.oldest()
@@ -125,7 +133,7 @@ public final class PeerQueries {
                                 ? conversation(caller, view, request.getConversation())
                                 : conversation(request.getConversation()),
                         request.getBeforeSequence(),
-                        pageSize(request.getPageSize()))
+                        Pages.size(request.getPageSize()))
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_CONVERSATION, "you have no conversation with this id"));
         GetHistoryResponse.Builder answer = GetHistoryResponse.newBuilder().setMore(page.more());
         page.messages().forEach(messages -> answer.addMessages(FrameMapper.messages(messages)));
@@ -134,7 +142,7 @@ public final class PeerQueries {
 
     public static ListGroupsResponse listGroups(Principal principal, StateView view, ListGroupsRequest request) {
         String caller = principal.peer();
-        int size = pageSize(request.getPageSize());
+        int size = Pages.size(request.getPageSize());
         List<String> groups = view.groupsOf(caller, request.getAfterGroup(), size + 1);
         return ListGroupsResponse.newBuilder()
                 .addAllGroups(groups.subList(0, Math.min(size, groups.size())))
@@ -144,8 +152,8 @@ public final class PeerQueries {
 
     public static ListMembersResponse listMembers(Principal principal, StateView view, ListMembersRequest request) {
         String caller = principal.peer();
-        String group = name(request.getGroup());
-        int size = pageSize(request.getPageSize());
+        String group = Names.require(request.getGroup());
+        int size = Pages.size(request.getPageSize());
         List<MemberView> members = view.members(group, request.getAfterPeer(), size + 1)
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_NAME, "no such group", SPELLING));
         if (!view.isMember(group, caller)) {
@@ -163,11 +171,11 @@ public final class PeerQueries {
 
     public static GetPeerKeysResponse getPeerKeys(Principal principal, StateView view, GetPeerKeysRequest request) {
         String caller = principal.peer();
-        String peer = name(request.getPeer());
+        String peer = Names.require(request.getPeer());
         if (view.members(peer, "", 1).isPresent()) {
             throw refusal(
                     ErrorCode.NOT_A_PEER,
-                    peer + " is a group and has no encryption key",
+                    peer + " is a group or a queue and has no encryption key",
                     "send to it without encryption");
         }
         // As a send is answered: whom a peer blocks is not told that there is one.
@@ -193,7 +201,7 @@ public final class PeerQueries {
     public static ListInvitationsResponse listInvitations(
             Principal principal, StateView view, ListInvitationsRequest request) {
         String caller = Permissions.require(principal, Scope.MANAGE);
-        int size = pageSize(request.getPageSize());
+        int size = Pages.size(request.getPageSize());
         List<InvitationView> invitations = view.invitationsOf(caller, request.getAfterGroup(), size + 1);
         ListInvitationsResponse.Builder answer =
                 ListInvitationsResponse.newBuilder().setMore(invitations.size() > size);
@@ -208,7 +216,7 @@ public final class PeerQueries {
 
     public static ListBlockedResponse listBlocked(Principal principal, StateView view, ListBlockedRequest request) {
         String caller = Permissions.require(principal, Scope.MANAGE);
-        int size = pageSize(request.getPageSize());
+        int size = Pages.size(request.getPageSize());
         List<String> blocked = view.blockedBy(caller, request.getAfterPeer(), size + 1);
         return ListBlockedResponse.newBuilder()
                 .addAllPeers(blocked.subList(0, Math.min(size, blocked.size())))
@@ -245,19 +253,11 @@ public final class PeerQueries {
                         ErrorCode.BAD_ID, "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id"));
     }
 
-    private static String name(String text) {
-        return Names.canonical(text).orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_NAME)));
-    }
-
     private static RuntimeException refusal(ErrorCode code, String message) {
         return refusal(code, message, "");
     }
 
     private static RuntimeException refusal(ErrorCode code, String message, String hint) {
         return new RouterException(code, message, hint);
-    }
-
-    private static int pageSize(int asked) {
-        return asked == 0 ? PAGE_DEFAULT : (int) Math.min(Integer.toUnsignedLong(asked), PAGE_MAX);
     }
 }

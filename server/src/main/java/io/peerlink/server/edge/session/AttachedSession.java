@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.dispatch.DeliverySink;
 import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.server.edge.auth.Principal;
@@ -56,6 +57,7 @@ final class AttachedSession implements DeliverySink {
     private final Principal principal;
     private final SessionKey key;
     private final Runnable onEnd;
+    private final SessionSignals signals;
     private final AtomicInteger unsettled = new AtomicInteger();
 
     private volatile String token = "";
@@ -64,6 +66,7 @@ final class AttachedSession implements DeliverySink {
     private volatile boolean detaching;
     private volatile boolean closed;
     private boolean receiptsOnly;
+    private volatile boolean reportFailures;
     /** Hears of what is pushed; set before there is a pump. */
     private Consumer<InboxPage> pages = page -> {};
 
@@ -80,6 +83,7 @@ final class AttachedSession implements DeliverySink {
         this.principal = principal;
         this.key = new SessionKey(principal.peer(), principal.incarnation());
         this.onEnd = onEnd;
+        this.signals = new SessionSignals(context.signals(), principal, writer);
     }
 
     Principal principal() {
@@ -98,6 +102,7 @@ final class AttachedSession implements DeliverySink {
     void begin(String token, long lastSequence) {
         this.token = token;
         this.carriedOutBefore = lastSequence;
+        signals.open();
     }
 
     void onFrame(ClientFrame frame) {
@@ -107,6 +112,7 @@ final class AttachedSession implements DeliverySink {
                 return;
             }
             case SUBSCRIBE -> {
+                reportFailures = frame.getSubscribe().getReportFailures();
                 InboxPump.Subscription wanted = FrameMapper.subscription(key.peer(), frame.getSubscribe());
                 onSubscribe(wanted, frame.getSubscribe().getCredit());
                 if (wanted.lastReceived().isPresent()) {
@@ -114,6 +120,10 @@ final class AttachedSession implements DeliverySink {
                     // position.
                     return;
                 }
+            }
+            case WATCH -> {
+                onWatch(frame.getWatch());
+                return;
             }
             case CREDIT -> onCredit(frame.getCredit());
             case CURSOR_ACK -> onCursorAck(frame.getCursorAck());
@@ -123,6 +133,18 @@ final class AttachedSession implements DeliverySink {
                 throw new IllegalStateException("PeerStream handles " + frame.getKindCase());
         }
         readOnAfter(quota().otherFrame());
+    }
+
+    private void onWatch(Watch watch) {
+        signals.watch(watch).whenComplete((done, failure) -> {
+            if (failure != null) {
+                endWith(ErrorMapper.error(failure));
+            } else {
+                // Each watched peer costs a read.
+                quota().chargeRequests(watch.getPresenceOfCount(), 1);
+                readOnAfter(quota().pauseNanos());
+            }
+        });
     }
 
     private void readOnAfter(long pauseNanos) {
@@ -209,8 +231,7 @@ final class AttachedSession implements DeliverySink {
 
     private void submit(Requests frame, Optional<Rejection> overdrawn) {
         for (Command command : mapper.requests(principal, frame, overdrawn)) {
-            int requests = CommandWriter.sequences(command.getSessionRequests());
-            context.batcher().submit(key.peer(), command, new RequestsOutcome(requests, mapper::outcomes));
+            context.batcher().submit(key.peer(), command, new RequestsOutcome(command, mapper::outcomes));
         }
     }
 
@@ -225,9 +246,12 @@ final class AttachedSession implements DeliverySink {
                     .build();
             if (isTooNew(request)) {
                 Error error = ErrorMapper.upgradePending(RequestMapper.formatOf(request), context.format());
-                RequestsOutcome outcome = new RequestsOutcome(
-                        RequestMapper.sequences(request), runs -> mapper.tooNewOutcome(runs, error));
-                context.batcher().submit(key.peer(), mapper.tooNew(principal, single), outcome);
+                Command refusal = mapper.tooNew(principal, single);
+                context.batcher()
+                        .submit(
+                                key.peer(),
+                                refusal,
+                                new RequestsOutcome(refusal, runs -> mapper.tooNewOutcome(runs, error)));
             } else {
                 submit(single, overdrawn);
             }
@@ -244,12 +268,14 @@ final class AttachedSession implements DeliverySink {
     }
 
     private final class RequestsOutcome extends SessionOutcome {
+        private final Command command;
         private final int count;
         private final Function<List<RequestRun>, RouterFrame> reply;
 
-        private RequestsOutcome(int count, Function<List<RequestRun>, RouterFrame> reply) {
+        private RequestsOutcome(Command command, Function<List<RequestRun>, RouterFrame> reply) {
             this.reply = reply;
-            this.count = count;
+            this.command = command;
+            this.count = CommandWriter.sequences(command.getSessionRequests());
         }
 
         @Override
@@ -259,6 +285,7 @@ final class AttachedSession implements DeliverySink {
                 Outcome.Settled done = settled.after(carriedOutBefore);
                 quota().chargeDeliveries(done.runs());
                 done.runs().forEach(AttachedSession.this::observe);
+                signals.committed(command, done.runs());
             } else if (outcome instanceof Outcome.Refused refused) {
                 Error error = mapper.error(refused.rejection());
                 context.observer().refused(error.getCode(), count);
@@ -424,7 +451,7 @@ final class AttachedSession implements DeliverySink {
     public void push(InboxPage page) {
         pushedUpTo = page.upToSequence();
         boolean acceptsExpiry = context.format().inForce() >= Formats.SESSION_DELIVERY;
-        writer.write(mapper.deliveries(page, acceptsExpiry ? context.batcher().clockMs() : 0));
+        writer.write(mapper.deliveries(page, acceptsExpiry ? context.batcher().clockMs() : 0, reportFailures));
         pages.accept(page);
     }
 
@@ -468,6 +495,7 @@ final class AttachedSession implements DeliverySink {
     /** Stops pushing. */
     void close() {
         closed = true;
+        signals.close();
         InboxPump current = pump;
         if (current != null) {
             context.dispatcher().unsubscribe(current);

@@ -7,6 +7,7 @@ import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.submit.CommandBatcher;
 import java.util.List;
@@ -33,6 +34,7 @@ public record EdgeContext(
         ClusterFormat format,
         Supplier<List<String>> members,
         SessionRegistry sessions,
+        Signals signals,
         ApiTokens tokens,
         JwtIssuers issuers,
         ClientLimits limits,

@@ -79,7 +79,7 @@ public final class PeerStream implements SessionListener {
         switch (frame.getKindCase()) {
             case HELLO -> onHello(now, frame.getHello());
             case ATTACH -> onAttach(now, frame.getAttach());
-            case REQUESTS, SUBSCRIBE, CREDIT, CURSOR_ACK, DETACH, PING -> {
+            case REQUESTS, SUBSCRIBE, CREDIT, CURSOR_ACK, DETACH, PING, WATCH -> {
                 if (now instanceof StreamState.Open open) {
                     open.session().onFrame(frame);
                 } else if (frame.hasPing() && unattachedPings++ < UNATTACHED_PINGS_MAX) {

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.MarkRead;
@@ -73,6 +74,7 @@ public final class SubmitHandler {
         Request request = submit.getRequest();
         String peer = Permissions.require(caller, Permissions.scopeOf(request));
         validate(submit);
+        admission.requireFormat(RequestMapper.formatOf(request));
         long kibTooLarge =
                 RequestMapper.kibTooLarge(request, context.config().limits().bodyBytes());
         PeerQuota quota = request.hasSend() ? admission.admit(peer, 1 + kibTooLarge, 0) : admission.admit(peer, 0, 1);
@@ -80,10 +82,13 @@ public final class SubmitHandler {
         String retryHint = submit.getIdempotencyKey().isEmpty()
                 ? "check whether the request took effect before you repeat it"
                 : "repeat the request with the same idempotency key";
+        Command command = mapper.peerRequest(caller, submit);
         return new CommandFuture<>(Outcome.Executed.class, mapper::error, retryHint)
-                .submit(context.batcher(), peer, mapper.peerRequest(caller, submit))
+                .submit(context.batcher(), peer, command)
                 .thenApply(executed -> {
-                    quota.chargeDeliveries(List.of(new Outcome.RequestRun(0, 1, executed.result())));
+                    List<Outcome.RequestRun> runs = List.of(new Outcome.RequestRun(0, 1, executed.result()));
+                    quota.chargeDeliveries(runs);
+                    context.signals().committed(peer, null, command, runs);
                     return mapper.response(executed.result());
                 })
                 .whenComplete(this::observe);

@@ -28,11 +28,20 @@ public final class UnaryAdmission {
         this.mapper = mapper;
     }
 
+    /** Throws {@code UPGRADE_PENDING} unless this log format is in force. */
+    public void requireFormat(int format) {
+        requireFormat(context, format);
+    }
+
+    private static void requireFormat(EdgeContext context, int format) {
+        if (context.format().inForce() < format) {
+            throw new RouterException(ErrorMapper.upgradePending(format, context.format()));
+        }
+    }
+
     /** Checks the cluster format, and that the log has room for this source. */
     private static void requireRoom(EdgeContext context, String source) {
-        if (context.format().inForce() < Formats.TOKENS_AND_HEADERS) {
-            throw new RouterException(ErrorMapper.upgradePending(Formats.TOKENS_AND_HEADERS, context.format()));
-        }
+        requireFormat(context, Formats.TOKENS_AND_HEADERS);
         if (!context.batcher().hasRoom(source)) {
             throw new RouterException(
                     ErrorCode.OVERLOADED,
@@ -47,6 +56,15 @@ public final class UnaryAdmission {
         if (context.limits().sends().of(peer).otherFrame() > 0) {
             throw new RouterException(mapper.error(Rejection.RATE_LIMITED));
         }
+    }
+
+    /** Charges a call that submits no command to the peer's rate limit, as one request. */
+    public void admitSignal(String peer) {
+        PeerQuota quota = context.limits().sends().of(peer);
+        if (quota.refusal().isPresent()) {
+            throw new RouterException(mapper.error(Rejection.RATE_LIMITED));
+        }
+        quota.chargeRequests(0, 1);
     }
 
     /** Checks that the log can take a registration, and charges it to the client's address. */

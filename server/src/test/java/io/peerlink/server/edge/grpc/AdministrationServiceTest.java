@@ -32,6 +32,7 @@ import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionRegistry;
+import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.metrics.EdgeMeters;
@@ -233,6 +234,7 @@ final class AdministrationServiceTest {
                 new ClusterFormat(() -> Formats.NEWEST),
                 List::of,
                 new SessionRegistry(config.limits(), new Random(1)),
+                new Signals(proof, threads, System::currentTimeMillis),
                 new ApiTokens(proof),
                 JwtIssuers.none(proof),
                 ClientLimits.of(config, proof),

@@ -297,7 +297,8 @@ final class FrameMapperTest {
                                                 new ReceiptView(RecipientState.EXPIRED, "bob", "alice~bob", 1, 3, 9))),
                                 8,
                                 false),
-                        0)
+                        0,
+                        false)
                 .getDeliveries();
 
         assertThat(deliveries.getUpToInboxSequence()).isEqualTo(8);

@@ -21,6 +21,7 @@ import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.limits.PeerQuotas;
 import io.peerlink.server.edge.limits.TrustedProxies;
 import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.metrics.EdgeMeters;
 import io.peerlink.server.raft.CommandLog;
@@ -88,6 +89,7 @@ public abstract class EdgeFixture {
             format,
             () -> List.of("n4:7401"),
             new SessionRegistry(config.limits(), new Random(1)),
+            new Signals(new NoReads(), Runnable::run, batcher::clockMs),
             new ApiTokens(registered),
             JwtIssuers.none(registered),
             new ClientLimits(

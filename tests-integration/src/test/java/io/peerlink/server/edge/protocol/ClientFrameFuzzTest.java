@@ -79,7 +79,7 @@ final class ClientFrameFuzzTest {
                 List.of(mapper.advanceCursor("alice", frame.getCursorAck().getInboxSequence(), false));
             case DETACH ->
                 frame.getDetach().getForgetIncarnation() ? List.of(mapper.closeSession("alice", 1)) : List.of();
-            case HELLO, SUBSCRIBE, CREDIT, PING, KIND_NOT_SET -> List.of();
+            case HELLO, SUBSCRIBE, CREDIT, PING, WATCH, KIND_NOT_SET -> List.of();
         };
     }
 

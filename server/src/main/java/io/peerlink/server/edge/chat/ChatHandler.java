@@ -1,0 +1,187 @@
+package io.peerlink.server.edge.chat;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.ConversationSummary;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.GetPresenceRequest;
+import io.peerlink.protocol.v1.GetPresenceResponse;
+import io.peerlink.protocol.v1.GetProfileRequest;
+import io.peerlink.protocol.v1.GetProfileResponse;
+import io.peerlink.protocol.v1.ListConversationsRequest;
+import io.peerlink.protocol.v1.ListConversationsResponse;
+import io.peerlink.protocol.v1.SearchPeersRequest;
+import io.peerlink.protocol.v1.SearchPeersResponse;
+import io.peerlink.protocol.v1.SendTypingRequest;
+import io.peerlink.protocol.v1.SendTypingResponse;
+import io.peerlink.protocol.v1.Typing;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.Permissions;
+import io.peerlink.server.edge.protocol.ProfileMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.Pages;
+import io.peerlink.server.edge.query.PeerQueries;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.edge.signal.Signals;
+import io.peerlink.statemachine.ChatView;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Serves the {@code Chat} service as functions of the applied state. Every method throws {@link RouterException}. */
+public final class ChatHandler {
+    private static final int TYPING_MEMBERS_MAX = 1_000;
+    private static final Pattern POSITION =
+            Pattern.compile("(\\d{1,19}) ([a-z0-9._~-]{0,129}) (\\d{1,19}) ([a-z0-9._-]{0,64})");
+    private static final int CURSOR_LENGTH_MAX = 1_024;
+
+    private final Signals signals;
+    private final UnaryAdmission admission;
+
+    public ChatHandler(EdgeContext context, FrameMapper mapper) {
+        this.signals = context.signals();
+        this.admission = new UnaryAdmission(context, mapper);
+    }
+
+    public ListConversationsResponse listConversations(
+            Principal caller, StateView view, ListConversationsRequest request) {
+        String peer = Permissions.require(caller, Scope.RECEIVE);
+        admission.requireFormat(Formats.QUEUES_AND_CHAT);
+        ChatView.ConversationPage page = view.chat()
+                .conversations(peer, position(request.getAfter()), Pages.size(request.getPageSize()))
+                .orElseThrow(() -> new RouterException(
+                        ErrorCode.UPGRADE_PENDING,
+                        "the routers are still listing the conversations from before the upgrade",
+                        "retry shortly"));
+        ListConversationsResponse.Builder response = ListConversationsResponse.newBuilder();
+        page.next()
+                .ifPresent(next -> response.setCursor(encode(ByteString.copyFromUtf8(
+                        next.direct() + " " + next.directId() + " " + next.groupAtMs() + " " + next.group()))));
+        for (ChatView.Conversation conversation : page.conversations()) {
+            ConversationSummary.Builder summary = response.addConversationsBuilder()
+                    .setConversation(conversation.id())
+                    .setName(Conversations.otherSide(conversation.id(), peer).orElse(conversation.id()))
+                    .setGroup(!Conversations.isDirect(conversation.id()))
+                    .setActiveAtMs(conversation.activeAtMs())
+                    .setReadUpToSequence(conversation.readUpTo())
+                    .setUnread(conversation.unread())
+                    .setUnreadIsMinimum(conversation.unreadIsMinimum());
+            conversation.lastMessage().ifPresent(last -> summary.setLastMessage(FrameMapper.messages(last)));
+        }
+        return response.build();
+    }
+
+    private static ChatView.ListPosition position(String cursor) {
+        if (cursor.isEmpty()) {
+            return ChatView.ListPosition.START;
+        }
+        Matcher parts = POSITION.matcher(decode(cursor).toStringUtf8());
+        try {
+            if (parts.matches()) {
+                return new ChatView.ListPosition(
+                        Long.parseLong(parts.group(1)), parts.group(2), Long.parseLong(parts.group(3)), parts.group(4));
+            }
+        } catch (NumberFormatException e) {
+            throw badCursor();
+        }
+        throw badCursor();
+    }
+
+    public GetPresenceResponse getPresence(Principal caller, StateView view, GetPresenceRequest request) {
+        if (request.getPeersCount() > Signals.WATCHED_MAX) {
+            throw new RouterException(ErrorCode.BAD_REQUEST, "too many peers in one request (limit 1,000)", "");
+        }
+        return GetPresenceResponse.newBuilder()
+                .addAllPeers(request.getPeersList().stream()
+                        .map(peer -> signals.presence(view, caller.peer(), Names.require(peer)))
+                        .toList())
+                .build();
+    }
+
+    public SendTypingResponse sendTyping(Principal caller, StateView view, SendTypingRequest request) {
+        String peer = Permissions.require(caller, Scope.SEND);
+        admission.admitSignal(peer);
+        String conversation = PeerQueries.conversation(peer, view, request.getConversation());
+        Typing typing = Typing.newBuilder()
+                .setConversation(conversation)
+                .setPeer(peer)
+                .setStopped(request.getStopped())
+                .build();
+        signals.typing(view, typing, participants(view, peer, conversation));
+        return SendTypingResponse.getDefaultInstance();
+    }
+
+    private static List<String> participants(StateView view, String peer, String conversation) {
+        Optional<String> other = Conversations.otherSide(conversation, peer);
+        if (other.isPresent()) {
+            return List.of(other.get());
+        }
+        if (!view.isMember(conversation, peer)) {
+            throw new RouterException(ErrorMapper.error(Rejection.UNKNOWN_CONVERSATION));
+        }
+        List<StateView.MemberView> members =
+                view.members(conversation, "", TYPING_MEMBERS_MAX + 1).orElse(List.of());
+        return members.size() > TYPING_MEMBERS_MAX
+                ? List.of()
+                : members.stream().map(StateView.MemberView::peer).toList();
+    }
+
+    public SearchPeersResponse searchPeers(Principal caller, StateView view, SearchPeersRequest request) {
+        String tag = request.getTag().isEmpty() ? "" : Names.require(request.getTag());
+        ChatView.ProfilePage page = view.chat()
+                .search(
+                        caller.peer(),
+                        ProfileMapper.searchPrefix(request.getPrefix()),
+                        tag,
+                        decode(request.getAfter()),
+                        Pages.size(request.getPageSize()));
+        SearchPeersResponse.Builder response = SearchPeersResponse.newBuilder().setCursor(encode(page.next()));
+        page.profiles()
+                .forEach(profile ->
+                        response.addPeersBuilder().setPeer(profile.peer()).setProfile(ProfileMapper.profile(profile)));
+        return response.build();
+    }
+
+    public GetProfileResponse getProfile(Principal caller, StateView view, GetProfileRequest request) {
+        String peer = request.getPeer().isEmpty() ? caller.peer() : Names.require(request.getPeer());
+        Optional<ChatView.Profile> profile = view.chat().profile(peer);
+        GetProfileResponse.Builder response = GetProfileResponse.newBuilder().setPeer(peer);
+        if (peer.equals(caller.peer())) {
+            response.setPresenceHidden(!view.chat().showsPresence(peer, peer));
+        } else if (profile.isEmpty() || view.isBlocked(peer, caller.peer())) {
+            throw new RouterException(ErrorCode.UNKNOWN_NAME, "no peer with this name is in the directory", "");
+        }
+        profile.ifPresent(found -> response.setProfile(ProfileMapper.profile(found)));
+        return response.build();
+    }
+
+    private static String encode(ByteString position) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(position.toByteArray());
+    }
+
+    private static ByteString decode(String cursor) {
+        if (cursor.length() > CURSOR_LENGTH_MAX) {
+            throw badCursor();
+        }
+        try {
+            return ByteString.copyFrom(Base64.getUrlDecoder().decode(cursor));
+        } catch (IllegalArgumentException e) {
+            throw badCursor();
+        }
+    }
+
+    private static RouterException badCursor() {
+        return new RouterException(
+                ErrorCode.BAD_ID, "the cursor is malformed", "pass a cursor exactly as the router returned it");
+    }
+}

@@ -1,0 +1,54 @@
+package io.peerlink.server.edge.inbox;
+
+import io.peerlink.protocol.v1.ReceiveResponse;
+import io.peerlink.statemachine.StateView;
+import java.util.Optional;
+
+/** What a {@code Receive} call polls: the next items of an inbox. */
+final class InboxSource implements LongPoll.Source<ReceiveResponse> {
+    private final String peer;
+    private final boolean receiptsOnly;
+    private final int entriesMax;
+    private volatile Optional<InboxCursor> after;
+    private volatile boolean more;
+
+    InboxSource(String peer, Optional<InboxCursor> after, boolean receiptsOnly, int entriesMax) {
+        this.peer = peer;
+        this.after = after;
+        this.receiptsOnly = receiptsOnly;
+        this.entriesMax = entriesMax;
+    }
+
+    @Override
+    public String subject() {
+        return peer;
+    }
+
+    /**
+     * A read without a cursor starts at the peer's confirmed position. The response to an acknowledgement can reach the
+     * client before the applied state shows it.
+     */
+    @Override
+    public boolean mustBeLinearizable(boolean timeIsUp) {
+        return after.isEmpty();
+    }
+
+    @Override
+    public ReceiveResponse read(StateView view) {
+        InboxPageReader reader = new InboxPageReader(view, peer, receiptsOnly, after);
+        ReceiveResponse page = reader.read(entriesMax);
+        more = reader.hasMore();
+        after = Optional.of(InboxCursor.parse(peer, page.getCursor()));
+        return page;
+    }
+
+    @Override
+    public boolean isAnswer(ReceiveResponse page) {
+        return page.getItemsCount() > 0;
+    }
+
+    @Override
+    public boolean hasMore() {
+        return more;
+    }
+}

@@ -1,0 +1,81 @@
+package io.peerlink.server.edge.inbox;
+
+import io.peerlink.protocol.v1.AwaitReplyResponse;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.ReceiptKind;
+import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.edge.protocol.FailureMapper;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.QueueView;
+import io.peerlink.statemachine.StateView;
+
+/** What an {@code AwaitReply} call polls: the reply to one message, and that message's state. */
+final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
+    private static final int RECIPIENTS_MAX = 1_000;
+
+    private final String peer;
+    private final String conversation;
+    private final long sequence;
+    private volatile boolean started;
+
+    ReplySource(String peer, String conversation, long sequence) {
+        this.peer = peer;
+        this.conversation = conversation;
+        this.sequence = sequence;
+    }
+
+    @Override
+    public String subject() {
+        return Dispatcher.answerTo(conversation, sequence);
+    }
+
+    /** The first read must see the request, and the last one must not report a stale state. */
+    @Override
+    public boolean mustBeLinearizable(boolean timeIsUp) {
+        return !started || timeIsUp;
+    }
+
+    @Override
+    public AwaitReplyResponse read(StateView view) {
+        started = true;
+        StateView.MessageStatus status = view.status(peer, conversation, sequence, false, "", RECIPIENTS_MAX)
+                .filter(found -> found.sender().equals(peer))
+                .orElseThrow(
+                        () -> new RouterException(ErrorCode.UNKNOWN_MESSAGE, "you sent no message with this id", ""));
+        AwaitReplyResponse.Builder response = AwaitReplyResponse.newBuilder();
+        describe(status, response);
+        view.chat()
+                .reply(peer, conversation, sequence)
+                .ifPresent(reply -> response.setReply(FrameMapper.messages(reply.message()))
+                        .setCursor(InboxCursor.start(peer, false, view.epoch())
+                                .at(reply.inboxSequence(), reply.message().sentAtMs())
+                                .toString()));
+        return response.build();
+    }
+
+    private void describe(StateView.MessageStatus status, AwaitReplyResponse.Builder response) {
+        boolean toGroup = !Conversations.isDirect(conversation) && status.job().isEmpty();
+        status.recipients().stream()
+                .filter(recipient ->
+                        toGroup ? recipient.deliveredAtMs() > 0 : recipient.state() != StateView.RecipientState.SENT)
+                .findFirst()
+                .ifPresent(recipient -> {
+                    response.setState(FrameMapper.receiptKind(recipient.state()))
+                            .setPeer(recipient.peer());
+                    recipient.failure().ifPresent(failure -> response.setFailure(FailureMapper.failure(failure)));
+                });
+        status.job()
+                .filter(job -> job.state() == QueueView.State.LEASED)
+                .ifPresent(job -> response.setPeer(
+                        job.history().get(job.history().size() - 1).worker()));
+    }
+
+    @Override
+    public boolean isAnswer(AwaitReplyResponse response) {
+        return response.hasReply()
+                || response.getState() == ReceiptKind.FAILED
+                || response.getState() == ReceiptKind.EXPIRED;
+    }
+}

@@ -1,0 +1,105 @@
+package io.peerlink.server.edge.protocol;
+
+import io.peerlink.log.v1.Request;
+import io.peerlink.log.v1.SetProfile;
+import io.peerlink.protocol.v1.Profile;
+import io.peerlink.statemachine.ChatView;
+import io.peerlink.statemachine.Rejection;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Validates profiles, and derives the terms by which the directory finds them. */
+public final class ProfileMapper {
+    private static final int DISPLAY_NAME_MAX = 64;
+    private static final int DESCRIPTION_MAX = 1_000;
+    private static final int TAGS_MAX = 16;
+    /** Normalization can turn one character into 18. */
+    private static final int TERM_LENGTH_MAX = 64;
+
+    private static final int TERMS_MAX = 34;
+
+    private static final Pattern ACCENTS = Pattern.compile("[\\u0300-\\u036f]");
+    private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");
+
+    private ProfileMapper() {}
+
+    static void write(io.peerlink.protocol.v1.Request request, CommandWriter to) {
+        Profile profile = request.getSetProfile().getProfile();
+        if (!isValid(profile)) {
+            to.refuse(Rejection.BAD_PROFILE, RequestMapper.checksum(request));
+            return;
+        }
+        SetProfile.Builder command = SetProfile.newBuilder();
+        if (request.getSetProfile().hasProfile()) {
+            command.setDisplayName(profile.getDisplayName())
+                    .setDescription(profile.getDescription())
+                    .addAllTags(profile.getTagsList().stream()
+                            .flatMap(tag -> Names.canonical(tag).stream())
+                            .distinct()
+                            .toList())
+                    .addAllTerms(terms(to.peer(), profile.getDisplayName()));
+        }
+        to.other(Request.newBuilder().setSetProfile(command), RequestMapper.checksum(request));
+    }
+
+    private static boolean isValid(Profile profile) {
+        return fits(profile.getDisplayName(), DISPLAY_NAME_MAX)
+                && fits(profile.getDescription().replace('\n', ' '), DESCRIPTION_MAX)
+                && profile.getTagsCount() <= TAGS_MAX
+                && profile.getTagsList().stream()
+                        .allMatch(tag -> Names.canonical(tag).isPresent());
+    }
+
+    private static boolean fits(String text, int charactersMax) {
+        return text.codePointCount(0, text.length()) <= charactersMax
+                && text.chars().noneMatch(Character::isISOControl);
+    }
+
+    /** The name, the display name, and the rest of the display name from each of its words. */
+    private static List<String> terms(String peer, String displayName) {
+        String name = normalize(displayName);
+        Stream<String> fromWords = WORD.matcher(name).results().map(word -> name.substring(word.start()));
+        return Stream.concat(Stream.of(peer, name), fromWords)
+                .filter(term -> !term.isEmpty())
+                .map(ProfileMapper::cut)
+                .distinct()
+                .limit(TERMS_MAX)
+                .toList();
+    }
+
+    /** The form of a search prefix that is compared with the terms. */
+    public static String searchPrefix(String text) {
+        return cut(normalize(cut(text)));
+    }
+
+    private static String normalize(String text) {
+        String folded = Normalizer.normalize(text, Normalizer.Form.NFKD).toUpperCase(Locale.ROOT);
+        // Character by character, because the lower case of a Greek sigma otherwise depends on its position in the
+        // word.
+        String lower = folded.codePoints()
+                .map(Character::toLowerCase)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+        return SPACE.matcher(ACCENTS.matcher(lower).replaceAll(""))
+                .replaceAll(" ")
+                .strip();
+    }
+
+    private static String cut(String text) {
+        return text.codePointCount(0, text.length()) <= TERM_LENGTH_MAX
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, TERM_LENGTH_MAX));
+    }
+
+    public static Profile profile(ChatView.Profile view) {
+        return Profile.newBuilder()
+                .setDisplayName(view.displayName())
+                .setDescription(view.description())
+                .addAllTags(view.tags())
+                .build();
+    }
+}

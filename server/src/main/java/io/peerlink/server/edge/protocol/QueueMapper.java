@@ -1,0 +1,147 @@
+package io.peerlink.server.edge.protocol;
+
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.CreateGroup;
+import io.peerlink.log.v1.CreateQueue;
+import io.peerlink.log.v1.QueueCommand;
+import io.peerlink.log.v1.Request;
+import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.ExtendLeaseRequest;
+import io.peerlink.protocol.v1.JobResult;
+import io.peerlink.protocol.v1.LeaseJobsRequest;
+import io.peerlink.protocol.v1.SettleJobsRequest;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.statemachine.Rejection;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Validates queue requests and translates them to log commands. The unary ones throw {@link RouterException}. */
+public final class QueueMapper {
+    private static final int JOBS_MAX = 1_000;
+    private static final int ATTEMPTS_DEFAULT = 5;
+    private static final int ATTEMPTS_MAX = 1_000;
+    private static final long LEASE_MS_DEFAULT = 30_000;
+    private static final long LEASE_MS_MIN = 1_000;
+    private static final long LEASE_MS_MAX = Duration.ofHours(12).toMillis();
+    private static final long BACKOFF_MS_DEFAULT = 1_000;
+    private static final long BACKOFF_MS_MAX = Duration.ofHours(1).toMillis();
+    private static final long DELAY_MS_MAX = Duration.ofHours(24).toMillis();
+    private static final long SEQUENCE_MAX = 1L << 60;
+
+    private QueueMapper() {}
+
+    static void create(io.peerlink.protocol.v1.Request request, CommandWriter to, ServerConfig.Limits limits) {
+        var wanted = request.getCreateQueue();
+        Optional<String> name = Names.canonical(wanted.getQueue());
+        long attempts = orDefault(Integer.toUnsignedLong(wanted.getSettings().getMaxAttempts()), ATTEMPTS_DEFAULT);
+        long leaseMs = orDefault(wanted.getSettings().getLeaseMs(), LEASE_MS_DEFAULT);
+        long backoffMs = orDefault(wanted.getSettings().getBackoffMs(), BACKOFF_MS_DEFAULT);
+        int checksum = RequestMapper.checksum(request);
+        if (name.isEmpty()) {
+            to.refuse(Rejection.BAD_NAME, checksum);
+        } else if (attempts > ATTEMPTS_MAX
+                || leaseMs < LEASE_MS_MIN
+                || leaseMs > LEASE_MS_MAX
+                || backoffMs > BACKOFF_MS_MAX) {
+            to.refuse(Rejection.BAD_QUEUE_SETTINGS, checksum);
+        } else {
+            CreateGroup.Builder group = CreateGroup.newBuilder()
+                    .setGroup(name.get())
+                    .setPrivate(wanted.getPrivate())
+                    .setMembershipsMax(limits.groupsPerPeer());
+            to.other(
+                    Request.newBuilder()
+                            .setCreateQueue(CreateQueue.newBuilder()
+                                    .setGroup(group)
+                                    .setMaxAttempts((int) attempts)
+                                    .setLeaseMs(leaseMs)
+                                    .setBackoffMs(backoffMs)),
+                    checksum);
+        }
+    }
+
+    private static long orDefault(long value, long fallback) {
+        return value == 0 ? fallback : FrameMapper.unsigned(value);
+    }
+
+    /** The number of jobs that a lease may take. */
+    public static int jobsMax(LeaseJobsRequest request) {
+        return (int) Math.max(1, Math.min(Integer.toUnsignedLong(request.getJobsMax()), JOBS_MAX));
+    }
+
+    public static Command lease(Principal caller, LeaseJobsRequest request, long leaseId) {
+        return build(command(caller, request.getQueue())
+                .setLeaseId(leaseId)
+                .setLease(QueueCommand.Lease.newBuilder().setJobsMax(jobsMax(request))));
+    }
+
+    public static Command extend(Principal caller, ExtendLeaseRequest request) {
+        return build(command(caller, request.getQueue())
+                .setLeaseId(request.getLeaseId())
+                .setExtend(QueueCommand.Extend.getDefaultInstance()));
+    }
+
+    public static Command settle(Principal caller, SettleJobsRequest request) {
+        QueueCommand.Settle.Builder settle = QueueCommand.Settle.newBuilder();
+        long jobs = 0;
+        for (JobResult result : request.getResultsList()) {
+            jobs += Math.max(1, Integer.toUnsignedLong(result.getCount()));
+            if (jobs > JOBS_MAX) {
+                throw badRequest("too many jobs in one request (limit 1,000)");
+            }
+            settle.addResults(result(result));
+        }
+        if (jobs == 0) {
+            throw badRequest("the request has no result");
+        }
+        return build(command(caller, request.getQueue())
+                .setLeaseId(request.getLeaseId())
+                .setSettle(settle));
+    }
+
+    private static QueueCommand.Result.Builder result(JobResult result) {
+        QueueCommand.Action action = switch (result.getAction()) {
+            case JOB_CONFIRM -> QueueCommand.Action.CONFIRM;
+            case JOB_RELEASE -> QueueCommand.Action.RELEASE;
+            case JOB_REJECT -> QueueCommand.Action.REJECT;
+            case JOB_RETURN -> QueueCommand.Action.RETURN;
+            case JOB_ACTION_UNSPECIFIED, UNRECOGNIZED -> throw badRequest("a result has no action, or an unknown one");
+        };
+        if (FrameMapper.unsigned(result.getDelayMs()) > DELAY_MS_MAX) {
+            throw badRequest("the delay must be at most 24 h");
+        }
+        QueueCommand.Result.Builder logged = QueueCommand.Result.newBuilder()
+                .setFirst(sequence(result.getFirstSequence()))
+                .setCount(result.getCount())
+                .setAction(action)
+                .setReason(FailureMapper.reason(result.getReason()));
+        return result.hasDelayMs() ? logged.setDelayMs(result.getDelayMs()) : logged;
+    }
+
+    public static Command changeDead(Principal caller, DeadLetterSelection selection, boolean purge) {
+        return build(command(caller, selection.getQueue())
+                .setChangeDead(QueueCommand.ChangeDead.newBuilder()
+                        .setFirst(sequence(selection.getFirstSequence()))
+                        .setLast(
+                                selection.getLastSequence() == 0 ? SEQUENCE_MAX : sequence(selection.getLastSequence()))
+                        .setPurge(purge)));
+    }
+
+    private static long sequence(long value) {
+        return Math.min(FrameMapper.unsigned(value), SEQUENCE_MAX);
+    }
+
+    private static QueueCommand.Builder command(Principal caller, String queue) {
+        return QueueCommand.newBuilder().setCaller(FrameMapper.caller(caller)).setQueue(Names.require(queue));
+    }
+
+    private static Command build(QueueCommand.Builder command) {
+        return Command.newBuilder().setQueueCommand(command).build();
+    }
+
+    private static RouterException badRequest(String message) {
+        return new RouterException(ErrorCode.BAD_REQUEST, message, "");
+    }
+}

@@ -1,0 +1,25 @@
+package io.peerlink.server.edge.query;
+
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.protocol.RouterException;
+
+/** The limits that all paged queries and long polls share. */
+public final class Pages {
+    private static final int SIZE_MAX = 1_000;
+    private static final int SIZE_DEFAULT = 100;
+    private static final long WAIT_MS_MAX = 60_000;
+
+    private Pages() {}
+
+    public static int size(int asked) {
+        return asked == 0 ? SIZE_DEFAULT : (int) Math.min(Integer.toUnsignedLong(asked), SIZE_MAX);
+    }
+
+    /** Throws {@link RouterException} if the wait is too long. */
+    public static long waitMs(int asked) {
+        if (Integer.toUnsignedLong(asked) > WAIT_MS_MAX) {
+            throw new RouterException(ErrorCode.BAD_REQUEST, "the wait must be at most 60 s", "");
+        }
+        return asked;
+    }
+}

@@ -1,0 +1,184 @@
+package io.peerlink.server.edge.queue;
+
+import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.DeadLetterChange;
+import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.ExtendLeaseRequest;
+import io.peerlink.protocol.v1.ExtendLeaseResponse;
+import io.peerlink.protocol.v1.GetQueueRequest;
+import io.peerlink.protocol.v1.LeaseJobsRequest;
+import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.ListDeadLettersRequest;
+import io.peerlink.protocol.v1.ListDeadLettersResponse;
+import io.peerlink.protocol.v1.ListQueuesRequest;
+import io.peerlink.protocol.v1.ListQueuesResponse;
+import io.peerlink.protocol.v1.QueueInfo;
+import io.peerlink.protocol.v1.SettleJobsRequest;
+import io.peerlink.protocol.v1.SettleJobsResponse;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.server.edge.protocol.CommandFuture;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.Permissions;
+import io.peerlink.server.edge.protocol.QueueMapper;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.Pages;
+import io.peerlink.server.edge.query.QueryHandler;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.QueueView;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Serves the {@code Queues} service. Every method throws, or fails with, {@link RouterException}. Any thread. */
+public final class QueueHandler {
+    private final EdgeContext context;
+    private final FrameMapper mapper;
+    private final QueryHandler queries;
+    private final UnaryAdmission admission;
+    private final ActiveWorkers workers;
+
+    public QueueHandler(EdgeContext context, FrameMapper mapper, QueryHandler queries) {
+        this.context = context;
+        this.mapper = mapper;
+        this.queries = queries;
+        this.admission = new UnaryAdmission(context, mapper);
+        this.workers = new ActiveWorkers(context.batcher()::clockMs);
+    }
+
+    /**
+     * Leases jobs.
+     *
+     * @param closed completes when the client has read the response or has gone
+     */
+    public CompletableFuture<LeaseJobsResponse> lease(
+            Principal caller, LeaseJobsRequest request, CompletableFuture<Void> closed) {
+        String queue = Names.require(request.getQueue());
+        long waitMs = Pages.waitMs(request.getWaitMs());
+        long leaseId = request.getLeaseId() != 0
+                ? request.getLeaseId()
+                : context.random().nextLong() | 1;
+        admit(caller, Scope.RECEIVE);
+        Command command = QueueMapper.lease(caller, request, leaseId);
+        Supplier<CompletableFuture<Outcome.Leased>> attempt =
+                () -> work(caller, command, Outcome.Leased.class, "repeat the request with the same lease id");
+        CompletableFuture<Outcome.Leased> leased = waitMs == 0 ? attempt.get() : new CompletableFuture<>();
+        if (waitMs > 0) {
+            context.sessions().addPoll(caller, leased);
+            closed.thenRun(() -> leased.cancel(false));
+            new JobPoll(context.dispatcher().workers(), queue, QueueMapper.jobsMax(request), attempt, leased)
+                    .start(context.timer(), waitMs);
+        }
+        return leased.thenCompose(lease -> lease.jobs().isEmpty()
+                ? CompletableFuture.completedFuture(
+                        QueueResponses.lease(leaseId, lease).build())
+                // Linearizable, because the outcome can arrive before the applied state shows the jobs.
+                : queries.run(
+                        caller.peer(), view -> QueueResponses.withJobs(view, queue, leaseId, lease), closed::thenRun));
+    }
+
+    public CompletableFuture<ExtendLeaseResponse> extend(Principal caller, ExtendLeaseRequest request) {
+        admit(caller, Scope.RECEIVE);
+        return work(
+                        caller,
+                        QueueMapper.extend(caller, request),
+                        Outcome.LeaseExtended.class,
+                        "the request is safe to repeat")
+                .thenApply(extended -> ExtendLeaseResponse.newBuilder()
+                        .setEndsAtMs(extended.endsAtMs())
+                        .build());
+    }
+
+    public CompletableFuture<SettleJobsResponse> settle(Principal caller, SettleJobsRequest request) {
+        admit(caller, Scope.RECEIVE);
+        return submit(
+                        caller,
+                        QueueMapper.settle(caller, request),
+                        Outcome.JobsSettled.class,
+                        "the request is safe to repeat")
+                .thenApply(settled -> SettleJobsResponse.newBuilder()
+                        .addAllLost(settled.lost())
+                        .build());
+    }
+
+    /** Retries or purges dead letters. */
+    public CompletableFuture<DeadLetterChange> changeDead(
+            Principal caller, DeadLetterSelection selection, boolean purge) {
+        admit(caller, Scope.MANAGE);
+        return submit(
+                        caller,
+                        QueueMapper.changeDead(caller, selection, purge),
+                        Outcome.DeadLettersChanged.class,
+                        "list the dead letters to check")
+                .thenApply(changed -> DeadLetterChange.newBuilder()
+                        .setCount(changed.count())
+                        .setNextSequence(changed.nextSequence())
+                        .build());
+    }
+
+    public QueueInfo getQueue(Principal caller, StateView view, GetQueueRequest request) {
+        return info(requireMember(caller, view, request.getQueue()));
+    }
+
+    public ListQueuesResponse listQueues(Principal caller, StateView view, ListQueuesRequest request) {
+        int size = Pages.size(request.getPageSize());
+        List<QueueView.Summary> queues = view.queues().of(caller.peer(), request.getAfterQueue(), size + 1);
+        return ListQueuesResponse.newBuilder()
+                .addAllQueues(queues.stream().limit(size).map(this::info).toList())
+                .setMore(queues.size() > size)
+                .build();
+    }
+
+    public ListDeadLettersResponse listDeadLetters(Principal caller, StateView view, ListDeadLettersRequest request) {
+        Permissions.require(caller, Scope.RECEIVE);
+        String queue = requireMember(caller, view, request.getQueue()).name();
+        return QueueResponses.deadLetters(view.queues()
+                .deadLetters(
+                        queue, FrameMapper.unsigned(request.getAfterSequence()), Pages.size(request.getPageSize())));
+    }
+
+    private QueueInfo info(QueueView.Summary queue) {
+        return QueueResponses.info(queue, workers.count(queue.name()));
+    }
+
+    private QueueView.Summary requireMember(Principal caller, StateView view, String text) {
+        String name = Names.require(text);
+        Optional<QueueView.Summary> queue = view.queues().summary(name);
+        if (queue.isEmpty()) {
+            boolean taken = view.inboxState(name).isPresent()
+                    || view.members(name, "", 1).isPresent();
+            throw new RouterException(mapper.error(taken ? Rejection.NOT_A_QUEUE : Rejection.UNKNOWN_NAME));
+        }
+        if (!view.isMember(name, caller.peer())) {
+            throw new RouterException(mapper.error(Rejection.NOT_A_MEMBER));
+        }
+        return queue.get();
+    }
+
+    /** Work is charged like acknowledgements, so that a peer which has used up its send rate can still finish jobs. */
+    private void admit(Principal caller, Scope scope) {
+        Permissions.require(caller, scope);
+        admission.requireFormat(Formats.QUEUES_AND_CHAT);
+        admission.admitAcknowledgement(caller.peer());
+    }
+
+    private <T extends Outcome> CompletableFuture<T> work(
+            Principal caller, Command command, Class<T> outcome, String retryHint) {
+        return submit(caller, command, outcome, retryHint).thenApply(done -> {
+            workers.active(command.getQueueCommand().getQueue(), caller.peer());
+            return done;
+        });
+    }
+
+    private <T extends Outcome> CompletableFuture<T> submit(
+            Principal caller, Command command, Class<T> outcome, String retryHint) {
+        return new CommandFuture<>(outcome, mapper::error, retryHint).submit(context.batcher(), caller.peer(), command);
+    }
+}

@@ -1,0 +1,70 @@
+package io.peerlink.server.edge.queue;
+
+import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.ListDeadLettersResponse;
+import io.peerlink.protocol.v1.QueueInfo;
+import io.peerlink.protocol.v1.QueueSettings;
+import io.peerlink.server.edge.protocol.FailureMapper;
+import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.QueueView;
+import io.peerlink.statemachine.StateView;
+
+/** Translates the state of queues into responses. */
+final class QueueResponses {
+    private QueueResponses() {}
+
+    static LeaseJobsResponse.Builder lease(long leaseId, Outcome.Leased lease) {
+        return LeaseJobsResponse.newBuilder()
+                .setLeaseId(leaseId)
+                .setLeaseMs(lease.leaseMs())
+                .setEndsAtMs(lease.exists() ? lease.endsAtMs() : 0)
+                .setMaxAttempts(lease.maxAttempts());
+    }
+
+    static LeaseJobsResponse withJobs(StateView view, String queue, long leaseId, Outcome.Leased lease) {
+        LeaseJobsResponse.Builder response = lease(leaseId, lease);
+        for (Outcome.LeasedRange range : lease.jobs()) {
+            view.queues()
+                    .jobs(queue, range.first(), range.last())
+                    .forEach(jobs -> response.addJobsBuilder()
+                            .setMessages(FrameMapper.messages(jobs))
+                            .setAttempt(range.attempt()));
+        }
+        return response.build();
+    }
+
+    static QueueInfo info(QueueView.Summary queue, int workers) {
+        return QueueInfo.newBuilder()
+                .setQueue(queue.name())
+                .setSettings(QueueSettings.newBuilder()
+                        .setMaxAttempts(queue.settings().maxAttempts())
+                        .setLeaseMs(queue.settings().leaseMs())
+                        .setBackoffMs(queue.settings().backoffMs()))
+                .setPrivate(queue.isPrivate())
+                .setMembers(queue.members())
+                .setWorkers(workers)
+                .setReady(queue.counts().ready())
+                .setDelayed(queue.counts().delayed())
+                .setLeased(queue.counts().leased())
+                .setDead(queue.counts().dead())
+                .setSentTotal(queue.totals().sent())
+                .setConfirmedTotal(queue.totals().confirmed())
+                .setFailedTotal(queue.totals().failed())
+                .setExpiredTotal(queue.totals().expired())
+                .setOldestReadyAtMs(queue.oldestReadyAtMs())
+                .build();
+    }
+
+    static ListDeadLettersResponse deadLetters(QueueView.DeadLetterPage page) {
+        ListDeadLettersResponse.Builder response =
+                ListDeadLettersResponse.newBuilder().setMore(page.more());
+        page.letters()
+                .forEach(letter -> response.addDeadLettersBuilder()
+                        .setMessage(FrameMapper.messages(letter.job()))
+                        .setWorker(letter.worker())
+                        .setFailure(FailureMapper.failure(letter.failure()))
+                        .setFailedAtMs(letter.failedAtMs()));
+        return response.build();
+    }
+}

@@ -1,0 +1,78 @@
+package io.peerlink.server.edge.session;
+
+import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.protocol.v1.Watch;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.Permissions;
+import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.signal.Signals;
+import io.peerlink.server.edge.signal.Watcher;
+import io.peerlink.statemachine.Outcome;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Connects one session to {@link Signals}: its peer's presence, its requests, and its {@code Watch} frames. Thread-safe. */
+final class SessionSignals {
+    private final Signals signals;
+    private final Principal principal;
+    private final Watcher watcher;
+    private boolean connected;
+    private boolean closed;
+
+    SessionSignals(Signals signals, Principal principal, FrameWriter writer) {
+        this.signals = signals;
+        this.principal = principal;
+        this.watcher = new Watcher(
+                principal.peer(),
+                writer::isWritable,
+                signal ->
+                        writer.write(RouterFrame.newBuilder().setSignal(signal).build()));
+    }
+
+    synchronized void open() {
+        if (!closed) {
+            connected = true;
+            signals.connected(principal.peer());
+        }
+    }
+
+    /** Completes once the selection is in force, or fails with the reason to end the stream. */
+    CompletableFuture<Void> watch(Watch watch) {
+        try {
+            Permissions.require(principal, Scope.RECEIVE);
+            if (watch.getPresenceOfCount() > Signals.WATCHED_MAX) {
+                throw new RouterException(ErrorCode.BAD_REQUEST, "too many peers to watch (limit 1,000)", "");
+            }
+            List<String> peers = watch.getPresenceOfList().stream()
+                    .map(Names::require)
+                    .distinct()
+                    .toList();
+            return signals.watch(
+                    watcher,
+                    Watch.newBuilder()
+                            .setOwnActivity(watch.getOwnActivity())
+                            .setTyping(watch.getTyping())
+                            .addAllPresenceOf(peers)
+                            .build());
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    void committed(Command command, List<Outcome.RequestRun> runs) {
+        signals.committed(principal.peer(), watcher, command, runs);
+    }
+
+    synchronized void close() {
+        closed = true;
+        signals.close(watcher);
+        if (connected) {
+            connected = false;
+            signals.disconnected(principal.peer());
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.peerlink.server.edge.signal;
+
+import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.Presence;
+import io.peerlink.protocol.v1.Signal;
+import io.peerlink.protocol.v1.Typing;
+import io.peerlink.protocol.v1.Watch;
+import io.peerlink.server.edge.protocol.ActivityMapper;
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.StateView;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Presence, typing and a peer's own activity: what the leader reports from memory to the sessions that watch. Nothing here
+ * enters the log. Thread-safe. Only the methods that take a {@link StateView} read the state on the calling thread.
+ */
+public final class Signals {
+    /** How often {@link #sweep} must be called. It is the longest delay of a presence change. */
+    public static final long SWEEP_MS = 250;
+
+    public static final int WATCHED_MAX = 1_000;
+
+    private final LinearizableReads reads;
+    private final Executor executor;
+    private final LongSupplier clockMs;
+    private final PresenceTable presence = new PresenceTable();
+    private final Map<String, Set<Watcher>> byOwner = new ConcurrentHashMap<>();
+    private final Map<String, Set<Watcher>> byWatched = new ConcurrentHashMap<>();
+    /** Watched peers whose presence may have changed. */
+    private final Set<String> changed = ConcurrentHashMap.newKeySet();
+    /** The same, for a change that the applied state may not show before the next sweep. */
+    private final Set<String> changing = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean publishing = new AtomicBoolean();
+
+    /**
+     * @param executor runs the tasks that read the state
+     */
+    public Signals(LinearizableReads reads, Executor executor, LongSupplier clockMs) {
+        this.reads = reads;
+        this.executor = executor;
+        this.clockMs = clockMs;
+    }
+
+    /** A session or a call of the peer began. */
+    public void connected(String peer) {
+        if (presence.connect(peer) && byWatched.containsKey(peer)) {
+            changed.add(peer);
+        }
+    }
+
+    public void disconnected(String peer) {
+        presence.disconnect(peer, clockMs.getAsLong());
+    }
+
+    /** Another leader may have seen the peers since this router last led. */
+    public void setLeading(boolean leads) {
+        if (leads) {
+            presence.forgetLastSeen();
+        }
+    }
+
+    /** The presence that the viewer may see. */
+    public Presence presence(StateView view, String viewer, String peer) {
+        return viewer.equals(peer) || view.chat().showsPresence(peer, viewer)
+                ? presence.of(peer)
+                : Presence.newBuilder().setPeer(peer).build();
+    }
+
+    /** Replaces the watcher's selection, whose names are canonical. One call at a time for each watcher. */
+    public CompletableFuture<Void> watch(Watcher watcher, Watch selection) {
+        Set<String> watched = Set.copyOf(selection.getPresenceOfList());
+        watcher.selection.getPresenceOfList().stream()
+                .filter(peer -> !watched.contains(peer))
+                .forEach(peer -> remove(byWatched, peer, watcher));
+        watcher.selection = selection;
+        watcher.reported.keySet().retainAll(watched);
+        add(byOwner, watcher.peer(), watcher);
+        selection.getPresenceOfList().forEach(peer -> add(byWatched, peer, watcher));
+        if (watcher.closed) {
+            remove(watcher);
+        }
+        return CompletableFuture.runAsync(() -> catchUp(watcher), executor);
+    }
+
+    public void close(Watcher watcher) {
+        watcher.closed = true;
+        remove(watcher);
+    }
+
+    /** Reports a committed command to the peer's other sessions. {@code source} is the session that sent it, if any. */
+    public void committed(String peer, @Nullable Watcher source, Command command, List<Outcome.RequestRun> runs) {
+        if (byWatched.containsKey(peer) && ActivityMapper.changesVisibility(command)) {
+            changing.add(peer);
+        }
+        List<Signal> signals = null;
+        for (Watcher watcher : byOwner.getOrDefault(peer, Set.of())) {
+            if (!watcher.equals(source) && watcher.selection.getOwnActivity()) {
+                signals = signals == null ? ActivityMapper.signals(peer, command, runs) : signals;
+                signals.forEach(watcher::offer);
+            }
+        }
+    }
+
+    /** Signals typing to those of the recipients that watch for it and may see it. */
+    public void typing(StateView view, Typing typing, List<String> recipients) {
+        Signal signal = Signal.newBuilder().setTyping(typing).build();
+        String typist = typing.getPeer();
+        for (String peer : recipients) {
+            List<Watcher> watchers = byOwner.getOrDefault(peer, Set.of()).stream()
+                    .filter(watcher -> watcher.selection.getTyping())
+                    .toList();
+            if (!watchers.isEmpty()
+                    && !peer.equals(typist)
+                    && view.chat().showsPresence(typist, peer)
+                    && !view.isBlocked(peer, typist)) {
+                watchers.forEach(watcher -> watcher.offer(signal));
+            }
+        }
+    }
+
+    /** Takes peers offline and starts to publish the changes. Does not block. */
+    public void sweep() {
+        presence.expire(clockMs.getAsLong()).stream()
+                .filter(byWatched::containsKey)
+                .forEach(changed::add);
+        if (!byOwner.isEmpty() && publishing.compareAndSet(false, true)) {
+            try {
+                executor.execute(this::publish);
+            } catch (RejectedExecutionException e) {
+                // The changes stay recorded for the next sweep.
+                publishing.set(false);
+            }
+        }
+    }
+
+    private void publish() {
+        try {
+            for (String peer : List.copyOf(changed)) {
+                changed.remove(peer);
+                byWatched.getOrDefault(peer, Set.of()).forEach(watcher -> report(watcher, peer));
+            }
+            for (String peer : List.copyOf(changing)) {
+                changing.remove(peer);
+                changed.add(peer);
+            }
+            byOwner.values()
+                    .forEach(watchers ->
+                            watchers.stream().filter(Watcher::takeMissed).forEach(this::catchUp));
+        } finally {
+            publishing.set(false);
+        }
+    }
+
+    private void catchUp(Watcher watcher) {
+        watcher.selection.getPresenceOfList().forEach(peer -> report(watcher, peer));
+        watcher.offer(Watcher.WATCHING);
+    }
+
+    /** The lock keeps a watcher's reports in order. No event loop takes it. */
+    private void report(Watcher watcher, String peer) {
+        synchronized (watcher) {
+            Presence now = reads.read(view -> presence(view, watcher.peer(), peer));
+            if (!now.equals(watcher.reported.get(peer))
+                    && watcher.offer(Signal.newBuilder().setPresence(now).build())) {
+                watcher.reported.put(peer, now);
+            }
+        }
+    }
+
+    private void remove(Watcher watcher) {
+        remove(byOwner, watcher.peer(), watcher);
+        watcher.selection.getPresenceOfList().forEach(peer -> remove(byWatched, peer, watcher));
+    }
+
+    private static void add(Map<String, Set<Watcher>> index, String peer, Watcher watcher) {
+        index.compute(peer, (name, watchers) -> {
+            Set<Watcher> all = watchers == null ? ConcurrentHashMap.newKeySet() : watchers;
+            all.add(watcher);
+            return all;
+        });
+    }
+
+    private static void remove(Map<String, Set<Watcher>> index, String peer, Watcher watcher) {
+        index.computeIfPresent(
+                peer, (name, watchers) -> watchers.remove(watcher) && watchers.isEmpty() ? null : watchers);
+    }
+}

@@ -1,0 +1,58 @@
+package io.peerlink.server.edge.signal;
+
+import io.peerlink.protocol.v1.Presence;
+import io.peerlink.protocol.v1.Signal;
+import io.peerlink.protocol.v1.Watch;
+import io.peerlink.protocol.v1.Watching;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * One session as a receiver of signals. Thread-safe.
+ *
+ * <p>Signals are never queued. While the stream is not writable they are dropped, and the session later gets
+ * {@code Watching} and the current presence of all peers that it watches.
+ */
+public final class Watcher {
+    static final Signal WATCHING =
+            Signal.newBuilder().setWatching(Watching.getDefaultInstance()).build();
+
+    private final String peer;
+    private final BooleanSupplier writable;
+    private final Consumer<Signal> stream;
+    private final AtomicBoolean missed = new AtomicBoolean();
+
+    /** The last presence written for each watched peer, so that a hidden peer's changes do not show as repeats. */
+    final Map<String, Presence> reported = new ConcurrentHashMap<>();
+
+    volatile Watch selection = Watch.getDefaultInstance();
+    volatile boolean closed;
+
+    public Watcher(String peer, BooleanSupplier writable, Consumer<Signal> stream) {
+        this.peer = peer;
+        this.writable = writable;
+        this.stream = stream;
+    }
+
+    String peer() {
+        return peer;
+    }
+
+    /** Returns false if the signal was dropped. */
+    boolean offer(Signal signal) {
+        if (!writable.getAsBoolean()) {
+            missed.set(true);
+            return false;
+        }
+        stream.accept(signal);
+        return true;
+    }
+
+    /** Whether signals were dropped and the stream is writable again. Returns true once for each such period. */
+    boolean takeMissed() {
+        return missed.get() && writable.getAsBoolean() && missed.compareAndSet(true, false);
+    }
+}

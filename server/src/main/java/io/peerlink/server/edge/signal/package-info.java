@@ -1,0 +1,5 @@
+/** Presence, typing and a peer's own activity, which the leader reports from memory. */
+@NullMarked
+package io.peerlink.server.edge.signal;
+
+import org.jspecify.annotations.NullMarked;

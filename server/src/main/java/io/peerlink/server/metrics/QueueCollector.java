@@ -1,0 +1,74 @@
+package io.peerlink.server.metrics;
+
+import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.statemachine.QueueView;
+import io.peerlink.statemachine.StateView;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+
+/** The state of the work queues, read when metrics are scraped. */
+final class QueueCollector implements MultiCollector {
+    /** Any peer can create queues, so the number of time series needs a bound. */
+    private static final int QUEUES_MAX = 200;
+
+    private final LinearizableReads reads;
+
+    QueueCollector(LinearizableReads reads) {
+        this.reads = reads;
+    }
+
+    @Override
+    public MetricSnapshots collect() {
+        var jobs = GaugeSnapshot.builder()
+                .name("peerlink_queue_jobs")
+                .help("Unfinished jobs and dead letters of a queue, by state");
+        var age = GaugeSnapshot.builder()
+                .name("peerlink_queue_oldest_ready_seconds")
+                .help("Age of the oldest job that waits for a worker");
+        var sent = CounterSnapshot.builder().name("peerlink_queue_sent").help("Jobs sent to a queue");
+        var ended = CounterSnapshot.builder().name("peerlink_queue_ended").help("Jobs that have ended, by result");
+        try {
+            long nowMs = reads.read(StateView::clockMs);
+            for (QueueView.Summary queue : reads.read(view -> view.queues().all("", QUEUES_MAX))) {
+                Labels name = Labels.of("queue", queue.name());
+                jobs.dataPoint(gauge(name.add("state", "ready"), queue.counts().ready()))
+                        .dataPoint(gauge(
+                                name.add("state", "delayed"), queue.counts().delayed()))
+                        .dataPoint(gauge(
+                                name.add("state", "leased"), queue.counts().leased()))
+                        .dataPoint(
+                                gauge(name.add("state", "dead"), queue.counts().dead()));
+                age.dataPoint(
+                        gauge(name, queue.oldestReadyAtMs() == 0 ? 0 : (nowMs - queue.oldestReadyAtMs()) / 1_000));
+                sent.dataPoint(counter(name, queue.totals().sent()));
+                ended.dataPoint(counter(
+                                name.add("result", "confirmed"), queue.totals().confirmed()))
+                        .dataPoint(counter(
+                                name.add("result", "failed"), queue.totals().failed()))
+                        .dataPoint(counter(
+                                name.add("result", "expired"), queue.totals().expired()));
+            }
+        } catch (LogUnavailableException e) {
+            return MetricSnapshots.of();
+        }
+        return MetricSnapshots.of(jobs.build(), age.build(), sent.build(), ended.build());
+    }
+
+    private static GaugeSnapshot.GaugeDataPointSnapshot gauge(Labels labels, long value) {
+        return GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                .labels(labels)
+                .value((double) value)
+                .build();
+    }
+
+    private static CounterSnapshot.CounterDataPointSnapshot counter(Labels labels, long value) {
+        return CounterSnapshot.CounterDataPointSnapshot.builder()
+                .labels(labels)
+                .value((double) value)
+                .build();
+    }
+}

@@ -1,0 +1,59 @@
+package io.peerlink.statemachine;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Optional;
+
+/** Read access to conversation lists, replies and the directory, under the rules of {@link StateView}. */
+public interface ChatView {
+    /**
+     * One page of a peer's conversations, most recently active first. The page ends early if it gets large or costly.
+     *
+     * @return empty while conversations from before log format 13 are still being listed
+     */
+    Optional<ConversationPage> conversations(String peer, ListPosition after, int conversationsMax);
+
+    /** The first reply to a message that the peer sent, from a recipient of that message or a worker that leased it. */
+    Optional<Reply> reply(String requester, String conversation, long sequence);
+
+    Optional<Profile> profile(String peer);
+
+    /**
+     * Searches the profiles of the peers that do not block the viewer.
+     *
+     * @param prefix the start of a search term; empty for any
+     * @param tag empty for any
+     * @param after {@link ProfilePage#next} of the previous page; empty for the first
+     */
+    ProfilePage search(String viewer, String prefix, String tag, ByteString after, int profilesMax);
+
+    /** Whether the peer exists, does not hide its presence and does not block the viewer. */
+    boolean showsPresence(String peer, String viewer);
+
+    /** The last direct conversation and the last group of a page. Direct conversations and groups are ordered separately. */
+    record ListPosition(long direct, String directId, long groupAtMs, String group) {
+        public static final ListPosition START = new ListPosition(Long.MAX_VALUE, "", Long.MAX_VALUE, "");
+    }
+
+    record ConversationPage(List<Conversation> conversations, Optional<ListPosition> next) {}
+
+    record Conversation(
+            String id,
+            long activeAtMs,
+            Optional<StateView.MessagesView> lastMessage,
+            long readUpTo,
+            long unread,
+            boolean unreadIsMinimum) {}
+
+    /**
+     * @param inboxSequence the reply's position in the requester's inbox
+     */
+    record Reply(StateView.MessagesView message, long inboxSequence) {}
+
+    record Profile(String peer, String displayName, String description, List<String> tags) {}
+
+    /**
+     * @param next empty on the last page
+     */
+    record ProfilePage(List<Profile> profiles, ByteString next) {}
+}

@@ -1,0 +1,70 @@
+package io.peerlink.statemachine;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Read access to work queues, under the rules of {@link StateView}. */
+public interface QueueView {
+    /** The queue's settings and counts; empty if there is no such queue. */
+    Optional<Summary> summary(String queue);
+
+    /** The queues that the peer is a member of, by name. */
+    List<Summary> of(String peer, String afterQueue, int queuesMax);
+
+    /** All queues by name, as of the last tick or later. */
+    List<Summary> all(String afterQueue, int queuesMax);
+
+    /** The stored jobs in {@code first..last}, ascending. */
+    List<StateView.MessagesView> jobs(String queue, long first, long last);
+
+    /** Dead letters, ascending. The page also ends with the job that reaches 1 MiB of bodies. */
+    DeadLetterPage deadLetters(String queue, long afterSequence, int jobsMax);
+
+    /**
+     * @param oldestReadyAtMs when the oldest available job was sent; 0 if there is none
+     */
+    record Summary(
+            String name,
+            Settings settings,
+            boolean isPrivate,
+            int members,
+            Counts counts,
+            Totals totals,
+            long oldestReadyAtMs) {}
+
+    record Settings(int maxAttempts, long leaseMs, long backoffMs) {}
+
+    record Counts(long ready, long delayed, long leased, long dead) {}
+
+    record Totals(long sent, long confirmed, long failed, long expired) {}
+
+    /**
+     * @param history the newest attempts, oldest first
+     * @param untilMs when a delayed job becomes available or a lease ends; otherwise 0
+     */
+    record Job(State state, int attempts, List<Attempt> history, long untilMs) {}
+
+    enum State {
+        READY,
+        DELAYED,
+        LEASED,
+        CONFIRMED,
+        DEAD,
+        FAILED,
+        EXPIRED
+    }
+
+    record Attempt(String worker, long startedAtMs, long endedAtMs, Result result, String reason) {}
+
+    enum Result {
+        IN_PROGRESS,
+        CONFIRMED,
+        RELEASED,
+        REJECTED,
+        TIMED_OUT
+    }
+
+    record DeadLetter(StateView.MessagesView job, String worker, StateView.FailureView failure, long failedAtMs) {}
+
+    record DeadLetterPage(List<DeadLetter> letters, boolean more) {}
+}

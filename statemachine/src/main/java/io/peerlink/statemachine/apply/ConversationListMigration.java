@@ -1,0 +1,71 @@
+package io.peerlink.statemachine.apply;
+
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.OpenConversation;
+import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Adds the conversations from before log format 13 to the conversation lists. The entry that raises the format does the
+ * first portion, and ticks do the rest. A conversation that gets a message meanwhile lists itself. Apply thread only.
+ */
+final class ConversationListMigration {
+    private static final int CONVERSATIONS_MAX = 200;
+    private static final int ROWS_PER_CONVERSATION = 5;
+    /** Names are ASCII. */
+    private static final byte[] END = {(byte) 0xff};
+
+    private final EntryState state;
+
+    ConversationListMigration(EntryState state) {
+        this.state = state;
+    }
+
+    /** Lists one portion, schedules the next one, and returns the cost in rows. */
+    long listAfter(String after) {
+        List<String> portion = new ArrayList<>();
+        state.transaction().scan(Tables.CONVERSATIONS, KeyCodec.after(KeyCodec.name(after)), END, row -> {
+            portion.add(KeyCodec.nameAt(row.key(), 0));
+            return portion.size() < CONVERSATIONS_MAX;
+        });
+        for (String id : portion) {
+            OpenConversation conversation = state.messages().of(id);
+            if (conversation.needsListing()) {
+                conversation.list(state.transaction(), lastMessageAtMs(conversation));
+            }
+        }
+        if (portion.size() == CONVERSATIONS_MAX) {
+            state.taskQueue()
+                    .put(new ScheduledTask(
+                            ScheduledTask.Type.LISTING, state.clockMs(), portion.get(CONVERSATIONS_MAX - 1), 0));
+        }
+        return (long) ROWS_PER_CONVERSATION * portion.size();
+    }
+
+    /** If the history is trimmed, the time of the last delivery is the closest that is left. */
+    private long lastMessageAtMs(OpenConversation conversation) {
+        Transaction rows = state.transaction();
+        String id = conversation.conversation();
+        var newest = conversation.firstSequence() > conversation.lastSequence()
+                ? null
+                : rows.floor(Tables.MESSAGES, KeyCodec.prefix(id), KeyCodec.numbered(id, conversation.lastSequence()));
+        if (newest != null) {
+            return newest.value().getSentAtMs();
+        }
+        long atMs = 0;
+        for (String peer : Conversations.isDirect(id) ? Conversations.sides(id) : List.<String>of()) {
+            atMs = Math.max(
+                    atMs,
+                    Marks.DELIVERED
+                            .passedAt(rows, id, peer, Marks.DELIVERED.watermark(rows, id, peer))
+                            .orElse(0));
+        }
+        return atMs;
+    }
+}

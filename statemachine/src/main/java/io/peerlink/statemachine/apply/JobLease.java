@@ -1,0 +1,226 @@
+package io.peerlink.statemachine.apply;
+
+import io.peerlink.log.v1.QueueCommand;
+import io.peerlink.state.v1.AttemptResult;
+import io.peerlink.state.v1.JobState;
+import io.peerlink.state.v1.LeaseRecord;
+import io.peerlink.state.v1.SequenceRange;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.JobRange;
+import io.peerlink.statemachine.state.OpenQueue;
+import io.peerlink.statemachine.state.ScheduledTask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+
+/** One worker's lease in one queue: it takes jobs, settles them and times out. Apply thread only. */
+final class JobLease {
+    private static final int JOBS_MAX = 1_000;
+    private static final long BYTES_MAX = 1024 * 1024;
+    /** The rows that a lease may read when the entry's budget is used up. */
+    private static final int ROWS_SURE = 10;
+
+    private final EntryState state;
+    private final OpenQueue queue;
+    private final JobLifecycle lifecycle;
+    private final String worker;
+    private final long id;
+
+    JobLease(EntryState state, OpenQueue queue, String worker, long id) {
+        this.state = state;
+        this.queue = queue;
+        this.lifecycle = new JobLifecycle(state, queue);
+        this.worker = worker;
+        this.id = id;
+    }
+
+    /** Takes jobs. If the lease exists, it extends the lease and returns the jobs that it still holds. */
+    Outcome take(int jobsMax) {
+        LeaseRecord existing = queue.lease(worker, id);
+        List<JobRange> jobs =
+                existing == null ? takeAvailable(Math.max(1, Math.min(jobsMax, JOBS_MAX))) : held(existing);
+        if (existing != null) {
+            extend();
+        } else if (!jobs.isEmpty()) {
+            LeaseRecord.Builder lease = LeaseRecord.newBuilder().setEndsAtMs(nextEndMs());
+            jobs.forEach(row -> addRange(lease, row));
+            queue.putLease(worker, id, lease);
+            checkAt(nextEndMs());
+        }
+        return new Outcome.Leased(
+                existing != null || !jobs.isEmpty(),
+                jobs.stream()
+                        .map(row -> new Outcome.LeasedRange(
+                                row.first(), row.last(), row.run().getAttempts()))
+                        .toList(),
+                nextEndMs(),
+                queue.record().getLeaseMs(),
+                queue.record().getMaxAttempts());
+    }
+
+    private List<JobRange> takeAvailable(int jobsMax) {
+        List<JobRange> taken = new ArrayList<>();
+        long jobsLeft = jobsMax;
+        long bytesLeft = BYTES_MAX;
+        long rowsLeft = Math.max(ROWS_SURE, Math.min(JOBS_MAX, state.looksLeft()));
+        for (; rowsLeft > 0 && jobsLeft > 0 && bytesLeft > 0; rowsLeft--) {
+            JobRange retry = queue.firstRetry();
+            JobRange row = retry == null ? queue.nextNew() : retry;
+            if (row == null) {
+                break;
+            }
+            state.looked(1);
+            if ((retry == null && row.state() != JobState.JOB_NEW) || lifecycle.applyDue(row)) {
+                continue;
+            }
+            // One of these jobs may have crashed its worker, and must not take others with it again.
+            boolean alone = row.lastAttempt().getResult() == AttemptResult.ATTEMPT_TIMED_OUT;
+            if (alone && !taken.isEmpty()) {
+                break;
+            }
+            long jobBytes = Math.max(1, row.run().getBytes() / row.run().getCount());
+            long count = alone ? 1 : Math.min(jobsLeft, Math.max(1, bytesLeft / jobBytes));
+            JobRange leased = lifecycle.lease(queue.isolate(row, row.first(), row.first() + count - 1), worker, id);
+            taken.add(leased);
+            jobsLeft -= alone ? jobsLeft : leased.run().getCount();
+            bytesLeft -= leased.run().getBytes() + (leased.last() < row.last() ? bytesLeft : 0);
+        }
+        return taken;
+    }
+
+    private static void addRange(LeaseRecord.Builder lease, JobRange row) {
+        int newest = lease.getJobsCount() - 1;
+        if (newest >= 0 && lease.getJobs(newest).getLast() + 1 == row.first()) {
+            lease.getJobsBuilder(newest).setLast(row.last());
+        } else {
+            lease.addJobsBuilder().setFirst(row.first()).setLast(row.last());
+        }
+    }
+
+    Outcome extend() {
+        LeaseRecord lease = queue.lease(worker, id);
+        if (lease == null) {
+            return new Outcome.Refused(Rejection.LEASE_LOST);
+        }
+        queue.putLease(worker, id, lease.toBuilder().setEndsAtMs(nextEndMs()));
+        return new Outcome.LeaseExtended(nextEndMs());
+    }
+
+    Outcome settle(List<QueueCommand.Result> results) {
+        long jobs = 0;
+        for (QueueCommand.Result result : results) {
+            jobs += Math.max(1, Integer.toUnsignedLong(result.getCount()));
+            if (result.getFirst() < 0
+                    || result.getFirst() > Long.MAX_VALUE / 2
+                    || jobs > JOBS_MAX
+                    || result.getActionValue() < 1
+                    || result.getAction() == QueueCommand.Action.UNRECOGNIZED) {
+                return new Outcome.Refused(Rejection.BAD_REQUEST);
+            }
+        }
+        if (state.looksLeft() == 0) {
+            return new Outcome.Refused(Rejection.RATE_LIMITED);
+        }
+        List<Long> lost = new ArrayList<>();
+        boolean allSettled = false;
+        for (QueueCommand.Result result : results) {
+            if (result.getFirst() != 0) {
+                settleRange(result, lost);
+            } else if (!allSettled) {
+                LeaseRecord lease = queue.lease(worker, id);
+                (lease == null ? List.<JobRange>of() : held(lease)).forEach(row -> apply(row, result));
+                allSettled = true;
+            }
+        }
+        return new Outcome.JobsSettled(List.copyOf(lost));
+    }
+
+    private void settleRange(QueueCommand.Result result, List<Long> lost) {
+        long last = result.getFirst() + Math.max(1, result.getCount()) - 1;
+        for (long next = result.getFirst(); next <= last; ) {
+            JobRange row = JobRange.find(state.transaction(), queue.name(), next, next);
+            long upTo = row == null ? next : Math.min(last, row.last());
+            state.looked(1);
+            if (row != null && row.isHeldBy(worker, id)) {
+                apply(queue.isolate(row, next, upTo), result);
+            } else if (result.getAction() != QueueCommand.Action.RETURN
+                    && (row == null || !isRepeat(row, result.getAction()))) {
+                LongStream.rangeClosed(next, upTo).forEach(lost::add);
+            }
+            next = upTo + 1;
+        }
+    }
+
+    private boolean isRepeat(JobRange row, QueueCommand.Action action) {
+        AttemptResult expected = switch (action) {
+            case CONFIRM -> AttemptResult.ATTEMPT_CONFIRMED;
+            case RELEASE -> AttemptResult.ATTEMPT_RELEASED;
+            default -> AttemptResult.ATTEMPT_REJECTED;
+        };
+        return row.run().getHistoryList().stream()
+                .anyMatch(attempt -> attempt.getLeaseId() == id
+                        && attempt.getWorker().equals(worker)
+                        && attempt.getResult() == expected);
+    }
+
+    private void apply(JobRange row, QueueCommand.Result result) {
+        switch (result.getAction()) {
+            case CONFIRM -> lifecycle.confirm(row);
+            case RELEASE ->
+                lifecycle.release(
+                        row,
+                        result.getReason(),
+                        result.hasDelayMs()
+                                ? OptionalLong.of(QueueApplier.clampMs(result.getDelayMs()))
+                                : OptionalLong.empty());
+            case REJECT -> lifecycle.reject(row, result.getReason());
+            default -> lifecycle.giveBack(row);
+        }
+    }
+
+    /** Ends the lease if its time is up, and returns the number of rows that it read. */
+    long timeOut() {
+        LeaseRecord lease = queue.lease(worker, id);
+        if (lease == null) {
+            throw new IllegalStateException("no lease " + id + " of " + worker + " in " + queue.name());
+        }
+        if (lease.getEndsAtMs() > state.clockMs()) {
+            checkAt(lease.getEndsAtMs());
+            return 1;
+        }
+        List<JobRange> rows = rows(lease);
+        rows.stream().filter(row -> row.isHeldBy(worker, id)).forEach(lifecycle::timeOut);
+        queue.deleteLease(worker, id);
+        return 1L + rows.size();
+    }
+
+    private List<JobRange> held(LeaseRecord lease) {
+        List<JobRange> rows = rows(lease);
+        state.looked(rows.size());
+        return rows.stream().filter(row -> row.isHeldBy(worker, id)).toList();
+    }
+
+    /** The rows of the jobs that the lease took, except those that were trimmed. */
+    private List<JobRange> rows(LeaseRecord lease) {
+        List<JobRange> rows = new ArrayList<>();
+        for (SequenceRange range : lease.getJobsList()) {
+            JobRange row = JobRange.find(state.transaction(), queue.name(), range.getFirst(), range.getLast());
+            while (row != null) {
+                rows.add(row);
+                row = JobRange.find(state.transaction(), queue.name(), row.last() + 1, range.getLast());
+            }
+        }
+        return rows;
+    }
+
+    private long nextEndMs() {
+        return state.clockMs() + queue.record().getLeaseMs();
+    }
+
+    private void checkAt(long timeMs) {
+        state.taskQueue().put(new ScheduledTask(ScheduledTask.Type.LEASE, timeMs, queue.name(), id, 0, worker));
+    }
+}

@@ -1,0 +1,69 @@
+package io.peerlink.statemachine.state;
+
+import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.store.Transaction;
+import java.util.List;
+
+/** What the conversation list needs of one conversation: the fields of {@code ConversationRecord} since log format 13. */
+final class ConversationActivity {
+    private final String conversation;
+    private long activeAtMs;
+    private String lastSender;
+    private long streakAfter;
+    private long firstPosition;
+    private long secondPosition;
+    private boolean hasNewMessages;
+
+    ConversationActivity(String conversation, ConversationRecord stored) {
+        this.conversation = conversation;
+        this.activeAtMs = stored.getActiveAtMs();
+        this.lastSender = stored.getLastSender();
+        this.streakAfter = stored.getStreakAfter();
+        this.firstPosition = stored.getFirstListPosition();
+        this.secondPosition = stored.getSecondListPosition();
+    }
+
+    /** Whether the fields are set, by a new message or by the migration. */
+    boolean isKnown() {
+        return activeAtMs != 0;
+    }
+
+    void appended(String sender, long firstSequence, long clockMs) {
+        hasNewMessages = true;
+        activeAtMs = clockMs;
+        if (!sender.equals(lastSender)) {
+            lastSender = sender;
+            streakAfter = firstSequence - 1;
+        }
+    }
+
+    /** Lists a conversation whose messages all predate the lists. Their senders stay unknown. */
+    void migrate(Transaction transaction, long lastSequence, long lastMessageAtMs) {
+        activeAtMs = Math.max(1, lastMessageAtMs);
+        streakAfter = lastSequence;
+        if (Conversations.isDirect(conversation)) {
+            List<String> sides = Conversations.sides(conversation);
+            firstPosition = ConversationLists.insertOld(transaction, sides.get(0), conversation, activeAtMs);
+            secondPosition = ConversationLists.insertOld(transaction, sides.get(1), conversation, activeAtMs);
+        }
+    }
+
+    /** Moves the conversation to the front of both lists if it has new messages, and sets the record's fields. */
+    void store(Transaction transaction, Inboxes inboxes, ConversationRecord.Builder record) {
+        if (hasNewMessages && Conversations.isDirect(conversation)) {
+            List<String> sides = Conversations.sides(conversation);
+            firstPosition = ConversationLists.moveToFront(
+                    transaction, inboxes.of(sides.get(0)), conversation, firstPosition, activeAtMs);
+            secondPosition = sides.get(0).equals(sides.get(1))
+                    ? firstPosition
+                    : ConversationLists.moveToFront(
+                            transaction, inboxes.of(sides.get(1)), conversation, secondPosition, activeAtMs);
+        }
+        record.setActiveAtMs(activeAtMs)
+                .setLastSender(lastSender)
+                .setStreakAfter(streakAfter)
+                .setFirstListPosition(firstPosition)
+                .setSecondListPosition(secondPosition);
+    }
+}

@@ -1,0 +1,93 @@
+package io.peerlink.statemachine.state;
+
+import io.peerlink.state.v1.AttemptRecord;
+import io.peerlink.state.v1.JobRun;
+import io.peerlink.state.v1.JobState;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
+import org.jspecify.annotations.Nullable;
+
+/** One row of the JOBS table, and the reads that find such rows. */
+public record JobRange(long first, JobRun run) {
+    /** The most jobs in one row. It bounds the backward seek for the row that holds a job. */
+    static final int JOBS_MAX = 1_000;
+
+    public long last() {
+        return first + run.getCount() - 1;
+    }
+
+    public Interval interval() {
+        return new Interval(first, last());
+    }
+
+    public JobState state() {
+        return run.getState();
+    }
+
+    /** The newest attempt; the default instance if there has been none. */
+    public AttemptRecord lastAttempt() {
+        return run.getHistoryCount() == 0
+                ? AttemptRecord.getDefaultInstance()
+                : run.getHistory(run.getHistoryCount() - 1);
+    }
+
+    public boolean isHeldBy(String worker, long leaseId) {
+        return state() == JobState.JOB_LEASED
+                && lastAttempt().getLeaseId() == leaseId
+                && lastAttempt().getWorker().equals(worker);
+    }
+
+    /** The worker whose attempt ended these jobs, or else the queue's name. */
+    public String recipient(String queue) {
+        boolean byWorker = switch (state()) {
+            case JOB_CONFIRMED, JOB_DEAD, JOB_FAILED -> run.getHistoryCount() > 0;
+            default -> false;
+        };
+        return byWorker ? lastAttempt().getWorker() : queue;
+    }
+
+    /** A part of this row, with its proportion of the bytes. The parts of a row add up to the whole. */
+    JobRange part(long from, long to) {
+        long bytes = bytesOf(to - first + 1) - bytesOf(from - first);
+        return new JobRange(
+                from,
+                run.toBuilder().setCount((int) (to - from + 1)).setBytes(bytes).build());
+    }
+
+    private long bytesOf(long jobs) {
+        return run.getBytes() * jobs / run.getCount();
+    }
+
+    /** The first row that has a job in {@code first..last}, or null. */
+    public static @Nullable JobRange find(Rows rows, String queue, long first, long last) {
+        if (first > last) {
+            return null;
+        }
+        byte[] prefix = KeyCodec.prefix(queue);
+        byte[] key = KeyCodec.append(prefix, first);
+        var row = rows.floor(Tables.JOBS, KeyCodec.append(prefix, Math.max(0, first - JOBS_MAX)), key);
+        if (row == null || row.lastNumber() + row.value().getCount() <= first) {
+            row = rows.ceiling(Tables.JOBS, key, KeyCodec.after(KeyCodec.append(prefix, last)));
+        }
+        return row == null ? null : new JobRange(row.lastNumber(), row.value());
+    }
+
+    /** The first row in an indexed state that starts in {@code first..last}, or null. */
+    public static @Nullable JobRange findIndexed(Rows rows, String queue, JobState state, long first, long last) {
+        var entry = rows.ceiling(
+                Tables.JOB_INDEX, indexKey(queue, state, first), KeyCodec.after(indexKey(queue, state, last)));
+        return entry == null ? null : find(rows, queue, entry.lastNumber(), entry.lastNumber());
+    }
+
+    /** The first row of dead letters that has a job in {@code first..last}, or null. */
+    public static @Nullable JobRange findDead(Rows rows, String queue, long first, long last) {
+        JobRange holder = first > last ? null : find(rows, queue, first, first);
+        return holder != null && holder.state() == JobState.JOB_DEAD
+                ? holder
+                : findIndexed(rows, queue, JobState.JOB_DEAD, first, last);
+    }
+
+    static byte[] indexKey(String queue, JobState state, long first) {
+        return KeyCodec.append(KeyCodec.numbered(queue, state.getNumber()), first);
+    }
+}

@@ -1,0 +1,183 @@
+package io.peerlink.statemachine.state;
+
+import com.google.protobuf.Empty;
+import io.peerlink.state.v1.JobRun;
+import io.peerlink.state.v1.JobState;
+import io.peerlink.state.v1.LeaseRecord;
+import io.peerlink.state.v1.QueueRecord;
+import io.peerlink.state.v1.QueueRecordOrBuilder;
+import io.peerlink.statemachine.Effect;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Transaction;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One queue while an entry is applied. Apply thread only.
+ *
+ * <p>Every change of a JOBS row goes through this class, which keeps the counts and JOB_INDEX equal to the rows.
+ */
+public final class OpenQueue {
+    private final Transaction transaction;
+    private final String name;
+    private final QueueRecord stored;
+    private final QueueRecord.Builder record;
+
+    OpenQueue(Transaction transaction, String name, QueueRecord stored) {
+        this.transaction = transaction;
+        this.name = name;
+        this.stored = stored;
+        this.record = stored.toBuilder();
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** The current settings and counts. */
+    public QueueRecordOrBuilder record() {
+        return record;
+    }
+
+    /** The jobs that count towards the queue's limit: unfinished jobs and dead letters. */
+    public long size() {
+        return available() + record.getDelayedJobs() + record.getLeasedJobs() + record.getDeadJobs();
+    }
+
+    private long available() {
+        return record.getNewJobs() + record.getRetryJobs();
+    }
+
+    public void markDeleted() {
+        record.setDeleted(true);
+    }
+
+    /** Adds new jobs, which have higher sequences than all others. */
+    public void add(JobRange jobs) {
+        if (record.getNewJobs() == 0) {
+            record.setNewFrom(jobs.first());
+        }
+        for (long first = jobs.first(); first <= jobs.last(); first += JobRange.JOBS_MAX) {
+            put(jobs.part(first, Math.min(jobs.last(), first + JobRange.JOBS_MAX - 1)));
+        }
+    }
+
+    /** Splits a row at the ends of {@code first..last}, and returns the part within. */
+    public JobRange isolate(JobRange row, long first, long last) {
+        if (first <= row.first() && row.last() <= last) {
+            return row;
+        }
+        JobRange part = row.part(Math.max(first, row.first()), Math.min(last, row.last()));
+        account(row, -1);
+        if (row.first() < part.first()) {
+            put(row.part(row.first(), part.first() - 1));
+        }
+        put(part);
+        if (part.last() < row.last()) {
+            put(row.part(part.last() + 1, row.last()));
+        }
+        return part;
+    }
+
+    /** Replaces a whole row. */
+    public JobRange update(JobRange row, JobRun.Builder changed) {
+        JobRange next = new JobRange(row.first(), changed.build());
+        account(row, -1);
+        put(next);
+        if (row.state() == JobState.JOB_NEW && row.first() == record.getNewFrom()) {
+            record.setNewFrom(row.last() + 1);
+        }
+        long count = row.run().getCount();
+        switch (next.state()) {
+            case JOB_CONFIRMED -> record.setConfirmedTotal(record.getConfirmedTotal() + count);
+            case JOB_EXPIRED -> record.setExpiredTotal(record.getExpiredTotal() + count);
+            case JOB_DEAD, JOB_FAILED ->
+                record.setFailedTotal(record.getFailedTotal() + (row.state() == JobState.JOB_DEAD ? 0 : count));
+            default -> {}
+        }
+        return next;
+    }
+
+    /** Deletes a row of finished jobs. */
+    public void delete(JobRange row) {
+        transaction.delete(Tables.JOBS, KeyCodec.numbered(name, row.first()));
+    }
+
+    /** The first row of jobs that are available again, or null. */
+    public @Nullable JobRange firstRetry() {
+        JobRange row = record.getRetryJobs() == 0
+                ? null
+                : JobRange.findIndexed(transaction, name, JobState.JOB_RETRY, record.getRetryFrom(), Long.MAX_VALUE);
+        if (row != null) {
+            record.setRetryFrom(row.first());
+        }
+        return row;
+    }
+
+    /**
+     * The next row that may hold new jobs, or null if there are none. If its jobs have expired ahead of their turn,
+     * the next call returns the row after it.
+     */
+    public @Nullable JobRange nextNew() {
+        JobRange row =
+                record.getNewJobs() == 0 ? null : JobRange.find(transaction, name, record.getNewFrom(), Long.MAX_VALUE);
+        if (row != null) {
+            record.setNewFrom(row.state() == JobState.JOB_NEW ? row.first() : row.last() + 1);
+        }
+        return row;
+    }
+
+    public @Nullable LeaseRecord lease(String worker, long id) {
+        return transaction.get(Tables.LEASES, KeyCodec.numbered(name, worker, id));
+    }
+
+    public void putLease(String worker, long id, LeaseRecord.Builder lease) {
+        transaction.put(Tables.LEASES, KeyCodec.numbered(name, worker, id), lease.build());
+    }
+
+    public void deleteLease(String worker, long id) {
+        transaction.delete(Tables.LEASES, KeyCodec.numbered(name, worker, id));
+    }
+
+    private void put(JobRange row) {
+        transaction.put(Tables.JOBS, KeyCodec.numbered(name, row.first()), row.run());
+        if (row.state() == JobState.JOB_RETRY && (record.getRetryJobs() == 0 || row.first() < record.getRetryFrom())) {
+            record.setRetryFrom(row.first());
+        }
+        account(row, 1);
+    }
+
+    /** Adds a row to the counts and the index (1), or removes it from them (-1). */
+    private void account(JobRange row, int sign) {
+        long jobs = (long) sign * row.run().getCount();
+        switch (row.state()) {
+            case JOB_NEW -> record.setNewJobs(record.getNewJobs() + jobs);
+            case JOB_RETRY -> record.setRetryJobs(record.getRetryJobs() + jobs);
+            case JOB_DELAYED -> record.setDelayedJobs(record.getDelayedJobs() + jobs);
+            case JOB_LEASED -> record.setLeasedJobs(record.getLeasedJobs() + jobs);
+            case JOB_DEAD -> record.setDeadJobs(record.getDeadJobs() + jobs);
+            default -> {
+                return;
+            }
+        }
+        record.setBytes(record.getBytes() + sign * row.run().getBytes());
+        if (row.state() == JobState.JOB_RETRY || row.state() == JobState.JOB_DEAD) {
+            byte[] key = JobRange.indexKey(name, row.state(), row.first());
+            if (sign > 0) {
+                transaction.put(Tables.JOB_INDEX, key, Empty.getDefaultInstance());
+            } else {
+                transaction.delete(Tables.JOB_INDEX, key);
+            }
+        }
+    }
+
+    void store(List<Effect> effects) {
+        QueueRecord changed = record.build();
+        if (!changed.equals(stored)) {
+            transaction.put(Tables.QUEUES, KeyCodec.name(name), changed);
+        }
+        if (record.getDeleted() || available() > 0) {
+            effects.add(new Effect.JobsAvailable(name, record.getDeleted() ? Long.MAX_VALUE : available()));
+        }
+    }
+}

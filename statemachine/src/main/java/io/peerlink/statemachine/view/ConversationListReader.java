@@ -1,0 +1,138 @@
+package io.peerlink.statemachine.view;
+
+import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.state.v1.MemberRecord;
+import io.peerlink.state.v1.NameKind;
+import io.peerlink.statemachine.ChatView.Conversation;
+import io.peerlink.statemachine.ChatView.ConversationPage;
+import io.peerlink.statemachine.ChatView.ListPosition;
+import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.state.ConversationLists;
+import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Reads one page of a peer's conversation list. Direct conversations are stored in order. Groups are sorted on each call,
+ * which takes three reads for each of the peer's groups. Belongs to one call.
+ */
+final class ConversationListReader {
+    /** The page ends after it has read this many bytes of messages to count the unread ones. */
+    private static final long COUNTED_BYTES_MAX = 16L << 20;
+
+    private static final Comparator<Entry> NEWEST_FIRST =
+            Comparator.comparingLong(Entry::activeAtMs).reversed().thenComparing(Entry::id);
+
+    private final Rows rows;
+    private final MessageReader messages;
+    private final String peer;
+    private long countedBytes;
+
+    ConversationListReader(Rows rows, MessageReader messages, String peer) {
+        this.rows = rows;
+        this.messages = messages;
+        this.peer = peer;
+    }
+
+    /**
+     * @param position of a direct conversation in the stored list
+     * @param afterSequence the peer sees only later messages
+     */
+    private record Entry(String id, long activeAtMs, long position, long afterSequence, ConversationRecord record) {}
+
+    ConversationPage read(ListPosition after, int conversationsMax) {
+        Deque<Entry> direct = direct(after, conversationsMax + 1);
+        Deque<Entry> groups = groups(after);
+        List<Conversation> page = new ArrayList<>();
+        ListPosition next = after;
+        long bytes = 0;
+        while (!direct.isEmpty() || !groups.isEmpty()) {
+            if (page.size() == conversationsMax
+                    || bytes >= StateView.HISTORY_BODY_BYTES_MAX
+                    || countedBytes >= COUNTED_BYTES_MAX) {
+                return new ConversationPage(page, Optional.of(next));
+            }
+            boolean isDirect = groups.isEmpty()
+                    || (!direct.isEmpty()
+                            && direct.element().activeAtMs() >= groups.element().activeAtMs());
+            Entry entry = isDirect ? direct.remove() : groups.remove();
+            next = isDirect
+                    ? new ListPosition(entry.position(), entry.id(), next.groupAtMs(), next.group())
+                    : new ListPosition(next.direct(), next.directId(), entry.activeAtMs(), entry.id());
+            Conversation conversation = summarize(entry);
+            page.add(conversation);
+            bytes += conversation
+                    .lastMessage()
+                    .map(last -> last.bodyBytes() + last.metadata().size())
+                    .orElse(0L);
+        }
+        return new ConversationPage(page, Optional.empty());
+    }
+
+    private Deque<Entry> direct(ListPosition after, int max) {
+        Deque<Entry> entries = new ArrayDeque<>();
+        byte[] prefix = KeyCodec.prefix(peer);
+        rows.scan(
+                Tables.CONVERSATION_LISTS,
+                KeyCodec.after(ConversationLists.key(peer, after.direct(), after.directId())),
+                KeyCodec.endOf(prefix),
+                row -> {
+                    String id = KeyCodec.nameAt(row.key(), prefix.length + Long.BYTES);
+                    ConversationRecord record = record(id);
+                    entries.add(new Entry(
+                            id,
+                            record.getActiveAtMs(),
+                            Long.MAX_VALUE - KeyCodec.number(row.key(), prefix.length),
+                            0,
+                            record));
+                    return entries.size() < max;
+                });
+        return entries;
+    }
+
+    private Deque<Entry> groups(ListPosition after) {
+        Entry last = new Entry(after.group(), after.groupAtMs(), 0, 0, ConversationRecord.getDefaultInstance());
+        return AccessReader.memberships(rows, peer, NameKind.GROUP, "", Integer.MAX_VALUE).stream()
+                .map(this::group)
+                .filter(entry -> NEWEST_FIRST.compare(entry, last) > 0)
+                .sorted(NEWEST_FIRST)
+                .collect(Collectors.toCollection(ArrayDeque::new));
+    }
+
+    private Entry group(String name) {
+        MemberRecord member = Objects.requireNonNull(rows.get(Tables.MEMBERS, KeyCodec.names(name, peer)));
+        ConversationRecord record = record(name);
+        return new Entry(
+                name, Math.max(member.getSinceMs(), record.getActiveAtMs()), 0, member.getAfterSequence(), record);
+    }
+
+    private ConversationRecord record(String id) {
+        return Objects.requireNonNullElse(
+                rows.get(Tables.CONVERSATIONS, KeyCodec.name(id)), ConversationRecord.getDefaultInstance());
+    }
+
+    private Conversation summarize(Entry entry) {
+        Interval visible = new Interval(
+                Math.max(entry.afterSequence() + 1, entry.record().getFirstSequence()),
+                entry.record().getLastSequence());
+        Optional<StateView.MessagesView> last = visible.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(messages.find(entry.id(), visible.last()))
+                        .map(found -> found.view(visible.last()));
+        long readUpTo = Marks.READ.watermark(rows, entry.id(), peer);
+        UnreadCounter unread = new UnreadCounter(rows, messages, entry.id(), peer);
+        unread.count(entry.record(), visible.clip(readUpTo + 1, Interval.OPEN));
+        countedBytes += unread.cost();
+        return new Conversation(entry.id(), entry.activeAtMs(), last, readUpTo, unread.unread(), unread.isMinimum());
+    }
+}

@@ -1,0 +1,72 @@
+package io.peerlink.statemachine.view;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.ChatView;
+import io.peerlink.statemachine.ChatView.ConversationPage;
+import io.peerlink.statemachine.ChatView.ListPosition;
+import io.peerlink.statemachine.ChatView.Profile;
+import io.peerlink.statemachine.ChatView.ProfilePage;
+import io.peerlink.statemachine.state.Replies;
+import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.ReadSnapshot;
+import io.peerlink.statemachine.store.RocksStore;
+import java.util.Optional;
+
+/** Reads conversation lists, replies and the directory, each call from a snapshot of its own. Any thread. */
+final class SnapshotChatView implements ChatView {
+    private final RocksStore store;
+    private final RunCache runs;
+
+    SnapshotChatView(RocksStore store, RunCache runs) {
+        this.store = store;
+        this.runs = runs;
+    }
+
+    @Override
+    public Optional<ConversationPage> conversations(String peer, ListPosition after, int conversationsMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return ScheduledTask.exists(rows, ScheduledTask.Type.LISTING)
+                    ? Optional.empty()
+                    : Optional.of(new ConversationListReader(rows, new MessageReader(rows, runs), peer)
+                            .read(after, conversationsMax));
+        }
+    }
+
+    @Override
+    public Optional<Reply> reply(String requester, String conversation, long sequence) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return new ReplyReader(
+                            rows, new MessageReader(rows, runs), new Replies.Request(requester, conversation, sequence))
+                    .read();
+        }
+    }
+
+    @Override
+    public Optional<Profile> profile(String peer) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return Optional.ofNullable(rows.get(Tables.PROFILES, KeyCodec.name(peer)))
+                    .map(record -> DirectoryReader.profile(peer, record));
+        }
+    }
+
+    @Override
+    public ProfilePage search(String viewer, String prefix, String tag, ByteString after, int profilesMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return new DirectoryReader(rows, viewer, prefix, tag).read(after, profilesMax);
+        }
+    }
+
+    /** Both facts change the PEERS row, which is written at once, so this does not have to write the buffered rows. */
+    @Override
+    public boolean showsPresence(String peer, String viewer) {
+        try (ReadSnapshot rows = store.writtenSnapshot()) {
+            PeerRecord record = rows.get(Tables.PEERS, KeyCodec.name(peer));
+            return record != null
+                    && !record.getPresenceHidden()
+                    && (record.getBlocked() == 0 || rows.get(Tables.BLOCKS, KeyCodec.names(peer, viewer)) == null);
+        }
+    }
+}

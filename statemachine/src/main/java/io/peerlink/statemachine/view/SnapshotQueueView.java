@@ -1,0 +1,168 @@
+package io.peerlink.statemachine.view;
+
+import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.state.v1.GroupRecord;
+import io.peerlink.state.v1.JobState;
+import io.peerlink.state.v1.NameKind;
+import io.peerlink.state.v1.QueueRecord;
+import io.peerlink.statemachine.QueueView;
+import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.StateView.MessagesView;
+import io.peerlink.statemachine.state.JobRange;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.ReadSnapshot;
+import io.peerlink.statemachine.store.RocksStore;
+import io.peerlink.statemachine.store.Rows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Reads queues, each call from a snapshot of its own. Any thread. */
+final class SnapshotQueueView implements QueueView {
+    /** How many rows of expired jobs the search for the oldest new job passes. */
+    private static final int SKIPPED_MAX = 100;
+    /** Names are ASCII. */
+    private static final byte[] END = {(byte) 0xff};
+
+    private final RocksStore store;
+    private final RunCache runs;
+
+    SnapshotQueueView(RocksStore store, RunCache runs) {
+        this.store = store;
+        this.runs = runs;
+    }
+
+    @Override
+    public Optional<Summary> summary(String queue) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return summary(rows, queue);
+        }
+    }
+
+    @Override
+    public List<Summary> of(String peer, String afterQueue, int queuesMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return AccessReader.memberships(rows, peer, NameKind.QUEUE, afterQueue, queuesMax).stream()
+                    .flatMap(queue -> summary(rows, queue).stream())
+                    .toList();
+        }
+    }
+
+    @Override
+    public List<Summary> all(String afterQueue, int queuesMax) {
+        List<Summary> queues = new ArrayList<>();
+        try (ReadSnapshot rows = store.writtenSnapshot()) {
+            rows.scan(Tables.QUEUES, KeyCodec.after(KeyCodec.name(afterQueue)), END, row -> {
+                summary(rows, KeyCodec.nameAt(row.key(), 0)).ifPresent(queues::add);
+                return queues.size() < queuesMax;
+            });
+        }
+        return queues;
+    }
+
+    private static Optional<Summary> summary(Rows rows, String name) {
+        byte[] key = KeyCodec.name(name);
+        QueueRecord queue = rows.get(Tables.QUEUES, key);
+        GroupRecord group = queue == null ? null : rows.get(Tables.GROUPS, key);
+        if (queue == null || group == null || queue.getDeleted()) {
+            return Optional.empty();
+        }
+        ConversationRecord jobs = rows.get(Tables.CONVERSATIONS, key);
+        return Optional.of(new Summary(
+                name,
+                new Settings(queue.getMaxAttempts(), queue.getLeaseMs(), queue.getBackoffMs()),
+                group.getPrivate(),
+                group.getMemberCount(),
+                new Counts(
+                        queue.getNewJobs() + queue.getRetryJobs(),
+                        queue.getDelayedJobs(),
+                        queue.getLeasedJobs(),
+                        queue.getDeadJobs()),
+                new Totals(
+                        jobs == null ? 0 : jobs.getLastSequence(),
+                        queue.getConfirmedTotal(),
+                        queue.getFailedTotal(),
+                        queue.getExpiredTotal()),
+                oldestReadyAtMs(rows, name, queue)));
+    }
+
+    /** Jobs are first leased in order, so every retry is older than every new job. */
+    private static long oldestReadyAtMs(Rows rows, String name, QueueRecord queue) {
+        JobRange row = null;
+        if (queue.getRetryJobs() > 0) {
+            row = JobRange.findIndexed(rows, name, JobState.JOB_RETRY, queue.getRetryFrom(), Long.MAX_VALUE);
+        } else if (queue.getNewJobs() > 0) {
+            row = JobRange.find(rows, name, queue.getNewFrom(), Long.MAX_VALUE);
+            for (int skipped = 0; row != null && row.state() != JobState.JOB_NEW && skipped < SKIPPED_MAX; skipped++) {
+                row = JobRange.find(rows, name, row.last() + 1, Long.MAX_VALUE);
+            }
+        }
+        return row == null ? 0 : row.run().getSentAtMs();
+    }
+
+    @Override
+    public List<MessagesView> jobs(String queue, long first, long last) {
+        List<MessagesView> jobs = new ArrayList<>();
+        try (ReadSnapshot rows = store.snapshot()) {
+            MessageReader messages = new MessageReader(rows, runs);
+            for (long sequence = first; sequence <= last; ) {
+                MessageReader.Found found = messages.find(queue, sequence);
+                JobRange row = JobRange.find(rows, queue, sequence, sequence);
+                if (found == null || row == null) {
+                    sequence++;
+                    continue;
+                }
+                MessagesView alike = withExpiry(
+                        found.view(sequence, Math.min(last, row.last()) - sequence + 1, Long.MAX_VALUE), row);
+                jobs.add(alike);
+                sequence += alike.bodies().size();
+            }
+        }
+        return jobs;
+    }
+
+    /** A retried dead letter expires later than its stored message says. */
+    private static MessagesView withExpiry(MessagesView view, JobRange row) {
+        return new MessagesView(
+                view.conversation(),
+                view.firstSequence(),
+                view.sender(),
+                view.sentAtMs(),
+                row.run().getExpiresAtMs(),
+                view.contentType(),
+                view.bodies(),
+                view.metadata());
+    }
+
+    @Override
+    public DeadLetterPage deadLetters(String queue, long afterSequence, int jobsMax) {
+        List<DeadLetter> letters = new ArrayList<>();
+        long bytes = 0;
+        try (ReadSnapshot rows = store.snapshot()) {
+            MessageReader messages = new MessageReader(rows, runs);
+            long next = Math.min(afterSequence, Long.MAX_VALUE - 1) + 1;
+            JobRange row = JobRange.findDead(rows, queue, next, Long.MAX_VALUE);
+            while (row != null) {
+                for (next = Math.max(next, row.first()); next <= row.last(); next++) {
+                    if (letters.size() == jobsMax || bytes >= StateView.HISTORY_BODY_BYTES_MAX) {
+                        return new DeadLetterPage(letters, true);
+                    }
+                    MessagesView job =
+                            Objects.requireNonNull(messages.find(queue, next)).view(next);
+                    letters.add(new DeadLetter(
+                            job,
+                            row.recipient(queue),
+                            JobStatusReader.failure(row),
+                            row.run().getAtMs()));
+                    bytes += job.bodyBytes()
+                            + job.metadata().size()
+                            + row.run().getReasonBytes().size();
+                }
+                row = JobRange.findDead(rows, queue, next, Long.MAX_VALUE);
+            }
+        }
+        return new DeadLetterPage(letters, false);
+    }
+}

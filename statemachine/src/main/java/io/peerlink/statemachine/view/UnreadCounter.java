@@ -1,0 +1,87 @@
+package io.peerlink.statemachine.view;
+
+import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.statemachine.state.Entitlements;
+import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.StoredRun;
+import io.peerlink.statemachine.state.UndeliveredRanges;
+import io.peerlink.statemachine.store.Rows;
+
+/**
+ * Counts a peer's unread messages in one conversation, with bounded work. The last sender's streak is counted from the
+ * conversation's record, and only the messages before it are read. Belongs to one call.
+ */
+final class UnreadCounter {
+    private static final int ENDINGS_MAX = 200;
+    /** The cost of reading a row, beside its bytes. */
+    private static final int ROW_BYTES = 4 * 1024;
+    /** About 250 small rows. */
+    private static final long COST_MAX = 1024 * 1024;
+
+    private final Rows rows;
+    private final MessageReader messages;
+    private final String conversation;
+    private final String peer;
+    private long unread;
+    private long cost;
+    private boolean isMinimum;
+
+    UnreadCounter(Rows rows, MessageReader messages, String conversation, String peer) {
+        this.rows = rows;
+        this.messages = messages;
+        this.conversation = conversation;
+        this.peer = peer;
+    }
+
+    long unread() {
+        return unread;
+    }
+
+    boolean isMinimum() {
+        return isMinimum;
+    }
+
+    /** In bytes read. */
+    long cost() {
+        return cost;
+    }
+
+    /** Messages that have ended do not count, because no read mark can pass them. */
+    void count(ConversationRecord record, Interval range) {
+        if (range.isEmpty()) {
+            return;
+        }
+        var endings = UndeliveredRanges.within(rows, conversation, peer, range.first(), range.last(), ENDINGS_MAX);
+        isMinimum = endings.size() == ENDINGS_MAX;
+        long last = isMinimum ? endings.get(ENDINGS_MAX - 1).range().last() : range.last();
+        for (Interval open : UndeliveredRanges.subtract(range.first(), last, endings)) {
+            add(record.getLastSender(), open.clip(record.getStreakAfter() + 1, Interval.OPEN));
+            countStored(open.clip(1, record.getStreakAfter()));
+        }
+    }
+
+    private void countStored(Interval range) {
+        for (long sequence = range.last(); sequence >= range.first(); ) {
+            if (cost >= COST_MAX) {
+                isMinimum = true;
+                return;
+            }
+            MessageReader.Found found = messages.floor(conversation, sequence);
+            if (found == null) {
+                return;
+            }
+            for (StoredRun.Alike alike : found.run().alike()) {
+                long first = found.first() + alike.place();
+                add(alike.sender(), range.clip(first, first + alike.count() - 1));
+            }
+            cost += ROW_BYTES + found.run().bytes();
+            sequence = found.first() - 1;
+        }
+    }
+
+    private void add(String sender, Interval part) {
+        if (!part.isEmpty() && Entitlements.isOwed(conversation, sender, peer)) {
+            unread += part.last() - part.first() + 1;
+        }
+    }
+}
