@@ -4,7 +4,7 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.protocol.v1.RejectDelivery;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -22,7 +22,7 @@ final class RejectedDeliveries {
     private final InboxHost host;
     private final Consumer<InboxEntry> confirm;
     private final BiConsumer<String, Throwable> report;
-    private final Set<CompletableFuture<Void>> open = ConcurrentHashMap.newKeySet();
+    private final Map<Long, CompletableFuture<Void>> open = new ConcurrentHashMap<>();
 
     /** {@code confirm} is given each rejected entry once it has ended at the routers. */
     RejectedDeliveries(InboxHost host, Consumer<InboxEntry> confirm, BiConsumer<String, Throwable> report) {
@@ -37,7 +37,7 @@ final class RejectedDeliveries {
 
     /** Completes when the messages rejected so far are confirmed. */
     CompletableFuture<Void> settled() {
-        return CompletableFuture.allOf(open.toArray(new CompletableFuture<?>[0]));
+        return CompletableFuture.allOf(open.values().toArray(new CompletableFuture<?>[0]));
     }
 
     /** Registers a rejection, and returns the action that sends it. The caller runs that action without its lock. */
@@ -46,7 +46,7 @@ final class RejectedDeliveries {
         builder.getFailureBuilder().setReason(Failures.shorten(reason)).setAttempts(entry.attempts());
         RejectDelivery rejection = builder.build();
         CompletableFuture<Void> done = new CompletableFuture<>();
-        open.add(done);
+        open.put(entry.sequence(), done);
         return () -> request(entry, rejection, done, true);
     }
 
@@ -55,7 +55,7 @@ final class RejectedDeliveries {
             ErrorCode code = failure instanceof PeerLinkException error ? error.code() : ErrorCode.INTERNAL;
             if (failure == null || code == ErrorCode.ALREADY_ACKNOWLEDGED) {
                 confirm.accept(entry);
-                open.remove(done);
+                open.remove(entry.sequence());
                 done.complete(null);
             } else if (code != ErrorCode.CLIENT_CLOSED) {
                 if (first && (code == ErrorCode.UPGRADE_PENDING || code == ErrorCode.BAD_REQUEST)) {

@@ -91,6 +91,7 @@ public final class QueueWorker implements Worker {
     private @Nullable CompletableFuture<SettleJobsResponse> returning;
     private @Nullable Future<?> closeTimer;
     private @Nullable PeerLinkException error;
+    private Runnable unregister = () -> {};
     private boolean pausing;
     private boolean closing;
 
@@ -105,8 +106,12 @@ public final class QueueWorker implements Worker {
     /** Starts a worker. */
     public static Worker start(String queue, WorkOptions options, JobHandler handler, Context context) {
         QueueWorker worker = new QueueWorker(queue, options, handler, context);
-        worker.update(() -> {});
+        worker.update(worker::stopWithSession);
         return worker;
+    }
+
+    private void stopWithSession() {
+        unregister = session.calls().onClose(cause -> update(() -> failed(cause)));
     }
 
     /** Applies a change under the lock, and then starts whatever it has made possible. */
@@ -209,6 +214,9 @@ public final class QueueWorker implements Worker {
     }
 
     private void failed(PeerLinkException refusal) {
+        if (error != null) {
+            return;
+        }
         if (refusal.code() != ErrorCode.CLIENT_CLOSED) {
             report(refusal);
         }
@@ -300,6 +308,7 @@ public final class QueueWorker implements Worker {
         if (closeTimer != null) {
             closeTimer.cancel(false);
         }
+        unregister.run();
         finished.countDown();
         PeerLinkException cause = error;
         callBack(() -> {

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ public final class LeaderCalls {
     private final SessionThread thread;
     private final Supplier<Optional<LiveStream>> stream;
     private final Set<Call<?, ?>> open = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final Set<Consumer<PeerLinkException>> closeListeners = ConcurrentHashMap.newKeySet();
     private volatile @Nullable PeerLinkException closed;
 
     LeaderCalls(SessionThread thread, Supplier<Optional<LiveStream>> stream) {
@@ -64,6 +67,12 @@ public final class LeaderCalls {
         return call.future;
     }
 
+    /** Calls {@code listener} on the session thread if the session ends later. Returns the action that removes it. */
+    public Runnable onClose(Consumer<PeerLinkException> listener) {
+        closeListeners.add(listener);
+        return () -> closeListeners.remove(listener);
+    }
+
     void repeatAll() {
         for (Call<?, ?> call : List.copyOf(open)) {
             call.abandon();
@@ -73,6 +82,7 @@ public final class LeaderCalls {
 
     void close(PeerLinkException error) {
         closed = error;
+        closeListeners.forEach(listener -> listener.accept(error));
         for (Call<?, ?> call : List.copyOf(open)) {
             call.abandon();
             call.future.completeExceptionally(error);
@@ -82,7 +92,15 @@ public final class LeaderCalls {
     private final class Call<Q, R> {
         private final MethodDescriptor<Q, R> method;
         private final Supplier<Q> request;
-        private final CompletableFuture<R> future = new CompletableFuture<>();
+        private final CompletableFuture<R> future = new CompletableFuture<>() {
+            @Override
+            public boolean cancel(boolean interrupt) {
+                // First, so that the router sees the cancellation before any call that a dependent stage starts.
+                thread.execute(Call.this::abandon);
+                return super.cancel(interrupt);
+            }
+        };
+
         private @Nullable ClientCall<Q, R> current;
         /** Changes with each attempt that ends, so that the response to an abandoned attempt is ignored. */
         private int generation;

@@ -1,0 +1,24 @@
+package io.peerlink.integration.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.integration.structure.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that {@code docs/patterns.md} shows the examples that {@link PatternsIT} runs. */
+final class PatternsTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"JobsExample", "RequestExample", "ChatExample"})
+    void thePageShowsTheExampleThatRuns(String name) throws IOException {
+        String source = Files.readString(Checkout.root()
+                .resolve("tests-integration/src/test/java/io/peerlink/integration/docs/" + name + ".java"));
+        String example = source.split("// \\[example]\n", 3)[1];
+
+        assertThat(Files.readString(Checkout.root().resolve("docs/patterns.md")))
+                .contains("```java\n" + example.stripIndent().stripTrailing() + "\n```");
+        assertThat(source.lines()).hasSizeLessThan(60);
+    }
+}

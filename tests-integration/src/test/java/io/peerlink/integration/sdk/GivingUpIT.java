@@ -1,0 +1,100 @@
+package io.peerlink.integration.sdk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.Failure;
+import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.Receipt;
+import io.peerlink.client.SubscribeOptions;
+import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.SdkFixture;
+import io.peerlink.integration.support.TestCluster;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Attempt limits and rejection in an inbox, and FAILED at the sender. */
+@Tag("parallel")
+final class GivingUpIT extends SdkFixture {
+    @RegisterExtension
+    static final TestCluster CLUSTER = TestCluster.ofOne();
+
+    GivingUpIT() {
+        super(CLUSTER);
+    }
+
+    @BeforeEach
+    void awaitClusterFormat() {
+        connect("format-" + System.nanoTime()).chat().hidePresence(false).join();
+    }
+
+    @Test
+    void theInboxMovesOnAfterTheAttemptLimit() {
+        PeerLinkClient alice = connect(builder(Identity.generate("limit-alice")).reportFailures());
+        PeerLinkClient bob = connect("limit-bob");
+        List<Receipt> receipts = new CopyOnWriteArrayList<>();
+        alice.onReceipt(receipts::add);
+        alice.subscribeToReceipts();
+        MessageId poison = send(alice, bob, "poison");
+        MessageId good = send(alice, bob, "good");
+
+        bob.subscribe(SubscribeOptions.auto().withMaxAttempts(3).withBackoff(Duration.ofMillis(1)), message -> {
+            if (message.text().equals("poison")) {
+                throw new IOException("attempt " + message.attempt());
+            }
+        });
+
+        assertThat(failureOf(alice.track(poison).delivered("limit-bob"))).isEqualTo(ErrorCode.MESSAGE_FAILED);
+        assertThat(alice.track(good).delivered("limit-bob")).succeedsWithin(WAIT);
+        assertThat(state(alice, poison)).isEqualTo(MessageStatus.State.FAILED);
+        await().until(() -> receipts.size() == 2);
+        assertThat(receipts).extracting(Receipt::kind).containsExactly(Receipt.Kind.FAILED, Receipt.Kind.DELIVERED);
+        assertThat(receipts.get(0).failure()).contains(new Failure("attempt 3", 3));
+    }
+
+    @Test
+    void aSenderThatDidNotAskSeesAManualRejectionAsExpired() {
+        PeerLinkClient alice = connect("manual-alice");
+        PeerLinkClient bob = connect("manual-bob");
+        List<Receipt> receipts = new CopyOnWriteArrayList<>();
+        alice.onReceipt(receipts::add);
+        alice.subscribeToReceipts();
+        MessageId first = send(alice, bob, "1");
+        MessageId second = send(alice, bob, "2");
+        List<IncomingMessage> held = new CopyOnWriteArrayList<>();
+        bob.subscribe(SubscribeOptions.manual(), held::add);
+        await().until(() -> held.size() == 2);
+
+        held.get(1).ack();
+        held.get(1).reject("too late");
+        held.get(0).reject("x".repeat(10_000_000));
+        held.get(0).ack();
+
+        assertThat(failureOf(alice.track(first).delivered("manual-bob"))).isEqualTo(ErrorCode.MESSAGE_EXPIRED);
+        assertThat(alice.track(second).delivered("manual-bob")).succeedsWithin(WAIT);
+        MessageStatus.RecipientStatus status =
+                alice.status(first).join().recipients().get(0);
+        assertThat(status.state()).isEqualTo(MessageStatus.State.EXPIRED);
+        assertThat(status.failure()).contains(new Failure("x".repeat(500), 1));
+        await().until(() -> receipts.size() == 2);
+        assertThat(receipts).extracting(Receipt::kind).containsExactly(Receipt.Kind.EXPIRED, Receipt.Kind.DELIVERED);
+    }
+
+    @Test
+    void badOptionsAreRefused() {
+        assertThatThrownBy(() -> SubscribeOptions.auto().withMaxAttempts(-1))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> SubscribeOptions.auto().withBackoff(Duration.ZERO))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+}
