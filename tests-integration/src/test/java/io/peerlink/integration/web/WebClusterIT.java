@@ -56,12 +56,14 @@ final class WebClusterIT {
         String script = "set -e\n" + blocks(page, "sh").get(0)
                 + "python3 - <<'END'\n" + blocks(page, "python").get(0) + "END\n"
                 + "node --input-type=module - <<'END'\n" + blocks(page, "js").get(0) + "END\n"
+                + blocks(page, "sh").get(1)
                 + "echo $ALICE";
 
         List<String> lines =
                 run(CLUSTER.follower(), script).assertStatus(0).output().lines().toList();
 
-        assertThat(lines).contains("alice says build 117 is green", "bob DELIVERED");
+        assertThat(lines)
+                .contains("alice says build 117 is green", "bob DELIVERED", "building v1.4", "DELIVERED by bob");
         try (WebSocketClient session = WebClient.of(CLUSTER.follower()).webSocket()) {
             blocks(page, "json")
                     .get(1)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.TestCluster;
@@ -50,6 +51,8 @@ final class WebCredentialsIT {
             "1",
             "id",
             "0".repeat(16),
+            "lease",
+            "1".repeat(16),
             "hash",
             "0".repeat(64),
             "role",
@@ -249,7 +252,11 @@ final class WebCredentialsIT {
                 .map(json -> json.getAsJsonObject("schema").getAsJsonArray("required"))
                 .ifPresent(required -> required.forEach(field -> {
                     String name = field.getAsString();
-                    body.addProperty(name, name.equals("cursor") ? cursor : VALUES.getOrDefault(name, "team"));
+                    if (name.equals("jobs")) {
+                        body.add(name, JsonParser.parseString("[\"alice/1\"]"));
+                    } else {
+                        body.addProperty(name, name.equals("cursor") ? cursor : VALUES.getOrDefault(name, "team"));
+                    }
                 }));
         return client.request(parts[0], path, body.isEmpty() ? "" : body.toString());
     }

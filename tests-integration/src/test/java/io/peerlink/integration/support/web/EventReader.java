@@ -16,11 +16,13 @@ import java.nio.charset.StandardCharsets;
 public final class EventReader implements AutoCloseable {
     private final InputStream body;
     private final BufferedReader lines;
+    private final String schema;
     private String lastId = "";
 
-    EventReader(HttpResponse<InputStream> response) {
+    EventReader(HttpResponse<InputStream> response, String schema) {
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.headers().firstValue("Content-Type")).contains("text/event-stream; charset=utf-8");
+        this.schema = schema;
         this.body = response.body();
         this.lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
     }
@@ -33,7 +35,7 @@ public final class EventReader implements AutoCloseable {
                 lastId = line.substring("id: ".length());
             } else if (line.startsWith("data: ")) {
                 String data = line.substring("data: ".length());
-                OpenApi.checkSchema(data.startsWith("{\"type\":\"error\"") ? "StreamError" : "Item", data);
+                OpenApi.checkSchema(data.startsWith("{\"type\":\"error\"") ? "StreamError" : schema, data);
                 return JsonParser.parseString(data).getAsJsonObject();
             }
         }

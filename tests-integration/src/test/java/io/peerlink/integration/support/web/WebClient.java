@@ -99,9 +99,18 @@ public record WebClient(HttpClient http, String base, String token) {
     }
 
     public EventReader events(String query, String... headers) {
+        return stream("/v1/events" + query, "Item", headers);
+    }
+
+    public EventReader signals(String query) {
+        return stream("/v1/signals" + query, "Signal");
+    }
+
+    private EventReader stream(String target, String schema, String... headers) {
         return new EventReader(
-                http.sendAsync(builder("/v1/events" + query, headers).build(), BodyHandlers.ofInputStream())
-                        .join());
+                http.sendAsync(builder(target, headers).build(), BodyHandlers.ofInputStream())
+                        .join(),
+                schema);
     }
 
     public WebSocketClient webSocket(String... headers) {

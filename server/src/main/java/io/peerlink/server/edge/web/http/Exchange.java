@@ -124,6 +124,11 @@ public final class Exchange {
         }
     }
 
+    /** The caller's credential; empty if there is none. */
+    public String token() {
+        return bearerToken;
+    }
+
     /** Uses a credential that did not come in the {@code Authorization} header. */
     public void useToken(String token) {
         bearerToken = token;

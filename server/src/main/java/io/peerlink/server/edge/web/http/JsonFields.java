@@ -74,6 +74,11 @@ public final class JsonFields {
         });
     }
 
+    /** A number for a 32-bit field of the protocol. */
+    public Optional<Integer> count(String name) {
+        return number(name).map(value -> (int) Math.min(value, Integer.MAX_VALUE));
+    }
+
     public Optional<Duration> duration(String name) {
         return find(name).map(value -> Parameters.parseDuration(name, text(name, value, "a string such as \"30s\"")));
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 public final class Problem extends RuntimeException {
     private final int status;
     private final Error error;
+    private final JsonObject members = new JsonObject();
 
     private Problem(int status, Error error) {
         super(error.getMessage(), null, false, false);
@@ -36,8 +37,25 @@ public final class Problem extends RuntimeException {
         if (cause instanceof Problem problem) {
             return problem;
         }
-        Error error = ErrorMapper.error(failure);
+        return of(ErrorMapper.error(failure));
+    }
+
+    public static Problem of(Error error) {
         return new Problem(statusOf(error.getCode()), error);
+    }
+
+    /** A problem that only the HTTP API has, so that its code is not in {@code errors.proto}. It is not retryable. */
+    public static Problem ofAdapter(int status, String code, String message, String hint) {
+        Problem problem = new Problem(
+                status, Error.newBuilder().setMessage(message).setHint(hint).build());
+        problem.members.addProperty("code", code);
+        return problem;
+    }
+
+    /** Adds extension members to the document. */
+    public Problem with(JsonObject extensions) {
+        extensions.asMap().forEach(members::add);
+        return this;
     }
 
     /** Quotes client input for a message. */
@@ -62,6 +80,7 @@ public final class Problem extends RuntimeException {
         document.addProperty("code", error.getCode().name());
         document.addProperty("hint", error.getHint());
         document.addProperty("retryable", error.getRetryable());
+        members.asMap().forEach(document::add);
         return document;
     }
 
@@ -91,6 +110,8 @@ public final class Problem extends RuntimeException {
                     CHANGE_REFUSED,
                     LAST_OWNER,
                     NOT_DELIVERED,
+                    LEASE_LOST,
+                    ALREADY_ACKNOWLEDGED,
                     GROUP_FULL,
                     TOO_MANY_GROUPS,
                     TOO_MANY_BLOCKED,

@@ -1,33 +1,27 @@
 package io.peerlink.server.edge.web.routes;
 
 import io.peerlink.protocol.v1.AcknowledgeRequest;
-import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.protocol.v1.GetSelfRequest;
-import io.peerlink.protocol.v1.GetSelfResponse;
+import io.peerlink.protocol.v1.Failure;
 import io.peerlink.protocol.v1.ReceiveRequest;
-import io.peerlink.protocol.v1.TokenScope;
+import io.peerlink.protocol.v1.RejectRequest;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Parameters;
-import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
-/** Long polls, event streams and acknowledgements. */
+/** Long polls, event streams, acknowledgements and rejections. */
 final class InboxRoutes {
-    private static final Duration TICKET_LIFETIME_MAX = Duration.ofMinutes(15);
-
     private InboxRoutes() {}
 
     static List<Route> all() {
         return List.of(
                 Route.of("GET /v1/inbox", InboxRoutes::poll).withQuery("wait", "after", "limit", "receipts_only"),
                 Route.of("POST /v1/inbox/ack", InboxRoutes::acknowledge).withFields("cursor"),
+                Route.of("POST /v1/inbox/reject", InboxRoutes::reject).withFields("cursor", "reason", "attempts"),
                 Route.of("GET /v1/events", InboxRoutes::events)
                         .withQuery("after", "receipts_only", "ticket")
                         .withAccess(Route.Access.PUBLIC));
@@ -42,15 +36,10 @@ final class InboxRoutes {
 
     private static CompletableFuture<Reply> poll(Exchange exchange) {
         ReceiveRequest.Builder request = request(exchange.query());
-        long endNanos = System.nanoTime()
-                + MessageRoutes.waitTime(exchange.query(), "wait", Duration.ZERO)
-                        .toNanos();
-        // An attempt after a failover waits only for the remaining time.
+        Deadline deadline = Deadline.after(MessageRoutes.waitTime(exchange.query(), "wait", Duration.ZERO));
         return exchange.callIdempotent(
                         Operations.RECEIVE,
-                        () -> request.setWaitMs(
-                                        (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime())))
-                                .build())
+                        () -> request.setWaitMs(deadline.remainingMs()).build())
                 .thenApply(page -> Reply.ok(Json.object(
                         "items", Json.array(page.getItemsList(), MessageJson::item), "cursor", page.getCursor())));
     }
@@ -62,34 +51,20 @@ final class InboxRoutes {
         return exchange.callIdempotent(Operations.ACKNOWLEDGE, () -> request).thenApply(done -> Reply.NO_CONTENT);
     }
 
+    private static CompletableFuture<Reply> reject(Exchange exchange) {
+        RejectRequest request = RejectRequest.newBuilder()
+                .setCursor(exchange.fields().text("cursor"))
+                .setFailure(Failure.newBuilder()
+                        .setReason(exchange.fields().optionalText("reason").orElse(""))
+                        .setAttempts(exchange.fields().count("attempts").orElse(1)))
+                .build();
+        return exchange.callIdempotent(Operations.REJECT, () -> request).thenApply(done -> Reply.NO_CONTENT);
+    }
+
     private static CompletableFuture<Reply> events(Exchange exchange) {
         ReceiveRequest.Builder request = request(exchange.query());
         // A browser repeats the original URL when it reconnects, so the header takes precedence.
         exchange.header("Last-Event-ID").filter(id -> !id.isEmpty()).ifPresent(request::setAfter);
-        Optional<String> ticket = exchange.query().text("ticket");
-        ticket.ifPresent(exchange::useToken);
-        exchange.requireToken();
-        if (ticket.isEmpty()) {
-            return EventStream.open(exchange, request);
-        }
-        return exchange.call(Operations.GET_SELF, GetSelfRequest.getDefaultInstance())
-                .thenCompose(credential -> {
-                    requireTicket(credential);
-                    return EventStream.open(exchange, request);
-                });
-    }
-
-    /** URLs end up in logs and histories, so a credential in one must be weak and short-lived. */
-    private static void requireTicket(GetSelfResponse credential) {
-        long latestMs = System.currentTimeMillis() + TICKET_LIFETIME_MAX.toMillis();
-        if (!credential.getScopesList().equals(List.of(TokenScope.SCOPE_RECEIVE))
-                || credential.getExpiresAtMs() == 0
-                || credential.getExpiresAtMs() > latestMs) {
-            throw new Problem(
-                    403,
-                    ErrorCode.NOT_PERMITTED,
-                    "a ticket must have only the scope receive and expire within 15 minutes",
-                    "revoke this token, because it appeared in a URL, and create one with scopes [receive] and ttl 10m");
-        }
+        return CredentialChecks.authenticateStream(exchange).thenCompose(self -> EventStream.open(exchange, request));
     }
 }

@@ -32,6 +32,20 @@ final class Json {
         return object;
     }
 
+    /** One object with the fields of all parts. */
+    static JsonObject merge(JsonObject... parts) {
+        JsonObject merged = new JsonObject();
+        for (JsonObject part : parts) {
+            part.asMap().forEach(merged::add);
+        }
+        return merged;
+    }
+
+    /** A page of a list that continues at an opaque cursor, which is empty on the last page. */
+    static JsonObject page(String name, JsonArray entries, String cursor) {
+        return object(name, entries, "more", !cursor.isEmpty(), "cursor", ifNotEmpty(cursor));
+    }
+
     private static JsonElement element(Object value) {
         if (value instanceof JsonElement element) {
             return element;

@@ -2,10 +2,14 @@ package io.peerlink.server.edge.web.routes;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.Failure;
 import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.InboxItem;
+import io.peerlink.protocol.v1.JobAttempt;
+import io.peerlink.protocol.v1.JobStatus;
 import io.peerlink.protocol.v1.Messages;
 import io.peerlink.protocol.v1.Receipt;
+import io.peerlink.protocol.v1.ReceiptKind;
 import io.peerlink.protocol.v1.RecipientState;
 import io.peerlink.protocol.v1.RecipientStatus;
 import java.util.List;
@@ -27,6 +31,15 @@ final class MessageJson {
         return IntStream.range(0, run.getBodiesCount())
                 .mapToObj(index -> message(Optional.empty(), run, index))
                 .toList();
+    }
+
+    /** The only message of a run. */
+    static JsonObject single(Messages run) {
+        return message(Optional.empty(), run, 0);
+    }
+
+    static JsonObject failure(Failure failure) {
+        return Json.object("reason", failure.getReason(), "attempts", failure.getAttempts());
     }
 
     private static JsonObject message(Optional<String> type, Messages run, int index) {
@@ -75,12 +88,14 @@ final class MessageJson {
     private static JsonObject receipt(Receipt receipt) {
         String conversation = receipt.getConversation();
         boolean range = receipt.getFromSequence() < receipt.getUpToSequence();
-        return Json.object(
+        JsonObject item = Json.object(
                 "type", Json.lowerCase(receipt.getKind()),
                 "id", id(conversation, receipt.getUpToSequence()),
                 "first_id", Json.ifNotEmpty(range ? id(conversation, receipt.getFromSequence()) : ""),
                 "peer", receipt.getPeer(),
-                "at", Json.time(receipt.getAtMs()));
+                "at", Json.time(receipt.getAtMs()),
+                "job", receipt.getJob() ? Optional.of(true) : Optional.empty());
+        return receipt.getKind() == ReceiptKind.FAILED ? Json.merge(item, failure(receipt.getFailure())) : item;
     }
 
     static JsonObject status(GetStatusResponse status, long sequence) {
@@ -91,16 +106,37 @@ final class MessageJson {
                 "expires_at", Json.time(status.getExpiresAtMs()),
                 "log_term", status.getLogTerm(),
                 "log_index", status.getLogIndex(),
+                "job", status.hasJob() ? Optional.of(job(status.getJob())) : Optional.empty(),
                 "recipients", Json.array(status.getRecipientsList(), MessageJson::recipient),
                 "more", status.getMore());
     }
 
     private static JsonObject recipient(RecipientStatus recipient) {
-        return Json.object(
+        JsonObject status = Json.object(
                 "peer", recipient.getPeer(),
                 "state", state(recipient.getState()),
                 "at", Json.time(recipient.getAtMs()),
                 "delivered_at", Json.time(recipient.getDeliveredAtMs()));
+        return recipient.getState() == RecipientState.STATE_FAILED
+                ? Json.merge(status, failure(recipient.getFailure()))
+                : status;
+    }
+
+    private static JsonObject job(JobStatus job) {
+        return Json.object(
+                "state", job.getState().name().replace("JOB_", ""),
+                "attempts", job.getAttempts(),
+                "until", Json.time(job.getUntilMs()),
+                "history", Json.array(job.getHistoryList(), MessageJson::attempt));
+    }
+
+    private static JsonObject attempt(JobAttempt attempt) {
+        return Json.object(
+                "worker", attempt.getWorker(),
+                "started_at", Json.time(attempt.getStartedAtMs()),
+                "ended_at", Json.time(attempt.getEndedAtMs()),
+                "result", attempt.getResult().name().replace("ATTEMPT_", ""),
+                "reason", Json.ifNotEmpty(attempt.getReason()));
     }
 
     static String state(RecipientState state) {

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Sending, history, status and read marks. */
 final class MessageRoutes {
-    private static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(30);
+    static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(30);
     /** Below the idle timeout of common proxies. The core has the same limit for long polls. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
@@ -62,6 +62,20 @@ final class MessageRoutes {
         return time;
     }
 
+    /** The path parameter {@code n}. */
+    static long sequence(Exchange exchange) {
+        return Parameters.parseNumber("the message number", exchange.path("n"));
+    }
+
+    /** Only a send with an idempotency key is repeated after an unknown outcome. */
+    static CompletableFuture<AcceptedSends> send(Exchange exchange, SubmitRequest request) {
+        CompletableFuture<SubmitResponse> submitted =
+                request.getIdempotencyKey().isEmpty()
+                        ? exchange.call(Operations.SUBMIT, request)
+                        : exchange.callIdempotent(Operations.SUBMIT, () -> request);
+        return submitted.thenApply(SubmitResponse::getSent);
+    }
+
     private static CompletableFuture<Reply> send(Exchange exchange) {
         SubmitRequest request = SendRequest.of(exchange);
         Optional<RecipientState> wanted = exchange.query()
@@ -69,12 +83,7 @@ final class MessageRoutes {
                 .map(state -> RecipientState.valueOf("STATE_" + state.toUpperCase(Locale.ROOT)))
                 .filter(state -> state != RecipientState.STATE_SENT);
         Duration timeout = waitTime(exchange.query(), "timeout", TIMEOUT_DEFAULT);
-        CompletableFuture<SubmitResponse> submitted =
-                request.getIdempotencyKey().isEmpty()
-                        ? exchange.call(Operations.SUBMIT, request)
-                        : exchange.callIdempotent(Operations.SUBMIT, () -> request);
-        return submitted.thenCompose(response -> {
-            AcceptedSends sent = response.getSent();
+        return send(exchange, request).thenCompose(sent -> {
             JsonObject body = Json.object(
                     "id", MessageJson.id(sent.getConversation(), sent.getFirstMessageSequence()),
                     "to",
@@ -84,10 +93,8 @@ final class MessageRoutes {
             if (wanted.isEmpty()) {
                 return CompletableFuture.completedFuture(Reply.created(body));
             }
-            return StateWait.await(exchange, sent, wanted.get(), timeout).thenApply(state -> {
-                body.addProperty("state", MessageJson.state(state));
-                return Reply.created(body);
-            });
+            return StateWait.await(exchange, sent, wanted.get(), timeout)
+                    .thenApply(state -> Reply.created(Json.merge(body, state)));
         });
     }
 
@@ -106,11 +113,12 @@ final class MessageRoutes {
     }
 
     private static CompletableFuture<Reply> status(Exchange exchange) {
-        long sequence = Parameters.parseNumber("the message number", exchange.path("n"));
+        long sequence = sequence(exchange);
         GetStatusRequest request = GetStatusRequest.newBuilder()
                 .setConversation(exchange.path("name"))
                 .setByName(true)
                 .setSequence(sequence)
+                .setReportFailures(true)
                 .setAfterPeer(exchange.query().text("after").orElse(""))
                 .setPageSize(exchange.query().pageSize())
                 .build();

@@ -32,7 +32,13 @@ public final class Routes {
                                                 "GET /v1/openapi.json",
                                                 exchange -> CompletableFuture.completedFuture(description))
                                         .withAccess(Access.PUBLIC)),
+                        LeaseRoutes.all(),
+                        ReplyRoutes.all(),
+                        ChatRoutes.all(),
+                        QueueRoutes.all(),
                         GroupRoutes.all(),
+                        MembershipRoutes.of("group"),
+                        DirectoryRoutes.all(),
                         AccountRoutes.all(),
                         OperatorRoutes.all())
                 .flatMap(List::stream)

@@ -36,17 +36,21 @@ final class SendRequest {
                 .setNoReceipts(
                         query.oneOf("receipts", "all", "none").orElse("all").equals("none"))
                 .addAllHeaders(headers(exchange.request().headers()));
+        return SubmitRequest.newBuilder()
+                .setRequest(Request.newBuilder().setSend(send))
+                .setIdempotencyKey(idempotencyKey(exchange).orElse(""))
+                .build();
+    }
+
+    static Optional<String> idempotencyKey(Exchange exchange) {
         Optional<String> key = exchange.header("Idempotency-Key");
         if (key.filter(String::isEmpty).isPresent()) {
             throw Problem.badRequest("the header Idempotency-Key is empty", "give it a value, or omit it");
         }
-        return SubmitRequest.newBuilder()
-                .setRequest(Request.newBuilder().setSend(send))
-                .setIdempotencyKey(key.orElse(""))
-                .build();
+        return key;
     }
 
-    /** In the protocol 0 selects the default, so an explicit zero becomes a value that the core refuses. */
+    /** In the protocol 0 selects the default, so an explicit zero becomes the smallest value, which the core validates. */
     static long ttlMs(Duration ttl) {
         return Math.max(1, ttl.toMillis());
     }

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.web.routes;
 
+import com.google.gson.JsonObject;
 import io.peerlink.protocol.v1.AcceptedSends;
 import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Waits until a message has reached a state for all of its recipients.
+ * Waits until a message has reached a state for all of its recipients, or has failed for one. A job ends with DELIVERED.
  *
  * <p>It polls the status with a growing delay, which also works across a failover and for a message without receipts.
  * States never regress, so each poll resumes at the first recipient that was still behind.
@@ -31,27 +32,25 @@ final class StateWait {
 
     private final Exchange exchange;
     private final RecipientState wanted;
-    private final long deadlineNanos;
+    private final Deadline deadline;
     private final GetStatusRequest.Builder request;
-    private final CompletableFuture<RecipientState> result = new CompletableFuture<>();
+    private final CompletableFuture<JsonObject> result = new CompletableFuture<>();
     private RecipientState worstSettled = RecipientState.STATE_READ;
     private Duration delay = DELAY_MIN;
 
     private StateWait(Exchange exchange, AcceptedSends sent, RecipientState wanted, Duration timeout) {
         this.exchange = exchange;
         this.wanted = wanted;
-        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+        this.deadline = Deadline.after(timeout);
         this.request = GetStatusRequest.newBuilder()
                 .setConversation(sent.getConversation())
+                .setReportFailures(true)
                 .setSequence(sent.getFirstMessageSequence());
     }
 
-    /** Never fails: the message is sent whatever happens to the wait, and a client must not send it again. */
-    static CompletableFuture<RecipientState> await(
+    /** Returns the fields for the response. Never fails: the message is sent whatever happens to the wait, and a client must not send it again. */
+    static CompletableFuture<JsonObject> await(
             Exchange exchange, AcceptedSends sent, RecipientState wanted, Duration timeout) {
-        if (sent.getRecipients() == 0) {
-            return CompletableFuture.completedFuture(RecipientState.STATE_SENT);
-        }
         StateWait wait = new StateWait(exchange, sent, wanted, timeout);
         wait.poll();
         return wait.result;
@@ -61,10 +60,10 @@ final class StateWait {
         exchange.call(Operations.GET_STATUS, request.build()).whenComplete((status, failure) -> {
             if (failure == null) {
                 inspect(status);
-            } else if (Problem.of(failure).error().getRetryable() && !isTimeUp()) {
+            } else if (Problem.of(failure).error().getRetryable() && !deadline.hasPassed()) {
                 pollLater();
             } else {
-                result.complete(RecipientState.STATE_SENT);
+                complete(RecipientState.STATE_SENT);
             }
         });
     }
@@ -72,9 +71,16 @@ final class StateWait {
     private void inspect(GetStatusResponse status) {
         for (RecipientStatus recipient : status.getRecipientsList()) {
             RecipientState state = recipient.getState();
+            if (state == RecipientState.STATE_FAILED || (status.hasJob() && state != RecipientState.STATE_SENT)) {
+                complete(recipient, status.hasJob());
+                return;
+            }
+        }
+        for (RecipientStatus recipient : status.getRecipientsList()) {
+            RecipientState state = recipient.getState();
             boolean behind = state == RecipientState.STATE_SENT
                     || (state == RecipientState.STATE_DELIVERED && wanted == RecipientState.STATE_READ);
-            if (behind && !isTimeUp()) {
+            if (behind && !deadline.hasPassed()) {
                 pollLater();
                 return;
             }
@@ -84,12 +90,23 @@ final class StateWait {
         if (status.getMore() && worstSettled != RecipientState.STATE_SENT) {
             poll();
         } else {
-            result.complete(worstSettled);
+            complete(request.getAfterPeer().isEmpty() ? RecipientState.STATE_SENT : worstSettled);
         }
     }
 
-    private boolean isTimeUp() {
-        return System.nanoTime() - deadlineNanos >= 0;
+    private void complete(RecipientState state) {
+        result.complete(Json.object("state", MessageJson.state(state)));
+    }
+
+    /** Reports the one recipient that decides the result: a job's worker, or a peer that gave up. */
+    private void complete(RecipientStatus recipient, boolean job) {
+        boolean failed = recipient.getState() == RecipientState.STATE_FAILED;
+        // The core names the queue itself if no worker ended the job.
+        boolean named = !job || !recipient.getPeer().equals(request.getConversation());
+        result.complete(Json.merge(
+                Json.object("state", MessageJson.state(recipient.getState())),
+                named ? Json.object(job ? "worker" : "peer", recipient.getPeer()) : Json.object(),
+                failed ? MessageJson.failure(recipient.getFailure()) : Json.object()));
     }
 
     private void pollLater() {

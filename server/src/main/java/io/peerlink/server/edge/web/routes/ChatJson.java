@@ -1,0 +1,55 @@
+package io.peerlink.server.edge.web.routes;
+
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import io.peerlink.protocol.v1.ConversationSummary;
+import io.peerlink.protocol.v1.Presence;
+import io.peerlink.protocol.v1.Signal;
+import java.util.List;
+
+/** Renders conversations, presence and signals as JSON. */
+final class ChatJson {
+    private ChatJson() {}
+
+    static JsonObject conversation(ConversationSummary summary) {
+        return Json.object(
+                "conversation", summary.getConversation(),
+                "name", summary.getName(),
+                "group", summary.getGroup(),
+                "active_at", Json.time(summary.getActiveAtMs()),
+                "last_message",
+                        summary.hasLastMessage() ? MessageJson.single(summary.getLastMessage()) : JsonNull.INSTANCE,
+                "read_up_to", summary.getReadUpToSequence(),
+                "unread", summary.getUnread(),
+                "unread_is_minimum", summary.getUnreadIsMinimum());
+    }
+
+    static JsonObject presence(Presence presence) {
+        return Json.object(
+                "peer", presence.getPeer(),
+                "state", presence.getState().name().replace("PRESENCE_", ""),
+                "last_seen", Json.time(presence.getLastSeenMs()));
+    }
+
+    /** One event for each sent message, none for a signal of an unknown kind, and one otherwise. */
+    static List<JsonObject> events(Signal signal) {
+        List<JsonObject> events = switch (signal.getKindCase()) {
+            case SENT -> MessageJson.messages(signal.getSent());
+            case READ ->
+                List.of(Json.object(
+                        "conversation", signal.getRead().getConversation(),
+                        "up_to", signal.getRead().getUpToSequence()));
+            case TYPING ->
+                List.of(Json.object(
+                        "conversation", signal.getTyping().getConversation(),
+                        "peer", signal.getTyping().getPeer(),
+                        "stopped", signal.getTyping().getStopped()));
+            case PRESENCE -> List.of(presence(signal.getPresence()));
+            case WATCHING -> List.of(Json.object());
+            case KIND_NOT_SET -> List.of();
+        };
+        return events.stream()
+                .map(event -> Json.merge(Json.object("type", Json.lowerCase(signal.getKindCase())), event))
+                .toList();
+    }
+}

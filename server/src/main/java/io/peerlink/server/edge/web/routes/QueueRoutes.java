@@ -1,0 +1,160 @@
+package io.peerlink.server.edge.web.routes;
+
+import com.google.gson.JsonObject;
+import io.peerlink.protocol.v1.DeadLetter;
+import io.peerlink.protocol.v1.DeadLetterChange;
+import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.GetQueueRequest;
+import io.peerlink.protocol.v1.ListDeadLettersRequest;
+import io.peerlink.protocol.v1.ListQueuesRequest;
+import io.peerlink.protocol.v1.QueueInfo;
+import io.peerlink.protocol.v1.SubmitRequest;
+import io.peerlink.server.edge.api.Operation;
+import io.peerlink.server.edge.api.Operations;
+import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.JsonFields;
+import io.peerlink.server.edge.web.http.Problem;
+import io.peerlink.server.edge.web.http.Reply;
+import io.peerlink.server.edge.web.http.Route;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Work queues and their dead letters. */
+final class QueueRoutes {
+    private QueueRoutes() {}
+
+    static List<Route> all() {
+        List<Route> own = List.of(
+                Route.of("GET /v1/queues", QueueRoutes::list).withQuery("after", "limit"),
+                Route.of("POST /v1/queues", QueueRoutes::create)
+                        .withFields("name", "private", "max_attempts", "lease", "backoff"),
+                Route.of("GET /v1/queues/{queue}", QueueRoutes::get),
+                Route.of("GET /v1/queues/{queue}/dead", QueueRoutes::deadLetters)
+                        .withQuery("after", "limit"),
+                Route.of(
+                        "DELETE /v1/queues/{queue}/dead",
+                        exchange -> changeAll(exchange, Operations.PURGE_DEAD_LETTERS, 1, 0)),
+                Route.of(
+                        "POST /v1/queues/{queue}/dead/retry",
+                        exchange -> changeAll(exchange, Operations.RETRY_DEAD_LETTERS, 1, 0)),
+                Route.of(
+                        "DELETE /v1/queues/{queue}/dead/{n}",
+                        exchange -> changeOne(exchange, Operations.PURGE_DEAD_LETTERS)),
+                Route.of(
+                        "POST /v1/queues/{queue}/dead/{n}/retry",
+                        exchange -> changeOne(exchange, Operations.RETRY_DEAD_LETTERS)));
+        return Stream.concat(own.stream(), MembershipRoutes.of("queue").stream())
+                .toList();
+    }
+
+    private static CompletableFuture<Reply> create(Exchange exchange) {
+        JsonFields fields = exchange.fields();
+        SubmitRequest.Builder request = SubmitRequest.newBuilder();
+        request.getRequestBuilder()
+                .getCreateQueueBuilder()
+                .setQueue(fields.text("name"))
+                .setPrivate(fields.flag("private"))
+                .getSettingsBuilder()
+                .setMaxAttempts(fields.count("max_attempts").orElse(0))
+                .setLeaseMs(fields.duration("lease").map(SendRequest::ttlMs).orElse(0L))
+                .setBackoffMs(fields.duration("backoff").map(SendRequest::ttlMs).orElse(0L));
+        return exchange.call(Operations.SUBMIT, request.build())
+                .thenApply(response ->
+                        Reply.created(Json.object("queue", response.getDone().getSubject())));
+    }
+
+    private static CompletableFuture<Reply> get(Exchange exchange) {
+        GetQueueRequest request =
+                GetQueueRequest.newBuilder().setQueue(exchange.path("queue")).build();
+        return exchange.call(Operations.GET_QUEUE, request).thenApply(info -> Reply.ok(queue(info)));
+    }
+
+    private static CompletableFuture<Reply> list(Exchange exchange) {
+        ListQueuesRequest request = ListQueuesRequest.newBuilder()
+                .setAfterQueue(exchange.query().text("after").orElse(""))
+                .setPageSize(exchange.query().pageSize())
+                .build();
+        return exchange.call(Operations.LIST_QUEUES, request)
+                .thenApply(page -> Reply.ok(Json.object(
+                        "queues", Json.array(page.getQueuesList(), QueueRoutes::queue), "more", page.getMore())));
+    }
+
+    private static JsonObject queue(QueueInfo info) {
+        return Json.object(
+                "queue", info.getQueue(),
+                "private", info.getPrivate(),
+                "max_attempts", info.getSettings().getMaxAttempts(),
+                "lease_ms", info.getSettings().getLeaseMs(),
+                "backoff_ms", info.getSettings().getBackoffMs(),
+                "members", info.getMembers(),
+                "workers", info.getWorkers(),
+                "ready", info.getReady(),
+                "delayed", info.getDelayed(),
+                "leased", info.getLeased(),
+                "dead", info.getDead(),
+                "sent_total", info.getSentTotal(),
+                "confirmed_total", info.getConfirmedTotal(),
+                "failed_total", info.getFailedTotal(),
+                "expired_total", info.getExpiredTotal(),
+                "oldest_ready_at", Json.time(info.getOldestReadyAtMs()));
+    }
+
+    private static CompletableFuture<Reply> deadLetters(Exchange exchange) {
+        ListDeadLettersRequest request = ListDeadLettersRequest.newBuilder()
+                .setQueue(exchange.path("queue"))
+                .setAfterSequence(exchange.query().number("after").orElse(0L))
+                .setPageSize(exchange.query().pageSize())
+                .build();
+        return exchange.call(Operations.LIST_DEAD_LETTERS, request)
+                .thenApply(page -> Reply.ok(Json.object(
+                        "dead_letters", Json.array(page.getDeadLettersList(), QueueRoutes::deadLetter),
+                        "more", page.getMore())));
+    }
+
+    private static JsonObject deadLetter(DeadLetter letter) {
+        return Json.merge(
+                MessageJson.single(letter.getMessage()),
+                MessageJson.failure(letter.getFailure()),
+                Json.object("worker", letter.getWorker(), "failed_at", Json.time(letter.getFailedAtMs())));
+    }
+
+    private static CompletableFuture<Reply> changeOne(
+            Exchange exchange, Operation<DeadLetterSelection, DeadLetterChange> operation) {
+        long sequence = MessageRoutes.sequence(exchange);
+        return exchange.call(
+                        operation,
+                        from(exchange, sequence).setLastSequence(sequence).build())
+                .thenApply(change -> {
+                    if (change.getCount() == 0) {
+                        throw new Problem(
+                                404,
+                                ErrorCode.UNKNOWN_MESSAGE,
+                                "this job is not a dead letter",
+                                "list the queue's dead letters");
+                    }
+                    return changed(change.getCount(), false);
+                });
+    }
+
+    /** The core changes a bounded number per call. A failure after the first call must not hide the earlier changes. */
+    private static CompletableFuture<Reply> changeAll(
+            Exchange exchange, Operation<DeadLetterSelection, DeadLetterChange> operation, long first, long done) {
+        return exchange.call(operation, from(exchange, first).build()).thenCompose(change -> {
+            long count = done + change.getCount();
+            return change.getNextSequence() == 0
+                    ? CompletableFuture.completedFuture(changed(count, false))
+                    : changeAll(exchange, operation, change.getNextSequence(), count)
+                            .exceptionally(failure -> changed(count, true));
+        });
+    }
+
+    private static DeadLetterSelection.Builder from(Exchange exchange, long first) {
+        return DeadLetterSelection.newBuilder().setQueue(exchange.path("queue")).setFirstSequence(first);
+    }
+
+    private static Reply changed(long count, boolean more) {
+        return Reply.ok(Json.object("count", count, "more", more));
+    }
+}
