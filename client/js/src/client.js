@@ -5,6 +5,9 @@ import { HttpApi } from "./http.js";
 import { number, parseId, sendRequest } from "./messages.js";
 import { limitsOf, urlsOf, webSocketOf } from "./options.js";
 import { Outbox } from "./outbox.js";
+import { Queue } from "./queue.js";
+import { Requests } from "./requests.js";
+import { Signals } from "./signals.js";
 import { Subscription } from "./subscription.js";
 import { backoff, sleep, until } from "./time.js";
 import { Tracker } from "./tracker.js";
@@ -27,6 +30,10 @@ export class PeerLinkClient {
   #connection;
   #outbox;
   #tracker;
+  #requests;
+  #signals;
+  /** @type {Set<import("./worker.js").Worker>} */
+  #workers = new Set();
   /** @type {Subscription | undefined} */
   #subscription;
   /** @type {Set<(receipt: Receipt) => void>} */
@@ -82,6 +89,8 @@ export class PeerLinkClient {
     );
     this.#outbox = new Outbox(this.#connection, limits);
     this.#tracker = new Tracker(http, () => this.#subscription?.stopped === false);
+    this.#requests = new Requests({ http, send: this.send.bind(this), report: this.#report.bind(this) });
+    this.#signals = new Signals(this.#connection, this.#notify.bind(this), this.#report.bind(this));
   }
 
   get state() {
@@ -89,7 +98,7 @@ export class PeerLinkClient {
   }
 
   /**
-   * Sends a message to a peer or a group, and resolves once it is SENT. Messages keep the order of the calls.
+   * Sends a message to a peer, a group or a queue, and resolves once it is SENT. Messages keep the order of the calls.
    * @param {string} to
    * @param {string | Uint8Array} content
    * @param {SendOptions} [options]
@@ -97,6 +106,45 @@ export class PeerLinkClient {
    */
   async send(to, content, options = {}) {
     return this.#submit(sendRequest(to, content, options));
+  }
+
+  /**
+   * Sends a request, and resolves with its first reply. It rejects with TIMEOUT or FAILED, and `error.outcome` has the request's state.
+   * @param {string} to
+   * @param {string | Uint8Array} content
+   * @param {import("./requests.js").RequestOptions} [options]
+   */
+  request(to, content, options = {}) {
+    return this.#requests.request(to, content, options);
+  }
+
+  /**
+   * Answers a message or a job with a direct message to its sender. By default the reply produces no receipts.
+   * @param {{id: string, sender: string}} message
+   * @param {string | Uint8Array} content
+   * @param {SendOptions} [options]
+   */
+  reply({ id, sender }, content, options = {}) {
+    return this.send(sender, content, { receipts: false, ...options, inReplyTo: id });
+  }
+
+  /** @param {string} name */
+  queue(name) {
+    const register = (/** @type {import("./worker.js").Worker} */ worker) => {
+      this.#requireOpen();
+      this.#workers.add(worker);
+      return () => void this.#workers.delete(worker);
+    };
+    return new Queue({ http: this.http, reply: this.reply.bind(this), report: this.#report.bind(this), register }, name);
+  }
+
+  /**
+   * Selects the signals that this client receives, replacing the previous selection. It needs no subscription.
+   * @param {import("./signals.js").Watch} watch
+   */
+  watch(watch) {
+    this.#requireOpen();
+    this.#signals.select(watch);
   }
 
   /**
@@ -128,9 +176,10 @@ export class PeerLinkClient {
   }
 
   /**
-   * Waits for a message that this peer sent. The promises reject with the code LEFT or EXPIRED if the peer will never get it.
+   * Waits for a message that this peer sent. The promises resolve with the recipient or the job's worker, and reject with the code LEFT,
+   * EXPIRED or FAILED. Only a group message needs `peer`.
    * @param {string} id
-   * @returns {Record<"delivered" | "read", (peer: string, options?: {timeoutMs?: number}) => Promise<void>>}
+   * @returns {Record<"delivered" | "read", (peer?: string, options?: {timeoutMs?: number}) => Promise<string>>}
    */
   track(id) {
     return {
@@ -150,7 +199,7 @@ export class PeerLinkClient {
   }
 
   /**
-   * Waits for the running handler call and for unsettled requests, sends the last confirmation and ends the session. Do not await it
+   * Waits for the running handler calls and for unsettled requests, sends the last confirmation and ends the session. Do not await it
    * inside the handler.
    * @param {{timeoutMs?: number}} [options]
    */
@@ -163,6 +212,7 @@ export class PeerLinkClient {
     const connection = this.#connection;
     const subscription = this.#subscription;
     subscription?.stop();
+    if (this.#workers.size > 0) await this.#closeWorkers(deadline - performance.now());
     const isDrained = () => {
       subscription?.flush();
       return !subscription?.running && this.#outbox.size === 0 && (connection.attached !== undefined || !subscription?.needsStream);
@@ -171,6 +221,16 @@ export class PeerLinkClient {
     connection.detach();
     await until(() => !connection.attached, deadline);
     this.#end(new PeerLinkError("CLOSED", "the client is closed"));
+  }
+
+  /** @param {number} timeoutMs */
+  #closeWorkers(timeoutMs) {
+    return Promise.all([...this.#workers].map((worker) => worker.close({ timeoutMs })));
+  }
+
+  #requireOpen() {
+    if (this.#failure) throw this.#failure;
+    if (this.#closing) throw new PeerLinkError("CLOSED", "the client is closing");
   }
 
   /** @param {Parameters<Outbox["submit"]>[0]} item */
@@ -184,13 +244,14 @@ export class PeerLinkClient {
    * @param {SubscribeOptions} options
    */
   #subscribe(handler, options) {
-    if (this.#failure) throw this.#failure;
-    if (this.#closing) throw new PeerLinkError("CLOSED", "the client is closing");
+    this.#requireOpen();
     if (this.#subscription) throw new PeerLinkError("ALREADY_SUBSCRIBED", "a client has at most one subscription");
     this.#subscription = new Subscription(
       {
         connection: this.#connection,
         submit: (request) => this.#submit({ request }),
+        reply: this.reply.bind(this),
+        isReply: (message) => this.#requests.isReply(message),
         receiptArrived: (receipt) => this.#tracker.record(receipt),
         receiptDue: (receipt) => this.#receiptListeners.forEach((listener) => this.#notify(listener, receipt)),
         report: (error) => this.#report(error),
@@ -210,11 +271,13 @@ export class PeerLinkClient {
     // In this order, because a read mark must follow the confirmation of its message.
     this.#subscription?.start(attached);
     this.#outbox.resend();
+    this.#signals.resend();
     this.#setState("connected");
   }
 
   /** @param {Wire} frame */
-  #onFrame({ outcomes, deliveries }) {
+  #onFrame({ outcomes, deliveries, signal }) {
+    if (signal) this.#signals.receive(signal);
     if (outcomes) this.#outbox.settle(outcomes);
     if (deliveries) this.#subscription?.receive(deliveries);
   }
@@ -234,6 +297,8 @@ export class PeerLinkClient {
     this.#subscription?.stop();
     this.#outbox.fail(error);
     this.#tracker.fail(error);
+    this.#requests.fail(error);
+    void this.#closeWorkers(0);
     this.#setState("closed");
   }
 

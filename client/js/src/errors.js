@@ -1,11 +1,18 @@
+/**
+ * What became of a message or a request. `state` is UNKNOWN if no router could report it, and `id` is absent if the send had no outcome.
+ * @typedef {{id?: string, state: string, peer?: string, reason?: string, attempts?: number}} Outcome
+ */
+
+const REASON_CHARACTERS_MAX = 500;
+
 /** An error from a router or from this client. Programs should use `code`, because the message may change. */
 export class PeerLinkError extends Error {
   /**
    * @param {string} code
    * @param {string} message
-   * @param {{hint?: string, retryable?: boolean, cause?: unknown}} [details]
+   * @param {{hint?: string, retryable?: boolean, cause?: unknown, outcome?: Outcome}} [details]
    */
-  constructor(code, message, { hint = "", retryable = false, cause } = {}) {
+  constructor(code, message, { hint = "", retryable = false, cause, outcome } = {}) {
     super(message, cause === undefined ? undefined : { cause });
     this.name = "PeerLinkError";
     this.code = code;
@@ -13,7 +20,27 @@ export class PeerLinkError extends Error {
     this.hint = hint;
     /** True if the same operation may succeed later. */
     this.retryable = retryable;
+    /** Set if a tracked message or a request ended without the expected result. */
+    this.outcome = outcome;
   }
+}
+
+/**
+ * Whether to repeat a call that is safe to repeat.
+ * @param {unknown} error
+ */
+export function isTransient(error) {
+  return error instanceof PeerLinkError && (error.retryable || error.code === "OUTCOME_UNKNOWN");
+}
+
+/**
+ * The text that a sender sees with FAILED. A router refuses unpaired surrogates.
+ * @param {unknown} cause
+ */
+export function reasonOf(cause) {
+  const text = cause instanceof Error ? cause.message : (cause ?? "");
+  const printable = typeof text === "object" ? Object.prototype.toString.call(text) : String(text);
+  return printable.slice(0, REASON_CHARACTERS_MAX).replace(/\p{Surrogate}/gu, "\ufffd");
 }
 
 /** @param {{code?: string | number, message?: string, detail?: string, hint?: string, retryable?: boolean}} error an Error frame or a problem document */

@@ -2,9 +2,20 @@ import { Credentials } from "./credentials.js";
 import { fromRouter, outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
 import { parseId } from "./messages.js";
 import { limitsOf, urlsOf } from "./options.js";
+import { sleep } from "./time.js";
 
 /** @typedef {{after?: string, limit?: number}} Page */
-/** @typedef {{query?: Record<string, string | number | boolean | undefined>, json?: unknown, timeoutMs?: number}} RequestOptions */
+/** @typedef {{peer: string, display_name: string, description: string, tags: string[]}} Profile */
+/** @typedef {{peer: string, state: string, at: string, reason?: string, attempts?: number}} RecipientStatus */
+
+/**
+ * @typedef {object} RequestOptions
+ * @property {Record<string, string | number | boolean | undefined>} [query]
+ * @property {unknown} [json]
+ * @property {Record<string, string>} [headers]
+ * @property {number} [timeoutMs] for each router
+ * @property {AbortSignal} [signal] ends the request with the code CLOSED
+ */
 
 const segment = encodeURIComponent;
 
@@ -56,7 +67,7 @@ export class HttpApi {
   /**
    * @param {string} id a message id
    * @param {Page} [page]
-   * @returns {Promise<{id: string, sender: string, recipients: {peer: string, state: string, at: string}[], more: boolean}>}
+   * @returns {Promise<{id: string, sender: string, recipients: RecipientStatus[], job?: Record<string, any>, more: boolean}>}
    */
   async status(id, page) {
     const { conversation, sequence } = parseId(id);
@@ -100,6 +111,68 @@ export class HttpApi {
     return this.request("GET", `/v1/groups/${segment(group)}/members`, { query: page });
   }
 
+  /** @param {Page} [page] */
+  queues(page) {
+    return this.request("GET", "/v1/queues", { query: page });
+  }
+
+  /**
+   * Lists conversations with their last message and unread count, most recently active first.
+   * @param {Page} [page] `after` is the previous page's `cursor`
+   */
+  conversations(page) {
+    return this.request("GET", "/v1/conversations", { query: page });
+  }
+
+  /**
+   * Signals that this peer is typing. Repeat it every 3 seconds.
+   * @param {string} name a peer, a group or a conversation id
+   * @param {{stopped?: boolean}} [options]
+   */
+  typing(name, { stopped } = {}) {
+    return this.request("POST", `/v1/conversations/${segment(name)}/typing`, { json: { stopped } });
+  }
+
+  /**
+   * @param {string[]} peers
+   * @returns {Promise<{peers: {peer: string, state: string, last_seen: string | null}[]}>}
+   */
+  presence(peers) {
+    return this.request("GET", "/v1/presence", { query: { peers: peers.join(",") } });
+  }
+
+  hidePresence(hidden = true) {
+    return this.request(hidden ? "PUT" : "DELETE", "/v1/me/presence/hidden");
+  }
+
+  /**
+   * @param {Page & {prefix?: string, tag?: string}} [query] `after` is the previous page's `cursor`
+   * @returns {Promise<{peers: Profile[], more: boolean, cursor?: string}>}
+   */
+  searchPeers(query) {
+    return this.request("GET", "/v1/peers", { query });
+  }
+
+  /**
+   * @param {string} [peer] the default is this peer
+   * @returns {Promise<Profile & {listed?: boolean, presence_hidden?: boolean}>}
+   */
+  profile(peer) {
+    return this.request("GET", peer === undefined ? "/v1/me/profile" : `/v1/peers/${segment(peer)}/profile`);
+  }
+
+  /**
+   * Lists this peer in the directory, replacing its previous profile.
+   * @param {Partial<Profile>} profile
+   */
+  setProfile({ display_name, description, tags }) {
+    return this.request("PUT", "/v1/me/profile", { json: { display_name, description, tags } });
+  }
+
+  deleteProfile() {
+    return this.request("DELETE", "/v1/me/profile");
+  }
+
   /**
    * Makes any request of the API. It tries each router once, but never repeats a change that may have taken effect.
    * @param {string} method
@@ -124,8 +197,8 @@ export class HttpApi {
    * @param {RequestOptions} options
    * @param {string | undefined} token
    */
-  async #atAnyRouter(method, path, { query = {}, json, timeoutMs = this.#timeoutMs }, token) {
-    const headers = new Headers();
+  async #atAnyRouter(method, path, { query = {}, json, headers: extra, timeoutMs = this.#timeoutMs, signal }, token) {
+    const headers = new Headers(extra);
     if (token) headers.set("Authorization", `Bearer ${token}`);
     if (json !== undefined) headers.set("Content-Type", "application/json");
     const body = JSON.stringify(json);
@@ -135,15 +208,22 @@ export class HttpApi {
       const index = (first + attempt) % this.#urls.length;
       const url = new URL(this.#urls[index] + path);
       for (const [name, value] of Object.entries(query)) if (value !== undefined) url.searchParams.set(name, String(value));
+      const call = new AbortController();
+      void sleep(timeoutMs, call.signal).then(() => call.abort());
+      signal?.addEventListener("abort", () => call.abort(), { signal: call.signal });
       try {
-        const response = await this.#fetch(url, { method, headers, body, redirect: "error", signal: AbortSignal.timeout(timeoutMs) });
+        signal?.throwIfAborted();
+        const response = await this.#fetch(url, { method, headers, body, redirect: "error", signal: call.signal });
         return await resultOf(response);
       } catch (error) {
+        if (signal?.aborted) throw new PeerLinkError("CLOSED", "the request was aborted");
         if (error instanceof PeerLinkError && !["NOT_LEADER", "SHUTTING_DOWN"].includes(error.code)) throw error;
         this.#preferred = (index + 1) % this.#urls.length;
         if (error instanceof PeerLinkError) failure = error;
         else if (method === "GET" || wasRefused(error)) failure = unavailable(`no valid response from ${url.origin}`, error);
         else throw outcomeUnknown(`no valid response from ${url.origin}`, error);
+      } finally {
+        call.abort();
       }
     }
     throw failure;

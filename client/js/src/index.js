@@ -7,3 +7,7 @@ export { HttpApi } from "./http.js";
 /** @typedef {import("./messages.js").Receipt} Receipt */
 /** @typedef {import("./messages.js").SendOptions} SendOptions */
 /** @typedef {import("./messages.js").Sent} Sent */
+/** @typedef {import("./messages.js").Content} Content */
+/** @typedef {import("./worker.js").Job} Job */
+/** @typedef {import("./signals.js").Watch} Watch */
+/** @typedef {import("./signals.js").Presence} Presence */

@@ -16,7 +16,7 @@ import { positive } from "./options.js";
 /** @typedef {{id: string, conversation: string, sequence: number, sentAt: Date, recipients: number}} Sent */
 
 /**
- * @typedef {object} Message
+ * @typedef {object} Content
  * @property {string} id such as `alice~bob/17`
  * @property {string} conversation
  * @property {number} sequence
@@ -29,18 +29,31 @@ import { positive } from "./options.js";
  * @property {string | undefined} inReplyTo
  * @property {Uint8Array} body
  * @property {string} text the body decoded as UTF-8
- * @property {() => void} markRead marks the conversation as read up to this message, as soon as the message is confirmed
  */
+
+/**
+ * @typedef {object} MessageControls
+ * @property {number} attempt counts this client's handler calls for the message, from 1
+ * @property {() => void} markRead marks the conversation as read up to this message, as soon as the message is confirmed
+ * @property {(reason: string) => void} reject gives up on the message once the handler ends, so that its sender sees FAILED
+ * @property {(content: string | Uint8Array, options?: SendOptions) => Promise<Sent>} reply
+ */
+
+/** @typedef {Content & MessageControls} Message */
+/** @typedef {(message: Content, content: string | Uint8Array, options?: SendOptions) => Promise<Sent>} Replier */
 
 /**
  * Covers the messages that this peer sent in the conversation, from `firstSequence` to `lastSequence`.
  * @typedef {object} Receipt
- * @property {"DELIVERED" | "READ" | "LEFT" | "EXPIRED"} state
+ * @property {"DELIVERED" | "READ" | "LEFT" | "EXPIRED" | "FAILED"} state
  * @property {string} peer
  * @property {string} conversation
  * @property {number} firstSequence
  * @property {number} lastSequence
  * @property {Date} at
+ * @property {boolean} job if true, `peer` is the worker, or the queue if no worker ended the job
+ * @property {string} [reason] with FAILED
+ * @property {number} [attempts] with FAILED
  */
 
 // Far above what a router accepts. It only keeps a request from exceeding the frame limit, which would end the session.
@@ -100,13 +113,12 @@ export function toSent(accepted, index) {
 /**
  * @param {Wire} run a Messages
  * @param {number} index
- * @param {(message: Message) => void} markRead
+ * @returns {Content}
  */
-export function toMessage(run, index, markRead) {
+export function toContent(run, index) {
   const sequence = number(run.first_sequence) + index;
   const body = fromBase64(run.bodies[index]);
-  /** @type {Message} */
-  const message = {
+  return {
     id: `${run.conversation}/${sequence}`,
     conversation: run.conversation,
     sequence,
@@ -121,9 +133,36 @@ export function toMessage(run, index, markRead) {
     get text() {
       return decoder.decode(body);
     },
-    markRead: () => markRead(message),
   };
-  return message;
+}
+
+/**
+ * @param {Wire} json a message as the HTTP API returns it
+ * @returns {Content}
+ */
+export function fromJson(json) {
+  const body = json.text === undefined ? fromBase64(json.body_base64) : encoder.encode(json.text);
+  return {
+    id: json.id,
+    ...parseId(json.id),
+    sender: json.sender,
+    group: json.group,
+    sentAt: new Date(json.sent_at),
+    expiresAt: new Date(json.expires_at),
+    contentType: json.content_type,
+    headers: json.headers ?? {},
+    inReplyTo: json.in_reply_to,
+    body,
+    text: json.text ?? decoder.decode(body),
+  };
+}
+
+/**
+ * Whether the leader knows the frames of cluster format 13: failures and signals. An older router would end the session.
+ * @param {Wire | undefined} attached
+ */
+export function supportsQueues(attached) {
+  return number(attached?.supported_format) >= 13;
 }
 
 /**
@@ -138,6 +177,8 @@ export function toReceipt(receipt) {
     firstSequence: number(receipt.from_sequence),
     lastSequence: number(receipt.up_to_sequence),
     at: new Date(number(receipt.at_ms)),
+    job: receipt.job ?? false,
+    ...(receipt.kind === "FAILED" && { reason: receipt.failure?.reason ?? "", attempts: number(receipt.failure?.attempts) }),
   };
 }
 

@@ -1,9 +1,9 @@
-import { PeerLinkError } from "./errors.js";
-import { number, toMessage, toReceipt } from "./messages.js";
+import { PeerLinkError, reasonOf } from "./errors.js";
+import { number, supportsQueues, toContent, toReceipt } from "./messages.js";
 import { positive } from "./options.js";
 import { backoff } from "./time.js";
 
-/** @import { Message, Receipt, Wire } from "./messages.js" */
+/** @import { Content, Message, Receipt, Replier, Wire } from "./messages.js" */
 
 /** @typedef {(message: Message) => unknown} Handler */
 
@@ -11,13 +11,17 @@ import { backoff } from "./time.js";
  * @typedef {object} SubscribeOptions
  * @property {number} [credit] how many deliveries the router may push ahead of the handler
  * @property {number} [maxPrefetchBytes] how many body bytes the router may push ahead of the handler
- * @property {number} [retryMinMs] the delay before a failed handler is called again; it doubles up to 30 s
+ * @property {number} [retryMinMs] the delay before a failed handler is called again; it doubles up to `retryMaxMs`
+ * @property {number} [retryMaxMs]
+ * @property {number} [maxAttempts] rejects a message after this many failed handler calls; by default there is no limit
  */
 
 /**
  * @typedef {object} Host
  * @property {import("./connection.js").Connection} connection
  * @property {(request: Wire) => Promise<unknown>} submit
+ * @property {Replier} reply
+ * @property {(message: Content) => Promise<boolean>} isReply whether the message answers a request of this client
  * @property {(receipt: Receipt) => void} receiptArrived called at once, even while the handler is busy
  * @property {(receipt: Receipt) => void} receiptDue called once for each receipt, in inbox order
  * @property {(error: PeerLinkError) => void} report
@@ -25,10 +29,9 @@ import { backoff } from "./time.js";
 
 /**
  * An inbox entry, or with `credit` 0 a position up to which nothing else needs handling.
- * @typedef {{sequence: number, credit: number, message?: Message, receipt?: Receipt, gap?: Wire, ended?: boolean}} Entry
+ * @typedef {{sequence: number, credit: number, message?: Content, receipt?: Receipt, gap?: Wire, ended?: boolean}} Entry
  */
 
-const RETRY_MAX_MS = 30_000;
 const FLUSH_DELAY_MS = 5;
 const EXPIRE_BATCH_MAX = 1_000;
 
@@ -54,26 +57,30 @@ export class Subscription {
   /** @type {{inbox_sequence: string, at_ms?: string} | undefined} */
   #lastReceived;
   #owed = { deliveries: 0, bytes: 0 };
-  /** @type {Map<Message, number>} messages to mark as read once their inbox sequence is handled */
+  /** @type {Map<Content, number>} messages to mark as read once their inbox sequence is handled */
   #readMarks = new Map();
   /** The leader's clock minus `performance.now()`. */
   #clockOffset = -Infinity;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #flushTimer;
   #wake = () => {};
+  /** @type {{sequence: number, attempts: number, reason?: string}} the message being handled, which outlives a reconnect */
+  #current = { sequence: 0, attempts: 0 };
 
   /**
    * @param {Host} host
    * @param {Handler | undefined} handler undefined subscribes to receipts only
    * @param {SubscribeOptions} options
    */
-  constructor(host, handler, { credit = 1_000, maxPrefetchBytes = 8 << 20, retryMinMs = 100 }) {
+  constructor(host, handler, { credit = 1_000, maxPrefetchBytes = 8 << 20, retryMinMs = 100, retryMaxMs = 30_000, maxAttempts }) {
     this.#host = host;
     this.#handler = handler;
     this.#options = {
       credit: positive("credit", credit, 1_000_000),
       bytes: positive("maxPrefetchBytes", maxPrefetchBytes),
       retryMinMs: positive("retryMinMs", retryMinMs),
+      retryMaxMs: positive("retryMaxMs", retryMaxMs),
+      maxAttempts: maxAttempts === undefined ? Infinity : positive("maxAttempts", maxAttempts),
     };
   }
 
@@ -111,6 +118,7 @@ export class Subscription {
         last_received: this.#lastReceived,
         report_gaps: true,
         report_ended_after: after,
+        report_failures: supportsQueues(attached) || undefined,
       },
     });
     this.#started = true;
@@ -166,9 +174,8 @@ export class Subscription {
     let sequence = number(first);
     if (messages) {
       for (let index = 0; index < messages.bodies.length; index++) {
-        const own = (sequence = number(first) + index);
-        const message = toMessage(messages, index, (read) => this.#markRead(read, own));
-        this.#queue.push({ sequence, credit: 1, message });
+        sequence = number(first) + index;
+        this.#queue.push({ sequence, credit: 1, message: toContent(messages, index) });
       }
     } else {
       const entry = { sequence, credit: 1, receipt: receipt && toReceipt(receipt), gap };
@@ -190,7 +197,7 @@ export class Subscription {
         if (entry.sequence > this.#handled) await this.#handle(entry);
       } catch (error) {
         this.#host.report(/** @type {PeerLinkError} */ (error));
-        await this.#pause(backoff(failures++, this.#options.retryMinMs, RETRY_MAX_MS));
+        await this.#pause(backoff(failures++, this.#options.retryMinMs, this.#options.retryMaxMs));
         continue;
       }
       failures = 0;
@@ -216,12 +223,50 @@ export class Subscription {
       this.#host.report(new PeerLinkError("DELIVERY_GAP", text, { hint: "read the history to catch up" }));
     }
     if (!message || entry.ended) return;
-    if (this.#isOverdue(entry)) return this.#expireOverdue();
+    if (this.#current.sequence !== entry.sequence) this.#current = { sequence: entry.sequence, attempts: 0 };
+    if (this.#current.reason === undefined) {
+      if (this.#isOverdue(entry)) return this.#expireOverdue();
+      if (message.inReplyTo && (await this.#host.isReply(message))) return;
+      await this.#callHandler(message);
+    }
+    if (this.#current.reason !== undefined) await this.#reject();
+  }
+
+  /** @param {Content} content */
+  async #callHandler(content) {
+    const current = this.#current;
+    /** @type {import("./messages.js").MessageControls} */
+    const controls = {
+      attempt: ++current.attempts,
+      markRead: () => this.#markRead(content, current.sequence),
+      reject: (reason) => void (current.reason = reasonOf(reason)),
+      reply: (body, options) => this.#host.reply(content, body, options),
+    };
     try {
-      await this.#handler?.(message);
+      await this.#handler?.(Object.assign(content, controls));
     } catch (cause) {
-      this.#readMarks.delete(message);
-      throw new PeerLinkError("HANDLER_FAILED", `the handler failed on ${message.id}`, { retryable: true, cause });
+      this.#readMarks.delete(content);
+      if (current.attempts >= this.#options.maxAttempts) current.reason ??= reasonOf(cause);
+      const retryable = current.reason === undefined;
+      const error = new PeerLinkError("HANDLER_FAILED", `the handler failed on ${content.id}`, { retryable, cause });
+      if (retryable) throw error;
+      this.#host.report(error);
+    }
+    if (current.reason !== undefined) this.#readMarks.delete(content);
+  }
+
+  // The router must record the rejection before the confirmation, or the sender would see DELIVERED.
+  async #reject() {
+    const { sequence, reason, attempts } = this.#current;
+    const { attached } = this.#host.connection;
+    if (attached && !supportsQueues(attached)) {
+      throw new PeerLinkError("UPGRADE_PENDING", "the leader does not support rejections", { retryable: true });
+    }
+    try {
+      await this.#host.submit({ reject_delivery: { inbox_sequence: String(sequence), failure: { reason, attempts } } });
+    } catch (error) {
+      if (!(error instanceof PeerLinkError && error.code === "ALREADY_ACKNOWLEDGED")) throw error;
+      this.#host.report(error);
     }
   }
 
@@ -239,7 +284,7 @@ export class Subscription {
   }
 
   /**
-   * @param {Message} message
+   * @param {Content} message
    * @param {number} sequence
    */
   #markRead(message, sequence) {

@@ -10,9 +10,9 @@ import { backoff } from "./time.js";
  * @property {string} id
  * @property {string} conversation
  * @property {number} sequence
- * @property {string} peer
+ * @property {string | undefined} peer
  * @property {"DELIVERED" | "READ"} goal
- * @property {(error?: unknown) => void} finish
+ * @property {(error: unknown, peer?: string) => void} finish
  * @property {number} polls
  * @property {number} pollAt
  */
@@ -48,27 +48,31 @@ export class Tracker {
 
   /**
    * @param {string} id
-   * @param {string} peer
+   * @param {string | undefined} peer undefined for the only recipient; ignored for a job
    * @param {"DELIVERED" | "READ"} goal
    * @param {{timeoutMs?: number}} [options]
-   * @returns {Promise<void>}
+   * @returns {Promise<string>} the recipient or the worker
    */
   wait(id, peer, goal, { timeoutMs } = {}) {
     return new Promise((resolve, reject) => {
       if (this.#failure) throw this.#failure;
-      const target = { id, ...parseId(id), peer: peer.toLowerCase(), goal };
-      const timeOut = () => finish(new PeerLinkError("TIMEOUT", `${id} is not yet ${goal} for ${peer}`, { retryable: true }));
+      const target = { id, ...parseId(id), peer: peer?.toLowerCase(), goal };
+      const timeOut = () => finish(new PeerLinkError("TIMEOUT", `${id} is not yet ${goal}${peer ? ` for ${peer}` : ""}`, { retryable: true }));
       const timer = timeoutMs === undefined ? undefined : setTimeout(timeOut, positive("timeoutMs", timeoutMs));
-      const finish = (/** @type {unknown} */ error) => {
+      const finish = (/** @type {unknown} */ error, recipient = "") => {
         clearTimeout(timer);
         this.#waiters.delete(waiter);
         if (error) reject(error);
-        else resolve();
+        else resolve(recipient);
       };
       /** @type {Waiter} */
       const waiter = { ...target, finish, polls: 0, pollAt: this.#nextPoll(0) };
       this.#waiters.add(waiter);
-      for (const receipt of this.#recent) offer(waiter, receipt);
+      for (const receipt of this.#recent.filter((each) => covers(each, waiter))) {
+        // A failed job may have been retried since, so only its status is reliable.
+        if (receipt.job && receipt.state === "FAILED") waiter.pollAt = 0;
+        else advance(waiter, receipt);
+      }
       this.#schedule();
     });
   }
@@ -76,7 +80,7 @@ export class Tracker {
   /** @param {Receipt} receipt */
   record(receipt) {
     if (this.#recent.push(receipt) > RECENT_RECEIPTS_MAX) this.#recent.shift();
-    for (const waiter of this.#waiters) offer(waiter, receipt);
+    for (const waiter of this.#waiters) if (covers(receipt, waiter)) advance(waiter, receipt);
   }
 
   /** @param {PeerLinkError} error */
@@ -118,9 +122,11 @@ export class Tracker {
     /** @type {string | undefined} */
     let after;
     do {
-      const { recipients, more } = await this.#http.status(id, { after, limit: 1_000 });
-      const found = recipients.find((recipient) => recipient.peer === peer);
-      if (found) return found.state;
+      const { recipients, more, job } = await this.#http.status(id, { after, limit: 1_000 });
+      if (job) return { ...recipients[0], job: true };
+      if (!peer && recipients.length !== 1) throw new TypeError(`${id} does not have exactly one recipient, so name a peer`);
+      const found = recipients.find((recipient) => !peer || recipient.peer === peer);
+      if (found) return found;
       after = more ? recipients.at(-1)?.peer : undefined;
     } while (after);
     throw new PeerLinkError("UNKNOWN_NAME", `${peer} is not a recipient of ${id}`);
@@ -128,19 +134,23 @@ export class Tracker {
 }
 
 /**
- * @param {Waiter} waiter
  * @param {Receipt} receipt
+ * @param {Waiter} waiter
  */
-function offer(waiter, { peer, conversation, firstSequence, lastSequence, state }) {
-  const covered = firstSequence <= waiter.sequence && waiter.sequence <= lastSequence;
-  if (covered && peer === waiter.peer && conversation === waiter.conversation) advance(waiter, state);
+function covers({ peer, conversation, firstSequence, lastSequence, job }, waiter) {
+  const isRecipient = job || (waiter.peer ? peer === waiter.peer : conversation.includes("~"));
+  return isRecipient && conversation === waiter.conversation && firstSequence <= waiter.sequence && waiter.sequence <= lastSequence;
 }
 
 /**
  * @param {Waiter} waiter
- * @param {string} state
+ * @param {{state: string, peer: string, job?: boolean, reason?: string, attempts?: number}} status
  */
-function advance({ id, peer, goal, finish }, state) {
-  if (state === goal || state === "READ") finish();
-  else if (state === "LEFT" || state === "EXPIRED") finish(new PeerLinkError(state, `${id} ended as ${state} for ${peer}`));
+function advance({ id, goal, finish }, { state, peer, job, reason, attempts }) {
+  if (state === goal || state === "READ" || (job && state === "DELIVERED")) {
+    finish(undefined, peer);
+  } else if (state === "LEFT" || state === "EXPIRED" || state === "FAILED") {
+    const outcome = { id, state, peer, reason, attempts };
+    finish(new PeerLinkError(state, `${id} ended as ${state} for ${peer}${reason ? `: ${reason}` : ""}`, { outcome }));
+  }
 }

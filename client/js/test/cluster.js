@@ -3,19 +3,10 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
-import { connect, HttpApi } from "../src/index.js";
+import { connect } from "../src/index.js";
 import { sleep } from "../src/time.js";
 import { eventually } from "./support/fake.js";
-
-const [leaderPid, ...urls] = process.argv.slice(2);
-assert.ok(Number(leaderPid) > 1 && urls.length > 1, "usage: cluster.js LEADER_PID LEADER_URL FOLLOWER_URL...");
-
-async function peer(t, url, options) {
-  const { token } = await new HttpApi({ url }).register(`peer-${randomBytes(4).toString("hex")}`);
-  const client = await connect({ url, token, ...options });
-  t.after(() => client.close());
-  return client;
-}
+import { leaderPid, peer, urls } from "./support/routers.js";
 
 test("bodies, headers, groups and errors", async (t) => {
   const [alice, bob] = [await peer(t, urls[1]), await peer(t, urls[0])];

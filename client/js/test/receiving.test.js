@@ -116,3 +116,52 @@ test("tracks by polling without a subscription", async (t) => {
   await assert.rejects(tracked.read("bob", { timeoutMs: 250 }), { code: "TIMEOUT" });
   await assert.rejects(tracked.read("carol"), { code: "UNKNOWN_NAME" });
 });
+
+test("confirms a rejected message only after the outcome, and counts attempts across a reconnect", async (t) => {
+  const cluster = new FakeCluster();
+  cluster.attached.supported_format = 13;
+  const attempts = [];
+  const handler = ({ attempt }) => {
+    attempts.push(attempt);
+    throw new Error(`cut ${"🙂"[0]}`);
+  };
+  (await cluster.connect(t)).subscribe(handler, { maxAttempts: 2, retryMinMs: 20_000 });
+  cluster.socket.deliver(1, ["a"]);
+  await eventually(() => cluster.errors.length === 1);
+  await cluster.breakStream();
+  cluster.socket.deliver(1, ["a"]);
+  await sleep(30);
+  const rejection = { inbox_sequence: "1", failure: { reason: "cut \ufffd", attempts: 2 } };
+  assert.deepEqual(cluster.socket.sent("requests")[0].requests, [{ reject_delivery: rejection }]);
+  assert.equal(cluster.socket.confirmed, 0);
+
+  cluster.socket.push({ outcomes: { runs: [{ first_sequence: "1", count: 1, done: {} }] } });
+
+  await eventually(() => cluster.socket.confirmed === 1);
+  assert.deepEqual(attempts, [1, 2]);
+});
+
+test("hides a reply that arrives before the outcome of its request", async (t) => {
+  const { cluster, client, seen } = await subscribed(t);
+  const request = client.request("bob", "ping", { timeoutMs: 100 });
+  await eventually(() => cluster.socket.sends.length === 1);
+  const messages = { conversation: "alice~bob", first_sequence: "2", expires_at_ms: "9000000000000", in_reply_to: "alice~bob/1", bodies: [""] };
+
+  cluster.socket.push({ deliveries: { deliveries: [{ inbox_sequence: "1", messages }], up_to_inbox_sequence: "1" } });
+  await sleep(10);
+  cluster.socket.accept(1);
+
+  await assert.rejects(request, { code: "TIMEOUT" });
+  await eventually(() => cluster.socket.confirmed === 1);
+  assert.deepEqual(seen, []);
+});
+
+test("sends an older router neither Watch nor report_failures", async (t) => {
+  const { cluster, client } = await subscribed(t);
+
+  assert.throws(() => client.watch({ presenceOf: ["a b"] }), RangeError);
+  client.watch({ presenceOf: ["bob"] });
+
+  assert.deepEqual([cluster.socket.sent("watch"), cluster.socket.sent("subscribe")[0].report_failures], [[], undefined]);
+  assert.equal(cluster.errors[0].code, "UPGRADE_PENDING");
+});

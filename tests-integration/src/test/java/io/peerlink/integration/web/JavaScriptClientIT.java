@@ -43,16 +43,25 @@ final class JavaScriptClientIT {
 
     @Test
     void theClientLivesThroughAFailover() throws Exception {
+        runAndExpectLeaderKill("cluster.js", "nothing is lost or doubled");
+    }
+
+    @Test
+    void queuesRequestsAndChatWork() throws Exception {
+        runAndExpectLeaderKill("patterns.js", "survive a leader kill");
+    }
+
+    private void runAndExpectLeaderKill(String file, String lastTest) throws Exception {
         LocalRouter leader = CLUSTER.leader();
         String followers = CLUSTER.routers().stream()
                 .filter(router -> !router.id().equals(leader.id()))
                 .map(JavaScriptClientIT::url)
                 .collect(Collectors.joining(" "));
 
-        String output = run("exec node --experimental-websocket --test-reporter=tap \"$PACKAGE/test/cluster.js\" "
+        String output = run("exec node --experimental-websocket --test-reporter=tap \"$PACKAGE/test/" + file + "\" "
                 + leader.pid() + " " + url(leader) + " " + followers);
 
-        assertThat(output).contains("nothing is lost or doubled", "# fail 0");
+        assertThat(output).contains(lastTest, "# fail 0");
         assertThat(leader.isRunning()).isFalse();
     }
 
@@ -61,9 +70,8 @@ final class JavaScriptClientIT {
         String example = Pattern.compile("(?s)```js\n(.*?)```")
                 .matcher(Files.readString(PACKAGE.resolve("README.md")))
                 .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
         Files.writeString(
                 directory.resolve("example.mjs"), example.replace("http://localhost:7421", url(CLUSTER.follower())));
         Files.writeString(directory.resolve("package.json"), "{}");
@@ -71,7 +79,11 @@ final class JavaScriptClientIT {
         run("npm pack --offline \"$PACKAGE\" && npm install --offline --no-audit --no-fund ./peerlink-*.tgz");
 
         assertThat(run("exec node --experimental-websocket example.mjs"))
-                .contains("alice says build 117 is green", "alice~bob/1 was read");
+                .contains(
+                        "alice says build 117 is green",
+                        "alice~bob/1 was read",
+                        "thumbnail of cat.png",
+                        "done by painter");
     }
 
     private String run(String script) throws IOException, InterruptedException {

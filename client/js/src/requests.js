@@ -1,0 +1,142 @@
+import { isTransient, PeerLinkError } from "./errors.js";
+import { fromJson } from "./messages.js";
+import { positive } from "./options.js";
+import { backoff, sleep } from "./time.js";
+
+/** @import { Content, SendOptions, Sent, Wire } from "./messages.js" */
+
+/** @typedef {{timeoutMs?: number, contentType?: string, headers?: Record<string, string>}} RequestOptions */
+
+/**
+ * @typedef {object} Host
+ * @property {import("./http.js").HttpApi} http
+ * @property {(to: string, content: string | Uint8Array, options: SendOptions) => Promise<Sent>} send
+ * @property {(error: PeerLinkError) => void} report
+ */
+
+const REMEMBERED_MAX = 20_000;
+const TTL_MIN_MS = 1_000;
+const WAIT_MAX_MS = 20_000;
+/** How long after the end of its wait a router may take to respond. */
+const GRACE_MS = 2_000;
+
+/** Sends requests and waits for their replies. It reads replies by long poll, so it needs no subscription. */
+export class Requests {
+  #host;
+  /** @type {Set<string>} the ids of the latest requests */
+  #ids = new Set();
+  /** @type {Set<Promise<unknown>>} the sends whose ids are not known yet */
+  #sending = new Set();
+  /** @type {Set<AbortController>} */
+  #waits = new Set();
+
+  /** @param {Host} host */
+  constructor(host) {
+    this.#host = host;
+  }
+
+  /**
+   * @param {string} to
+   * @param {string | Uint8Array} content
+   * @param {RequestOptions} options
+   */
+  async request(to, content, { timeoutMs = 30_000, contentType, headers }) {
+    const deadline = performance.now() + positive("timeoutMs", timeoutMs);
+    const wait = new AbortController();
+    const timer = setTimeout(() => wait.abort(), Math.min(timeoutMs + GRACE_MS, 2 ** 31 - 1));
+    this.#waits.add(wait);
+    let response;
+    try {
+      const sending = this.#send(to, content, { contentType, headers, ttlMs: Math.max(timeoutMs, TTL_MIN_MS), receipts: false });
+      const sent = await Promise.race([sending, abortion(wait.signal)]);
+      response = sent && (await this.#poll(sent, deadline, wait.signal));
+      if (!response?.reply) throw unanswered(sent?.id, response, wait.signal.reason);
+    } finally {
+      clearTimeout(timer);
+      this.#waits.delete(wait);
+    }
+    await this.#acknowledge(response.cursor);
+    return fromJson(response.reply);
+  }
+
+  /**
+   * Whether a message answers one of this client's requests. A reply can arrive before the outcome that reveals its request's id.
+   * @param {Content} message
+   */
+  async isReply({ inReplyTo, group, conversation }) {
+    if (!inReplyTo || group || (inReplyTo.includes("~") && !inReplyTo.startsWith(`${conversation}/`))) return false;
+    if (!this.#ids.has(inReplyTo)) await Promise.allSettled(this.#sending);
+    return this.#ids.has(inReplyTo);
+  }
+
+  /** @param {PeerLinkError} error */
+  fail(error) {
+    for (const wait of this.#waits) wait.abort(error);
+  }
+
+  /** @type {Host["send"]} */
+  #send(to, content, options) {
+    const sending = this.#host
+      .send(to, content, options)
+      .then((sent) => {
+        if (this.#ids.add(sent.id).size > REMEMBERED_MAX) this.#ids.delete(this.#ids.values().next().value ?? "");
+        return sent;
+      })
+      .finally(() => this.#sending.delete(sending));
+    this.#sending.add(sending);
+    return sending;
+  }
+
+  /**
+   * @param {Sent} sent
+   * @param {number} deadline
+   * @param {AbortSignal} signal
+   * @returns {Promise<Wire | undefined>} undefined if no router responded at the deadline
+   */
+  async #poll({ conversation, sequence }, deadline, signal) {
+    const path = `/v1/conversations/${conversation}/messages/${sequence}/reply`;
+    for (let failures = 0; !signal.aborted; ) {
+      const waitMs = Math.ceil(Math.max(0, Math.min(deadline - performance.now(), WAIT_MAX_MS)));
+      try {
+        const response = await this.#host.http.request("GET", path, { query: { wait: `${waitMs}ms` }, timeoutMs: waitMs + GRACE_MS, signal });
+        if (response.reply || ["FAILED", "EXPIRED", "LEFT"].includes(response.state) || waitMs < WAIT_MAX_MS) return response;
+      } catch (error) {
+        if (!signal.aborted && !isTransient(error)) throw error;
+        await sleep(backoff(failures++, 50, 1_000), signal);
+      }
+    }
+    return undefined;
+  }
+
+  /**
+   * A reply that stays unacknowledged remains in the inbox, which must not fail its request.
+   * @param {string} cursor
+   */
+  async #acknowledge(cursor) {
+    const options = { json: { cursor }, timeoutMs: GRACE_MS };
+    const attempt = () => this.#host.http.request("POST", "/v1/replies/ack", options);
+    await attempt().catch(attempt).catch(this.#host.report);
+  }
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @returns {Promise<undefined>}
+ */
+function abortion(signal) {
+  return new Promise((resolve) => signal.addEventListener("abort", () => resolve(undefined)));
+}
+
+/**
+ * @param {string | undefined} id
+ * @param {Wire | undefined} response
+ * @param {unknown} cause why the wait was aborted, if it was
+ */
+function unanswered(id, { state = "UNKNOWN", peer, reason, attempts } = {}, cause) {
+  const outcome = { id, state, peer, reason, attempts };
+  if (state === "FAILED") return new PeerLinkError("FAILED", `${peer} gave up on the request ${id}: ${reason}`, { outcome });
+  if (cause instanceof PeerLinkError) {
+    return new PeerLinkError("OUTCOME_UNKNOWN", `the client ended before a reply arrived: ${cause.message}`, { outcome, cause });
+  }
+  return new PeerLinkError("TIMEOUT", `no reply arrived in time; the state of the request is ${state}`, { outcome });
+}

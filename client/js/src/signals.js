@@ -1,0 +1,74 @@
+import { PeerLinkError } from "./errors.js";
+import { number, supportsQueues, toContent } from "./messages.js";
+
+/** @import { Content, Wire } from "./messages.js" */
+
+/** @typedef {{peer: string, state: "ONLINE" | "OFFLINE" | "UNKNOWN", lastSeen: Date | undefined}} Presence */
+
+/**
+ * @typedef {object} Watch
+ * @property {string[]} [presenceOf] up to 1,000 peers
+ * @property {(presence: Presence) => unknown} [onPresence] gets the current presence of each newly watched peer, and then its changes
+ * @property {(typing: {conversation: string, peer: string, stopped: boolean}) => unknown} [onTyping] show it for 6 seconds
+ * @property {(message: Content) => unknown} [onSent] gets what this peer sends through other clients
+ * @property {(mark: {conversation: string, sequence: number}) => unknown} [onRead] gets what this peer marks as read through other clients
+ * @property {() => unknown} [onSync] earlier signals may be missing, so reload the conversation list
+ */
+
+const NAME = /^[a-z0-9][a-z0-9._-]{0,63}$/i;
+const PRESENCE_MAX = 1_000;
+
+/** Keeps a selection of signals in force on every stream, and passes the signals to its listeners. */
+export class Signals {
+  #connection;
+  #notify;
+  #report;
+  /** @type {Watch | undefined} */
+  #watch;
+
+  /**
+   * @param {import("./connection.js").Connection} connection
+   * @param {<T>(listener: (value: T) => unknown, value: T) => unknown} notify
+   * @param {(error: PeerLinkError) => void} report
+   */
+  constructor(connection, notify, report) {
+    this.#connection = connection;
+    this.#notify = notify;
+    this.#report = report;
+  }
+
+  /** @param {Watch} watch */
+  select(watch) {
+    const presenceOf = [...(watch.presenceOf ?? [])];
+    // A router ends the session after a bad selection.
+    if (presenceOf.length > PRESENCE_MAX || !presenceOf.every((name) => typeof name === "string" && NAME.test(name))) {
+      throw new RangeError(`presenceOf must have at most ${PRESENCE_MAX} valid names`);
+    }
+    this.#watch = { ...watch, presenceOf };
+    this.resend();
+  }
+
+  resend() {
+    const { attached } = this.#connection;
+    if (!this.#watch || !attached) return;
+    const { onSent, onRead, onTyping, presenceOf } = this.#watch;
+    if (supportsQueues(attached)) {
+      this.#connection.send({ watch: { own_activity: Boolean(onSent ?? onRead), typing: Boolean(onTyping), presence_of: presenceOf } });
+    } else {
+      this.#report(new PeerLinkError("UPGRADE_PENDING", "the leader does not support signals", { retryable: true }));
+    }
+  }
+
+  /** @param {Wire} signal */
+  receive({ sent, read, typing, presence, watching }) {
+    const { onSent, onRead, onTyping, onPresence, onSync } = this.#watch ?? {};
+    if (sent && onSent) for (const index of sent.bodies.keys()) this.#notify(onSent, toContent(sent, index));
+    if (read && onRead) this.#notify(onRead, { conversation: read.conversation, sequence: number(read.up_to_sequence) });
+    if (typing && onTyping) this.#notify(onTyping, { conversation: typing.conversation, peer: typing.peer, stopped: typing.stopped ?? false });
+    if (presence && onPresence) {
+      const lastSeen = presence.last_seen_ms ? new Date(number(presence.last_seen_ms)) : undefined;
+      this.#notify(onPresence, { peer: presence.peer, state: presence.state?.replace("PRESENCE_", "") ?? "UNKNOWN", lastSeen });
+    }
+    if (watching && onSync) this.#notify(onSync, undefined);
+  }
+}

@@ -1,0 +1,125 @@
+// Queues, requests and chat against three real routers. The last test kills their leader.
+// Usage: node --experimental-websocket test/patterns.js LEADER_PID LEADER_URL FOLLOWER_URL...
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { sleep } from "../src/time.js";
+import { eventually } from "./support/fake.js";
+import { leaderPid, peer, register, urls } from "./support/routers.js";
+
+async function queueOf(t, settings) {
+  const errors = [];
+  const [sender, worker] = [await peer(t, urls), await peer(t, urls, { onError: (error) => errors.push(error.code) })];
+  const name = `${sender.name}-jobs`;
+  await sender.queue(name).create(settings);
+  await worker.queue(name).join();
+  return { sender, worker, name, errors };
+}
+
+test("a handler confirms, retries and rejects jobs, and outlasts its lease", async (t) => {
+  const { sender, worker, name, errors } = await queueOf(t, { maxAttempts: 2, leaseMs: 2_000, backoffMs: 1 });
+  const calls = [];
+  const handler = async (job) => {
+    calls.push(`${job.text}${job.attempt}`);
+    if (job.text === "slow") await sleep(3_500);
+    if (job.text === "throw") throw new Error("boom");
+    if (job.text === "reject") job.reject("corrupt");
+    if (job.text === "later" && job.attempt === 1) job.retryAfter(10);
+  };
+  worker.queue(name).work(handler, { concurrency: 3 });
+
+  const [slow, thrown, rejected, later] = await Promise.all(["slow", "throw", "reject", "later"].map((text) => sender.send(name, text)));
+
+  const outcome = { id: thrown.id, state: "FAILED", peer: worker.name, reason: "boom", attempts: 2 };
+  await assert.rejects(sender.track(thrown.id).delivered(), { code: "FAILED", outcome });
+  sender.subscribeToReceipts();
+  await assert.rejects(sender.track(rejected.id).delivered(), /corrupt/);
+  assert.deepEqual([await sender.track(later.id).delivered(), await sender.track(slow.id).delivered()], [worker.name, worker.name]);
+  assert.deepEqual(calls.sort(), ["later1", "later2", "reject1", "slow1", "throw1", "throw2"]);
+  assert.deepEqual(errors, ["HANDLER_FAILED", "HANDLER_FAILED"]);
+  const queue = sender.queue(name);
+  assert.equal((await queue.deadLetters()).dead_letters.length, 2);
+  assert.equal((await queue.purgeDeadLetters(thrown.sequence)).count, 1);
+  assert.equal((await queue.retryDeadLetters()).count, 1);
+});
+
+test("close settles the running job and starts no other", async (t) => {
+  const { sender, worker, name } = await queueOf(t);
+  await Promise.all([sender.send(name, "1"), sender.send(name, "2")]);
+
+  await new Promise((resolve) => worker.queue(name).work(() => (resolve(worker.close()), sleep(100))));
+
+  const { confirmed_total, ready, leased } = await sender.queue(name).info();
+  assert.deepEqual([confirmed_total, ready, leased], [1, 1, 0]);
+});
+
+test("a request gets its reply or its state, and the subscription does not see the reply", async (t) => {
+  const [alice, bob] = [await peer(t, urls[1]), await peer(t, urls, { onError: () => {} })];
+  const seen = [];
+  alice.subscribe((message) => seen.push(message.text));
+  const handler = async (message) => {
+    if (message.text === "ping") await message.reply(new Uint8Array([255]));
+    if (message.text === "throw") throw new Error(`attempt ${message.attempt}`);
+  };
+  bob.subscribe(handler, { maxAttempts: 2, retryMinMs: 1 });
+
+  assert.deepEqual((await alice.request(bob.name, "ping")).body, new Uint8Array([255]));
+  const failed = await alice.request(bob.name, "throw").catch((error) => error);
+  const ignored = await alice.request(bob.name, "ignore", { timeoutMs: 1_500 }).catch((error) => error);
+  await bob.track((await bob.send(alice.name, "chat")).id).delivered();
+
+  assert.deepEqual([failed.code, failed.outcome.reason, failed.outcome.attempts], ["FAILED", "attempt 2", 2]);
+  assert.deepEqual([ignored.code, ignored.outcome.state], ["TIMEOUT", "DELIVERED"]);
+  assert.deepEqual(seen, ["chat"]);
+});
+
+test("a second device sees its own activity, typing and presence", async (t) => {
+  const token = await register(urls);
+  const [phone, laptop, bob] = [await peer(t, urls, { token }), await peer(t, urls[1], { token }), await peer(t, urls)];
+  const events = [];
+  laptop.watch({
+    presenceOf: [bob.name],
+    onSync: () => events.push("sync"),
+    onPresence: ({ state }) => events.push(state),
+    onSent: ({ text }) => events.push(`sent ${text}`),
+    onRead: ({ sequence }) => events.push(`read ${sequence}`),
+    onTyping: ({ stopped }) => events.push(`typing ${stopped}`),
+  });
+  await eventually(() => events.length === 2);
+
+  await phone.send(bob.name, "hi");
+  await bob.http.typing(phone.name);
+  await bob.send(phone.name, "hello");
+  assert.equal((await laptop.http.conversations()).conversations[0].unread, 1);
+  phone.subscribe((message) => message.markRead());
+
+  await eventually(() => events.length === 5);
+  assert.deepEqual(events.sort(), ["ONLINE", "read 2", "sent hi", "sync", "typing false"]);
+  await bob.http.setProfile({ display_name: "Bob", tags: [bob.name] });
+  assert.deepEqual((await phone.http.searchPeers({ tag: bob.name })).peers, [await phone.http.profile(bob.name)]);
+  await Promise.all([bob.http.deleteProfile(), bob.http.hidePresence()]);
+  assert.equal((await bob.http.profile()).listed, false);
+  assert.equal((await phone.http.presence([bob.name])).peers[0].state, "UNKNOWN");
+});
+
+test("a worker and its requests survive a leader kill", async (t) => {
+  const { sender, worker, name, errors } = await queueOf(t);
+  const texts = Array.from({ length: 6 }, (_, index) => String(index));
+  const calls = [];
+  let syncs = 0;
+  sender.watch({ onSync: () => syncs++ });
+  await eventually(() => syncs === 1);
+  const handler = async (job) => {
+    if (calls.push(job.text) === 3) process.kill(Number(leaderPid), "SIGKILL");
+    await job.reply(`${job.text}!`);
+  };
+  const running = worker.queue(name).work(handler, { concurrency: 2 });
+
+  const replies = await Promise.all(texts.map((text) => sender.request(name, text)));
+  await running.close();
+
+  assert.deepEqual(replies.map(({ text }) => text), texts.map((text) => `${text}!`));
+  assert.deepEqual([calls.sort(), errors], [texts, []]);
+  assert.equal((await sender.queue(name).info()).confirmed_total, texts.length);
+  assert.equal((await sender.http.request("GET", "/v1/pending")).waiting, 0);
+  await eventually(() => syncs >= 2);
+});
