@@ -40,7 +40,7 @@ final class ClusterFormatTest {
             checkpoint = prepare(scenario, directory);
         }
 
-        assertThat(checkpoint.format()).isEqualTo(5);
+        assertThat(checkpoint.format()).isEqualTo(6);
         try (StateMachine reopened = StateMachine.open(directory.resolve("reopened"), checkpoint)) {
             assertThat(reopened.view().clusterFormat()).isEqualTo(Formats.NEWEST);
         }

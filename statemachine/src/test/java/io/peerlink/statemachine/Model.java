@@ -19,7 +19,6 @@ import io.peerlink.statemachine.state.SessionLedger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,12 +34,10 @@ final class Model {
     final Map<String, Conversation> conversations = new TreeMap<>();
     final ModelAccess access = new ModelAccess(this);
     final ModelReceipts receipts = new ModelReceipts(this);
+    private final ModelInboxLimits inboxes = new ModelInboxLimits();
     private final ModelGroups changes = new ModelGroups(this);
     long clockMs;
     long entries;
-    /** Whether a request brought something already: then the rest of what it brings may go beyond the limit. */
-    private boolean admitted;
-
     /** A registered peer; inbox entry n is {@code inbox.get(n - 1)}. */
     static final class Peer {
         ByteString key;
@@ -207,7 +204,7 @@ final class Model {
         List<RequestRun> runs = new ArrayList<>();
         long sequence = command.getFirstSequence();
         for (Request requests : command.getRequestsList()) {
-            admitted = false;
+
             for (Request request : Commands.single(requests)) {
                 runs.add(new RequestRun(sequence, 1, settle(command.getPeer(), session, sequence, request)));
                 sequence++;
@@ -273,11 +270,11 @@ final class Model {
         if (group != null && group.roles.get(sender) == Role.ROLE_READER) {
             return Rejection.READ_ONLY;
         }
-        Rejection full = group == null && !admitted ? fullness(peer(to), request) : null;
+        Rejection full = group == null ? inboxes.refusal(peer(to), sender, request) : null;
         if (full != null) {
             return full;
         }
-        admitted = true;
+        boolean charged = group == null && inboxes.isHalfFull(peer(to), request);
         String pair = sender.compareTo(to) < 0 ? sender + "~" + to : to + "~" + sender;
         String id = group != null ? to : pair;
         Conversation conversation = conversations.computeIfAbsent(id, any -> new Conversation());
@@ -287,6 +284,9 @@ final class Model {
             conversation.openRun = run;
         }
         ModelMessage message = new ModelMessage(run, sender, clockMs, request);
+        if (charged) {
+            inboxes.charge(message);
+        }
         run.messages.add(message);
         conversation.messages.add(message);
         message.viewers.add(sender);
@@ -299,22 +299,6 @@ final class Model {
             }
         }
         return new RequestResult.Sent(id, message.sequence, clockMs, message.recipients.size());
-    }
-
-    private static @Nullable Rejection fullness(Peer peer, SendMessage request) {
-        List<Entry> waiting = peer.inbox.subList((int) peer.confirmed, peer.inbox.size());
-        long bytes = waiting.stream()
-                .map(Entry::message)
-                .filter(Objects::nonNull)
-                .mapToLong(message -> message.request.getBodies(0).size())
-                .sum();
-        if (request.getInboxMax() != 0
-                && waiting.stream().filter(entry -> entry.message() != null).count() >= request.getInboxMax()) {
-            return Rejection.INBOX_FULL;
-        }
-        return request.getInboxBytesMax() != 0 && bytes >= request.getInboxBytesMax()
-                ? Rejection.INBOX_BYTES_FULL
-                : null;
     }
 
     private Outcome advance(AdvanceCursor command) {

@@ -21,6 +21,7 @@ import io.peerlink.statemachine.StateView.PendingView;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.StateView.RecipientView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,6 +52,7 @@ final class ModelComparison {
             compareInbox(name, peer);
             comparePending(name, peer);
             compareGroupsOf(name);
+            compareConversations(name);
             compareDoors(name, peer);
             model.conversations.forEach((id, conversation) -> compareHistory(name, id, conversation));
         });
@@ -132,6 +134,73 @@ final class ModelComparison {
                         .filter(id -> !id.equals("g0"))
                         .limit(1)
                         .toList());
+    }
+
+    private void compareConversations(String name) {
+        List<ChatView.Conversation> found = new ArrayList<>();
+        Optional<ChatView.ListPosition> next = Optional.of(ChatView.ListPosition.START);
+        while (next.isPresent()) {
+            ChatView.ConversationPage page =
+                    view.chat().conversations(name, next.get(), 2).orElseThrow();
+            found.addAll(page.conversations());
+            next = page.next();
+        }
+        List<ChatView.Conversation> expected = new ArrayList<>();
+        model.groups.forEach((id, group) -> {
+            if (group.members.containsKey(name)) {
+                expected.add(summary(name, id, group.members.get(name), group.joins.getOrDefault(name, 0)));
+            }
+        });
+        model.conversations.forEach((id, conversation) -> {
+            if (Conversations.otherSide(id, name).isPresent() && !conversation.messages.isEmpty()) {
+                expected.add(summary(name, id, 0, 0));
+            }
+        });
+        assertThat(found)
+                .as("conversations of %s", name)
+                .usingRecursiveFieldByFieldElementComparatorOnFields("id", "activeAtMs", "readUpTo", "unreadIsMinimum")
+                .containsExactlyInAnyOrderElementsOf(expected)
+                .isSortedAccordingTo(Comparator.comparingLong(ChatView.Conversation::activeAtMs)
+                        .reversed());
+        for (ChatView.Conversation conversation : found) {
+            long stored = expected.stream()
+                    .filter(other -> other.id().equals(conversation.id()))
+                    .findFirst()
+                    .orElseThrow()
+                    .unread();
+            // An unread message may still count if it was trimmed while an older one is stored.
+            Model.Conversation known = model.conversations.getOrDefault(conversation.id(), new Model.Conversation());
+            long trimmed = known.messages.stream()
+                    .filter(message ->
+                            message.trimmed && message.sequence > Math.max(known.oldest, conversation.readUpTo()))
+                    .count();
+            assertThat(conversation.unread())
+                    .as("unread in %s for %s", conversation.id(), name)
+                    .isBetween(stored, stored + trimmed);
+            conversation.lastMessage().ifPresent(last -> {
+                List<ModelMessage> messages = model.conversation(conversation.id()).messages;
+                assertThat(last).isEqualTo(view(messages.get(messages.size() - 1)));
+            });
+        }
+    }
+
+    private ChatView.Conversation summary(String name, String id, long sinceMs, int membership) {
+        Model.Conversation conversation = model.conversations.getOrDefault(id, new Model.Conversation());
+        long read = conversation.read.getOrDefault(name, 0L);
+        long activeAtMs = sinceMs;
+        long unread = 0;
+        for (ModelMessage message : conversation.messages) {
+            activeAtMs = Math.max(activeAtMs, message.sentAtMs);
+            ModelMessage.Recipient recipient = message.recipients.get(name);
+            if (recipient != null
+                    && recipient.membership == membership
+                    && !recipient.hasEnded()
+                    && !message.trimmed
+                    && message.sequence > read) {
+                unread++;
+            }
+        }
+        return new ChatView.Conversation(id, activeAtMs, Optional.empty(), read, unread, false);
     }
 
     private void compareDoors(String name, Model.Peer peer) {

@@ -76,7 +76,12 @@ final class Scenario implements AutoCloseable {
     /** A command with the peer's next requests. */
     Command next(String peer, Request... requests) {
         long first = nextSequence.getOrDefault(peer, 1L);
-        nextSequence.put(peer, first + requests.length);
+        nextSequence.put(
+                peer,
+                first
+                        + Stream.of(requests)
+                                .mapToInt(request -> Math.max(1, request.getChecksumsCount()))
+                                .sum());
         return Commands.requests(peer, 1, first, 0, List.of(requests));
     }
 

@@ -1,0 +1,109 @@
+package io.peerlink.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.peerlink.statemachine.store.ColumnFamily;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The migration and the limits of conversation lists. {@code ModelTest} checks their order and counts. */
+final class ConversationListTest {
+    private static final long TTL_MS = 1_000_000;
+
+    private final Scenario scenario;
+
+    ConversationListTest(@TempDir Path directory) {
+        scenario = new Scenario(directory);
+    }
+
+    @AfterEach
+    void close() {
+        scenario.close();
+    }
+
+    @Test
+    void conversationsOfTheReleasedFormatAreListedInOrder() {
+        scenario.format = Formats.BASELINE;
+        scenario.peers("alice", "gone");
+        scenario.ask("gone", Commands.send("alice", "trimmed", TTL_MS));
+        scenario.confirmAll("alice");
+        scenario.tickAfter(Scenario.RETENTION_MS);
+        List<String> expected = new ArrayList<>(List.of("alice~gone"));
+        for (int i = 0; i < 450; i++) {
+            String peer = "p" + (i * 7 % 450);
+            scenario.peers(peer)
+                    .ask(peer, Commands.send("alice", "one", TTL_MS), Commands.send("alice", "two", TTL_MS));
+            expected.add(0, "alice~" + peer);
+        }
+        scenario.ask("alice", Commands.createGroup("team"), Commands.send("team", "mine", TTL_MS));
+        expected.add(0, "team");
+        assertThat(scenario.rows()).containsEntry(ColumnFamily.CONVERSATION_LISTS, 0);
+
+        scenario.format = Formats.NEWEST;
+        // One of these is listed by the entry that raises the format, and the other is not.
+        for (String peer : List.of("p0", "p99")) {
+            scenario.ask(peer, Commands.send("alice", "three", TTL_MS));
+            expected.remove("alice~" + peer);
+            expected.add(0, "alice~" + peer);
+        }
+        assertThat(scenario.view().chat().conversations("alice", ChatView.ListPosition.START, 10))
+                .isEmpty();
+        scenario.tick();
+        scenario.tick();
+
+        List<ChatView.Conversation> listed = page("alice", 1_000).conversations();
+        assertThat(listed).extracting(ChatView.Conversation::id).isEqualTo(expected);
+        assertThat(listed)
+                .extracting(ChatView.Conversation::unread)
+                .startsWith(3L, 3L, 0L, 2L)
+                .endsWith(2L, 0L);
+        assertThat(listed.get(3).lastMessage().orElseThrow().bodies().get(0).toStringUtf8())
+                .isEqualTo("two");
+        assertThat(listed.get(listed.size() - 1).lastMessage()).isEmpty();
+        assertThat(page("p7", 10).conversations())
+                .extracting(ChatView.Conversation::id, ChatView.Conversation::unread)
+                .containsExactly(tuple("alice~p7", 0L));
+        assertThat(scenario.rows()).containsEntry(ColumnFamily.CONVERSATION_LISTS, 2 * 451);
+    }
+
+    @Test
+    void aLongStreakIsCountedExactlyAndALongExchangeIsCapped() {
+        scenario.peers("alice", "bob", "carol");
+        for (int i = 0; i < 400; i++) {
+            scenario.apply(
+                    scenario.next("bob", Commands.send("alice", "b", TTL_MS)),
+                    scenario.next("alice", Commands.send("bob", "a", TTL_MS)));
+            scenario.ask("carol", Commands.send("alice", "c", TTL_MS));
+        }
+
+        List<ChatView.Conversation> listed = page("alice", 10).conversations();
+        assertThat(listed)
+                .extracting(ChatView.Conversation::id, ChatView.Conversation::unreadIsMinimum)
+                .containsExactly(tuple("alice~carol", false), tuple("alice~bob", true));
+        assertThat(listed.get(0).unread()).isEqualTo(400);
+        assertThat(listed.get(1).unread()).isBetween(100L, 399L);
+    }
+
+    @Test
+    void aPageEndsAfterOneMebibyteOfBodies() {
+        scenario.peers("alice");
+        for (int i = 0; i < 8; i++) {
+            scenario.peers("p" + i).ask("p" + i, Commands.send("alice", "x".repeat(256 * 1024), TTL_MS));
+        }
+
+        assertThat(page("alice", 100).conversations()).hasSize(4);
+        assertThat(page("alice", 100).next()).isPresent();
+    }
+
+    private ChatView.ConversationPage page(String peer, int size) {
+        return scenario.view()
+                .chat()
+                .conversations(peer, ChatView.ListPosition.START, size)
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,60 @@
+package io.peerlink.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.log.v1.Request;
+import io.peerlink.statemachine.store.ColumnFamily;
+import java.nio.file.Path;
+import java.util.Collections;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class InboxShareTest {
+    private final Scenario scenario;
+
+    InboxShareTest(@TempDir Path directory) {
+        scenario = new Scenario(directory);
+    }
+
+    @AfterEach
+    void close() {
+        scenario.close();
+    }
+
+    @Test
+    void eachFloodingSenderLeavesRoomForTheNext() {
+        scenario.peers("bob", "flood1", "flood2", "alice");
+
+        assertThat(accepted("flood1", "bob", 500)).isEqualTo(75);
+        assertThat(accepted("flood2", "bob", 500)).isEqualTo(13);
+        assertThat(accepted("flood1", "bob", 1)).isZero();
+        assertThat(accepted("alice", "bob", 3)).isEqualTo(3);
+
+        scenario.confirmAll("bob");
+        assertThat(scenario.rows()).containsEntry(ColumnFamily.INBOX_SHARES, 0);
+        assertThat(accepted("flood1", "bob", 500)).isEqualTo(75);
+    }
+
+    @Test
+    void groupMessagesCannotLockOutDirectOnes() {
+        scenario.peers("bob", "flood", "alice");
+        scenario.ask("flood", Commands.createGroup("team"));
+        scenario.ask("bob", Commands.joinGroup("team"));
+
+        assertThat(accepted("flood", "team", 500)).isEqualTo(500);
+        assertThat(accepted("alice", "bob", 3)).isEqualTo(3);
+    }
+
+    /** Sends in one request, with a limit of 100. */
+    private long accepted(String sender, String to, int count) {
+        Request request = Commands.limited(
+                Commands.joined(Collections.nCopies(count, Commands.send(to, "m", 1_000_000)))
+                        .orElseThrow(),
+                100,
+                0);
+        return scenario.ask(sender, request).stream()
+                .filter(Outcome.RequestResult.Sent.class::isInstance)
+                .count();
+    }
+}

@@ -1,0 +1,155 @@
+package io.peerlink.statemachine;
+
+import static io.peerlink.statemachine.QueueCommands.changeDead;
+import static io.peerlink.statemachine.QueueCommands.jobs;
+import static io.peerlink.statemachine.QueueCommands.lease;
+import static io.peerlink.statemachine.QueueCommands.result;
+import static io.peerlink.statemachine.QueueCommands.settle;
+import static io.peerlink.statemachine.Scenario.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.log.v1.QueueCommand.Action;
+import io.peerlink.log.v1.Request;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The rules of queues that {@link QueueModelTest} does not reach: access, limits and large amounts. */
+final class QueueTest {
+    private static final long TTL_MS = 1_000_000;
+
+    private final Scenario scenario;
+
+    QueueTest(@TempDir Path directory) {
+        scenario = new Scenario(directory);
+    }
+
+    @AfterEach
+    void close() {
+        scenario.close();
+    }
+
+    @BeforeEach
+    void createQueue() {
+        scenario.peers("boss", "w1", "other");
+        scenario.ask("boss", QueueCommands.create("jobs", 2, 500, 100));
+        scenario.ask("w1", Commands.joinGroup("jobs"));
+    }
+
+    @Test
+    void onlyMembersSendAndWorkAndOnlyAdminsChangeDeadLetters() {
+        scenario.ask("other", Commands.createGroup("team"));
+
+        assertThat(scenario.askOne("other", jobs("jobs", 1, TTL_MS))).isEqualTo(refused(Rejection.NOT_A_MEMBER));
+        assertThat(scenario.one(lease("other", "jobs", 1, 1))).isEqualTo(new Outcome.Refused(Rejection.NOT_A_MEMBER));
+        assertThat(scenario.one(lease("other", "team", 1, 1))).isEqualTo(new Outcome.Refused(Rejection.NOT_A_QUEUE));
+        assertThat(scenario.one(lease("other", "none", 1, 1))).isEqualTo(new Outcome.Refused(Rejection.UNKNOWN_NAME));
+        assertThat(scenario.one(changeDead("w1", "jobs", 1, 9, true)))
+                .isEqualTo(new Outcome.Refused(Rejection.ROLE_TOO_LOW));
+        assertThat(scenario.askOne("other", Commands.createGroup("jobs"))).isEqualTo(refused(Rejection.NAME_TAKEN));
+        assertThat(scenario.view().groupsOf("w1", "", 10)).isEmpty();
+        assertThat(scenario.view().queues().of("w1", "", 10))
+                .extracting(QueueView.Summary::name)
+                .containsExactly("jobs");
+    }
+
+    @Test
+    void anotherWorkerCannotSettleWithTheSameLeaseId() {
+        scenario.ask("boss", jobs("jobs", 1, TTL_MS));
+        scenario.one(lease("w1", "jobs", 7, 1));
+
+        assertThat(scenario.one(settle("boss", "jobs", 7, result(Action.CONFIRM, 1, 1))))
+                .isEqualTo(new Outcome.JobsSettled(List.of(1L)));
+        assertThat(scenario.view().status("other", "jobs", 1, false, "", 10)).isEmpty();
+    }
+
+    @Test
+    void aRemovedWorkerCanConfirmButNotExtend() {
+        scenario.ask("boss", jobs("jobs", 1, TTL_MS));
+        scenario.one(lease("w1", "jobs", 7, 1));
+        scenario.ask("boss", Commands.remove("jobs", "w1", true));
+
+        assertThat(scenario.one(QueueCommands.extend("w1", "jobs", 7)))
+                .isEqualTo(new Outcome.Refused(Rejection.NOT_A_MEMBER));
+        assertThat(scenario.one(settle("w1", "jobs", 7, result(Action.CONFIRM, 1, 1))))
+                .isEqualTo(new Outcome.JobsSettled(List.of()));
+        assertThat(scenario.receipts("boss")).containsExactly("DELIVERED w1 jobs 1..1");
+    }
+
+    @Test
+    void deadLettersCountTowardsTheLimitUntilTheyArePurged() {
+        Request limited = Commands.limited(jobs("jobs", 1, TTL_MS), 2, 0);
+        scenario.ask("boss", limited, limited);
+        scenario.apply(lease("w1", "jobs", 7, 2), settle("w1", "jobs", 7, result(Action.REJECT, 1, 2)));
+
+        assertThat(scenario.askOne("boss", limited)).isEqualTo(refused(Rejection.QUEUE_FULL));
+        assertThat(scenario.askOne("boss", Commands.limited(limited, 0, 6)))
+                .isEqualTo(refused(Rejection.QUEUE_BYTES_FULL));
+        scenario.one(changeDead("boss", "jobs", 1, 1, true));
+        assertThat(scenario.askOne("boss", limited)).isInstanceOf(RequestResult.Sent.class);
+    }
+
+    @Test
+    void aLeaseEndsAfterAboutOneMebibyte() {
+        scenario.apply(TokenCommands.submit(
+                TokenCommands.byKey("boss"),
+                Commands.joined(Collections.nCopies(20, Commands.send("jobs", "x".repeat(200_000), TTL_MS)))
+                        .orElseThrow()));
+
+        assertThat(((Outcome.Leased) scenario.one(lease("w1", "jobs", 7, 100))).jobs())
+                .containsExactly(new Outcome.LeasedRange(1, 5, 1));
+    }
+
+    @Test
+    void manyDeadLettersAreRetriedInPortions() {
+        scenario.ask("boss", Collections.nCopies(700, jobs("jobs", 1, TTL_MS)).toArray(Request[]::new));
+        scenario.apply(lease("w1", "jobs", 7, 700), settle("w1", "jobs", 7, result(Action.REJECT, 0, 0)));
+
+        assertThat(scenario.one(changeDead("boss", "jobs", 0, 1_000, false)))
+                .isEqualTo(new Outcome.DeadLettersChanged(500, 501));
+        assertThat(scenario.one(changeDead("boss", "jobs", 501, 1_000, false)))
+                .isEqualTo(new Outcome.DeadLettersChanged(200, 0));
+        assertThat(scenario.view().queues().summary("jobs").orElseThrow().counts())
+                .isEqualTo(new QueueView.Counts(700, 0, 0, 0));
+    }
+
+    @Test
+    void aLargeDeletedQueueFailsItsJobsOverSeveralTicks() {
+        scenario.ask("boss", Collections.nCopies(900, jobs("jobs", 1, TTL_MS)).toArray(Request[]::new));
+        scenario.ask("boss", Commands.delete("jobs"));
+
+        scenario.tick();
+        assertThat(scenario.receipts("boss")).hasSizeBetween(1, 899);
+        scenario.tick();
+        assertThat(scenario.receipts("boss")).hasSize(900).allMatch(receipt -> receipt.startsWith("FAILED jobs jobs "));
+    }
+
+    @Test
+    void workersAreWokenWhenAJobArrivesAndWhenItsBackoffEnds() {
+        assertThat(scenario.apply(scenario.next("boss", jobs("jobs", 1, TTL_MS)))
+                        .effects())
+                .contains(new Effect.JobsAvailable("jobs", 1));
+        assertThat(scenario.apply(lease("w1", "jobs", 7, 1), settle("w1", "jobs", 7, result(Action.RELEASE, 1, 1)))
+                        .effects())
+                .isEmpty();
+
+        scenario.timeMs += 100;
+        assertThat(scenario.apply(Commands.tick(TTL_MS, TTL_MS, 100)).effects())
+                .containsExactly(new Effect.JobsAvailable("jobs", 1));
+    }
+
+    @Test
+    void anEarlierFormatKnowsNoQueues(@TempDir Path directory) {
+        try (Scenario old = new Scenario(directory)) {
+            old.format = Formats.TOKENS_AND_HEADERS;
+
+            assertThat(old.peers("boss").askOne("boss", QueueCommands.create("jobs", 2, 500, 100)))
+                    .isEqualTo(refused(Rejection.BAD_REQUEST));
+        }
+    }
+}
