@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-statemachine</artifactId></dependency>
-    <!-- For the generated public protocol and io.peerlink.text only; a test keeps the SDK out. -->
+    <!-- For the generated public protocol, io.peerlink.text and the test kit; a test keeps the SDK out of the router. -->
     <dependency><groupId>io.peerlink</groupId><artifactId>peerlink-client</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
@@ -32,6 +32,8 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <!-- For the test kit's extension. The application's own tests bring JUnit. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
   </dependencies>
 
   <build>

@@ -36,9 +36,11 @@ import io.peerlink.server.monitoring.Readiness;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.EpochLog;
 import io.peerlink.server.raft.FatalFault;
+import io.peerlink.server.raft.Halt;
 import io.peerlink.server.raft.node.RaftNode;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.server.tls.RouterTls;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.StateView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,10 +88,15 @@ public final class PeerLinkServer implements AutoCloseable {
     private final RaftNode raft;
     private final DataDirectory data;
     private final RouterIdentityVerifier identityVerifier;
+    private final LeaderGate leadership;
+    private final Halt halt;
+    private final boolean embedded;
 
     private record Part(String name, AutoCloseable closeable) {}
 
-    private PeerLinkServer(ServerConfig config, boolean join) throws IOException {
+    private PeerLinkServer(ServerConfig config, boolean join, Halt halt, boolean embedded) throws IOException {
+        this.halt = halt;
+        this.embedded = embedded;
         this.sessions = new SessionRegistry(config.limits(), random);
         this.tls = RouterTls.of(config);
         this.others = new RouterClient(tls);
@@ -101,7 +108,9 @@ public final class PeerLinkServer implements AutoCloseable {
         data.claim();
         LeaderDuties duties = part("leader duties", new LeaderDuties());
         this.raft = part(
-                "raft", new RaftNode(config, data.owner().joined(), duties, identityVerifier::isUnknownToOthers, tls));
+                "raft",
+                new RaftNode(config, data.owner().joined(), duties, identityVerifier::isUnknownToOthers, tls, halt));
+        this.leadership = new LeaderGate(raft::otherLeaderAddress, System::nanoTime);
         try {
             // Not before it is known that no other process runs on these data, and perhaps sends a backup.
             PinnedCheckpoint.removeLeftovers(config.dataDir());
@@ -121,7 +130,22 @@ public final class PeerLinkServer implements AutoCloseable {
      * @throws io.peerlink.server.identity.StartRefusedException if it must not start with these data
      */
     public static PeerLinkServer start(ServerConfig config, boolean join) throws IOException {
-        return new PeerLinkServer(config, join);
+        return new PeerLinkServer(config, join, FatalFault::halt, false);
+    }
+
+    /**
+     * Starts a router in a JVM that belongs to another program. It never ends the JVM or starts a garbage collection.
+     *
+     * @param onFault called on any thread when the router cannot continue; the caller must then close it
+     */
+    public static PeerLinkServer startEmbedded(ServerConfig config, Halt onFault) throws IOException {
+        RaftNode.disableExit();
+        return new PeerLinkServer(config, false, onFault, true);
+    }
+
+    /** Whether this router leads, accepts sessions and has the newest log format in force. */
+    public boolean servesNewestFormat() {
+        return leadership.isServing() && raft.read(StateView::clusterFormat) == Formats.NEWEST;
     }
 
     private void assemble(ServerConfig config, LeaderDuties duties) throws IOException {
@@ -147,7 +171,7 @@ public final class PeerLinkServer implements AutoCloseable {
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
         Ticker ticker = part("tick", new Ticker(batcher, config));
         ReplicaAgreement agreement = part("agreement", agreement(config, batcher));
-        LeaderGate leadership = new LeaderGate(raft::otherLeaderAddress, System::nanoTime);
+
         FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);
         Signals signals = new Signals(raft, queries, clock::millis);
         EdgeContext context = new EdgeContext(
@@ -192,7 +216,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 () -> servingTerm(clock)));
         raft.start();
         data.noteUsed();
-        batcher.start();
+        batcher.start(halt);
         edge.start();
         if (config.web().port() > 0) {
             part("web", WebServer.start(context, api, tls, meters.web()));
@@ -207,7 +231,9 @@ public final class PeerLinkServer implements AutoCloseable {
         each(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
         each(timer, Signals.SWEEP_MS, signals::sweep);
         each(timer, MEET_MS, raiser::poll);
-        each(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
+        if (!embedded) {
+            each(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
+        }
         each(timer, MEET_MS, () -> verifyWithOthers(work));
         followFiles(timer, operators);
     }
@@ -266,7 +292,7 @@ public final class PeerLinkServer implements AutoCloseable {
         } catch (UncheckedIOException e) {
             LOGGER.error("failed to record the state divergence for the next start", e);
         }
-        FatalFault.DIVERGED.halt(why + "; " + DataDirectory.REPLACE, cause);
+        halt.halt(FatalFault.DIVERGED, why + "; " + DataDirectory.REPLACE, cause);
     }
 
     /** A task that fails once is tried again: otherwise the timer would drop it, without a word. */
@@ -318,15 +344,15 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private void verifyWithOthers(Executor work) {
         try {
-            work.execute(() -> identityVerifier.verifyWithOthers(raft::status, PeerLinkServer::halt));
+            work.execute(() -> identityVerifier.verifyWithOthers(raft::status, this::haltRefused));
         } catch (RejectedExecutionException e) {
             // Much to do now; the timer comes again.
             LOGGER.debug("postponing the router identity check");
         }
     }
 
-    private static void halt(StartRefusedException refusal) {
-        FatalFault.NOT_WELCOME.halt(refusal.getMessage() + "; " + refusal.hint(), refusal);
+    private void haltRefused(StartRefusedException refusal) {
+        halt.halt(FatalFault.NOT_WELCOME, refusal.getMessage() + "; " + refusal.hint(), refusal);
     }
 
     private <T extends AutoCloseable> T part(String name, T closeable) {

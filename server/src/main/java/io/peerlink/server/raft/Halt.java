@@ -1,6 +1,6 @@
 package io.peerlink.server.raft;
 
-/** Ends the process; see {@link FatalFault#halt}. */
+/** Stops a router that cannot continue. {@link FatalFault#halt} ends the process; for an embedded router, it returns. */
 @FunctionalInterface
 public interface Halt {
     void halt(FatalFault fault, String reason, Throwable cause);

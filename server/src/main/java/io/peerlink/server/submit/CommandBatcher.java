@@ -6,6 +6,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.raft.FatalFault;
+import io.peerlink.server.raft.Halt;
 import io.peerlink.server.submit.FairQueue.Pending;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -73,6 +74,8 @@ public final class CommandBatcher implements AutoCloseable {
 
     private int inFlight;
     private boolean closed;
+    /** Set before the submit thread starts. */
+    private Halt halt = (fault, reason, cause) -> {};
 
     /** A command with its listener. */
     public record Submission(Command command, OutcomeListener listener) {}
@@ -105,7 +108,8 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     /** Starts the submit thread. Without it, whoever calls {@link #appendNext} is the submit thread. */
-    public void start() {
+    public void start(Halt onFault) {
+        halt = onFault;
         submitThread.start();
     }
 
@@ -203,7 +207,7 @@ public final class CommandBatcher implements AutoCloseable {
             LOGGER.debug("submit thread is exiting");
         } catch (RuntimeException | Error e) {
             // Without this thread commands would pile up and nobody would be told.
-            FatalFault.LOG_CLOSED.halt("the Raft log no longer accepts entries", e);
+            halt.halt(FatalFault.LOG_CLOSED, "the Raft log no longer accepts entries", e);
         }
     }
 

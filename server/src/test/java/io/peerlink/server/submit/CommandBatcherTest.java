@@ -10,6 +10,8 @@ import io.peerlink.log.v1.SessionRequests;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.CommandLog;
+import io.peerlink.server.raft.CommandLog.AppendResult;
+import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.submit.CommandBatcher.Submission;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -305,7 +307,7 @@ final class CommandBatcherTest {
     private CommandBatcher batcher(Map<String, String> environment) {
         ServerConfig config = ConfigLoader.load(Optional.empty(), environment);
         CommandBatcher started = new CommandBatcher(log, config.raft(), () -> NOW);
-        started.start();
+        started.start(FatalFault::halt);
         return started;
     }
 

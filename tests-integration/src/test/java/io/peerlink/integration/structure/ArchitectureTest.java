@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.peerlink.server.raft.FatalFault;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -191,6 +192,24 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.nimbusds.."));
+    }
+
+    /** An embedded router gets its own {@code Halt}, so no other path may end the JVM. */
+    @Test
+    void onlyTheProcessEntryPointsEndTheJvm() {
+        check(noClasses()
+                .that()
+                .resideInAnyPackage("io.peerlink.server..", "io.peerlink.statemachine..", "io.peerlink.testkit..")
+                .and()
+                .haveNameNotMatching(".*\\.(RouterMain|FatalFault)")
+                .should()
+                .callMethod(System.class, "exit", int.class)
+                .orShould()
+                .callMethod(Runtime.class, "halt", int.class)
+                .orShould()
+                .callMethod(Runtime.class, "exit", int.class)
+                .orShould()
+                .callMethod(FatalFault.class, "halt", String.class, Throwable.class));
     }
 
     @Test

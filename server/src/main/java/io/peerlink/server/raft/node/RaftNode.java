@@ -3,7 +3,7 @@ package io.peerlink.server.raft.node;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.ElectionTimeouts;
-import io.peerlink.server.raft.FatalFault;
+import io.peerlink.server.raft.Halt;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.MembershipOutcome;
@@ -60,6 +60,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ApplyThread;
 import org.apache.ratis.server.impl.EarlyElection;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,7 +93,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     private final Duration electionTimeoutMax;
     private final LeaderContactTracker leaderContact = new LeaderContactTracker();
     private final LeadershipProof proof = new LeadershipProof(this::isMajority, System::nanoTime);
-    private final OrderlyHalt halt = new OrderlyHalt(FatalFault::halt);
+    private final OrderlyHalt halt;
     private final ClosedLogWatch closedLogWatch;
     private final DiskProbe diskProbe;
     private final DiskFloor diskFloor;
@@ -118,8 +119,10 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
             boolean joins,
             RaftListener listener,
             BooleanSupplier unknownToOthers,
-            Optional<RouterTls> tls)
+            Optional<RouterTls> tls,
+            Halt onFault)
             throws IOException {
+        this.halt = new OrderlyHalt(onFault);
         RatisCompatibility.check(RaftServer.class.getClassLoader());
         RaftGroup configured = RaftMembers.group(config);
         // A router that joins takes its configuration from the leader that adds it; with one of its own it would vote.
@@ -158,6 +161,11 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         this.checkpoints = new CheckpointSchedule(stateMachine, membership, cleanup, config);
         this.closedLogWatch = new ClosedLogWatch(this::division, server.getId(), unknownToOthers, halt);
         this.diskProbe = new DiskProbe(config.dataDir().resolve("disk.probe"), this::syncedIndex, halt);
+    }
+
+    /** Makes Ratis throw where it would exit the JVM, for example if it cannot bind its port. It affects the whole JVM. */
+    public static void disableExit() {
+        ExitUtils.disableSystemExit();
     }
 
     /** Joins the group. Returns once the local log is loaded; a leader may be elected later. */

@@ -75,7 +75,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final PendingTruncations truncations = new PendingTruncations();
 
     /**
-     * @param halt for a log that cannot be written
+     * @param halt for a log that cannot be written or applied
      */
     public ReplicatedStateMachine(Path dataDirectory, InFlightBatches inFlight, RaftListener listener, Halt halt) {
         this.liveDirectory = dataDirectory.resolve("live");
@@ -135,11 +135,17 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             applyBatcher.applied(nanos);
             counts.applied(batch.getCommandsCount(), nanos);
         } catch (UnsupportedFormatException e) {
-            FatalFault.CANNOT_APPLY.halt(String.valueOf(e.getMessage()), e);
+            throw cannotApply(String.valueOf(e.getMessage()), e);
         } catch (Throwable t) {
-            FatalFault.CANNOT_APPLY.halt("cannot apply log entry " + entry.getTerm() + ":" + entry.getIndex(), t);
+            throw cannotApply("cannot apply log entry " + entry.getTerm() + ":" + entry.getIndex(), t);
         }
         return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+
+    /** Halts the router. If the halt returns, the exception stops Ratis from applying later entries. */
+    private IllegalStateException cannotApply(String reason, Throwable cause) {
+        halt.halt(FatalFault.CANNOT_APPLY, reason, cause);
+        return new IllegalStateException(reason, cause);
     }
 
     private void awaitRun(long index) {
@@ -212,7 +218,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             getLifeCycle().startAndTransition(this::openNewest);
             truncations.checkpointInstalled(newestIndex());
         } catch (RuntimeException e) {
-            FatalFault.CANNOT_APPLY.halt("cannot use the installed snapshot", e);
+            throw cannotApply("cannot use the installed snapshot", e);
         }
     }
 

@@ -1,0 +1,91 @@
+package io.peerlink.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.client.ConnectionState;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(PeerLinkExtension.class)
+final class TestRouterTest {
+    private static final Duration WAIT = Duration.ofSeconds(30);
+
+    @Test
+    void keepsAMessageAcrossARestart(TestRouter router) throws Exception {
+        PeerLinkClient alice = router.client("alice");
+        PeerLinkClient bob = router.client("bob");
+        alice.send(OutgoingMessage.text("bob", "hello"));
+
+        router.restart();
+
+        CompletableFuture<String> received = new CompletableFuture<>();
+        bob.subscribe(message -> received.complete(message.text()));
+        assertThat(received).succeedsWithin(WAIT).isEqualTo("hello");
+        try (InputStream description =
+                router.webAddress().resolve("/v1/openapi.json").toURL().openStream()) {
+            assertThat(description).asString(StandardCharsets.UTF_8).contains("openapi");
+        }
+    }
+
+    @Test
+    void appliesSettingsAndLeavesNothingBehind() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        Path data;
+        try (TestRouter router = TestRouter.start("limits.body-bytes = 10")) {
+            data = router.dataDirectory();
+            assertThatThrownBy(() -> router.client("alice").send(OutgoingMessage.text("alice", "more than ten bytes")))
+                    .hasMessageContaining("10");
+        }
+
+        assertThat(data.getParent()).doesNotExist();
+        await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                        .as("threads that keep the JVM alive")
+                        .allMatch(thread -> thread.isDaemon() || before.contains(thread)));
+    }
+
+    @Test
+    void namesAnInvalidSetting() {
+        assertThatThrownBy(() -> TestRouter.start("limits.body-byte = 10")).hasMessageContaining("limits.body-byte");
+    }
+
+    @Test
+    void aFatalFaultStopsTheRouterButNotTheJvm() throws IOException {
+        // Without ticks the log is idle, so the router probes its disk.
+        TestRouter router = TestRouter.start("tick = 1m");
+        PeerLinkClient alice = router.client("alice");
+
+        Path probe = router.dataDirectory().resolve("disk.probe");
+        await().atMost(WAIT).ignoreExceptions().until(() -> {
+            Files.deleteIfExists(probe);
+            return Files.isDirectory(Files.createDirectory(probe));
+        });
+
+        await().atMost(WAIT).until(() -> alice.state() != ConnectionState.ATTACHED);
+        assertThatThrownBy(router::close).hasMessageContaining("LOG_NOT_WRITTEN");
+    }
+
+    @Test
+    void aPortInUseIsAnException() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String routers = "routers = [{ id = n1, client = \"127.0.0.1:1\", raft = \"127.0.0.1:"
+                    + taken.getLocalPort() + "\" }]";
+
+            assertThatThrownBy(() -> TestRouter.start(routers)).hasMessageContaining("did not start");
+        }
+    }
+}
