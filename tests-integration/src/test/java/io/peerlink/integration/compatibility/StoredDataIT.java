@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.Conversation;
 import io.peerlink.client.CursorStore;
 import io.peerlink.client.GroupMember;
 import io.peerlink.client.GroupRole;
@@ -96,6 +97,10 @@ final class StoredDataIT {
                     .extracting(GroupMember::peer, GroupMember::role)
                     .containsExactly(tuple("alice", GroupRole.OWNER), tuple("carol", GroupRole.MEMBER));
             assertThat(alice.blocked().join()).containsExactly("dave");
+            assertThat(carol.chat().conversations("", 10).join().items())
+                    .as("the migration lists the released conversations")
+                    .extracting(Conversation::name, Conversation::unread)
+                    .containsExactly(tuple("alice", waitingForCarol - 1L), tuple("team", 1L));
             assertThat(alice.status(MessageId.parse("alice~bob/1")).join().recipients())
                     .extracting(RecipientStatus::peer, RecipientStatus::state)
                     .containsExactly(tuple("bob", State.READ));

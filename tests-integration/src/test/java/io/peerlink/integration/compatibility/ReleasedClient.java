@@ -1,0 +1,117 @@
+package io.peerlink.integration.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.client.ChatListener;
+import io.peerlink.client.MessageStatus;
+import io.peerlink.client.NoReplyException;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.Presence;
+import io.peerlink.client.QueueOptions;
+import io.peerlink.client.Worker;
+import io.peerlink.integration.support.Distribution;
+import io.peerlink.testkit.PeerLinkExtension;
+import io.peerlink.testkit.TestRouter;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The release's SDK works beside a peer that uses queues, rejections, requests and chat.
+ *
+ * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
+ */
+@ExtendWith(PeerLinkExtension.class)
+final class ReleasedClient {
+    private static final Duration WAIT = Duration.ofSeconds(60);
+
+    @Test
+    void seesFailuresAsExpiredAndNothingElseThatIsNew(TestRouter router, @TempDir Path directory) throws Exception {
+        PeerLinkClient peer = router.client("new");
+        Queue<Presence.State> presence = new ConcurrentLinkedQueue<>();
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        peer.chat().setProfile("New", "", List.of("test")).join();
+        peer.chat().watch(List.of("old"), new ChatListener() {
+            @Override
+            public void onPresence(Presence changed) {
+                presence.add(changed.state());
+            }
+        });
+        peer.queue("jobs").create(QueueOptions.defaults()).join();
+        peer.subscribe(message -> {
+            if (message.text().equals("bad")) {
+                message.reject("not wanted");
+            } else if (message.text().equals("your turn")) {
+                turn.complete(null);
+            }
+        });
+        Path output = directory.resolve("output");
+        Worker worker = peer.queue("jobs").work(job -> {
+            if (job.text().equals("bad")) {
+                job.reject("not wanted");
+            }
+        });
+        Process old = start(router, output);
+        try {
+            assertThat(turn).succeedsWithin(WAIT);
+            await().atMost(WAIT).until(() -> presence.contains(Presence.State.ONLINE));
+            peer.chat().typing("old", true).join();
+            assertThatThrownBy(() -> peer.request(
+                            OutgoingMessage.text("old", "ping").withHeader("trace", "1"), Duration.ofSeconds(3)))
+                    .isInstanceOfSatisfying(
+                            NoReplyException.class, e -> assertThat(e.state()).contains(MessageStatus.State.DELIVERED));
+            assertThat(old.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        } finally {
+            old.destroyForcibly();
+            worker.close();
+        }
+
+        assertThat(Files.readAllLines(output))
+                .filteredOn(line -> !line.contains(" INFO "))
+                .containsExactly(
+                        "receipt DELIVERED new jobs",
+                        "status DELIVERED",
+                        "receipt EXPIRED new jobs",
+                        "status EXPIRED",
+                        "receipt DELIVERED new new~old",
+                        "status DELIVERED",
+                        "receipt EXPIRED new new~old",
+                        "status EXPIRED",
+                        "groups []",
+                        "message new ping",
+                        "history 4");
+        assertThat(old.exitValue()).isZero();
+    }
+
+    private static Process start(TestRouter router, Path output) throws IOException {
+        Path release = Path.of(Objects.requireNonNull(
+                        System.getProperty("peerlink.release"), "set -Dpeerlink.release to the release's distribution"))
+                .toAbsolutePath();
+        String classPath = Distribution.checkout().resolve("tests-integration/target/test-classes")
+                + File.pathSeparator
+                + release.resolve("lib/*");
+        return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        classPath,
+                        ReleasedPeer.class.getName(),
+                        router.address())
+                .redirectOutput(output.toFile())
+                .redirectError(output.resolveSibling("errors").toFile())
+                .start();
+    }
+}

@@ -1,0 +1,49 @@
+package io.peerlink.integration.compatibility;
+
+import io.peerlink.client.MessageId;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.identity.Identity;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** The client process of {@link ReleasedClient}, which runs it on the release's jars. It prints what it observes. */
+final class ReleasedPeer {
+    private ReleasedPeer() {}
+
+    /** The argument is the router's address. */
+    public static void main(String[] servers) throws Exception {
+        BlockingQueue<String> events = new LinkedBlockingQueue<>();
+        try (PeerLinkClient old = PeerLinkClient.builder()
+                .servers(List.of(servers))
+                .identity(Identity.generate("old"))
+                .build()
+                .connect()) {
+            old.onReceipt(receipt ->
+                    events.add("receipt " + receipt.kind() + " " + receipt.peer() + " " + receipt.conversation()));
+            old.subscribe(message -> events.add("message " + message.from() + " " + message.text()));
+            old.joinGroup("jobs").join();
+            for (String to : List.of("jobs", "new")) {
+                for (String text : List.of("good", "bad")) {
+                    MessageId id = old.send(OutgoingMessage.text(to, text)).id();
+                    System.out.println(events.poll(30, TimeUnit.SECONDS));
+                    System.out.println("status "
+                            + old.status(id).join().recipients().get(0).state());
+                }
+            }
+            System.out.println("groups " + old.groups().join());
+            old.send(OutgoingMessage.text("new", "your turn"));
+            String event;
+            do {
+                event = String.valueOf(events.poll(30, TimeUnit.SECONDS));
+            } while (event.startsWith("receipt"));
+            System.out.println(event);
+            System.out.println(
+                    "history " + old.history("new~old", 0, 10).join().messages().size());
+            old.drain(Duration.ofSeconds(10));
+        }
+    }
+}
