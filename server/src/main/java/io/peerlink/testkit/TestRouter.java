@@ -154,7 +154,7 @@ public final class TestRouter implements AutoCloseable {
     }
 
     private ServerConfig configure(String... settings) throws IOException {
-        InetAddress host = InetAddress.getByName(HOST);
+        InetAddress host = InetAddress.getAllByName(HOST)[0];
         try (ServerSocket client = new ServerSocket(0, 1, host);
                 ServerSocket raft = new ServerSocket(0, 1, host);
                 ServerSocket web = new ServerSocket(0, 1, host)) {
