@@ -422,6 +422,7 @@ public final class CommonOptions {
                 .servers(servers)
                 .trust(trust())
                 .connectTimeout(timeout)
+                .reportFailures()
                 .agent("peerlink-cli");
     }
 

@@ -14,6 +14,7 @@ import io.peerlink.cli.command.peer.HistoryCommand;
 import io.peerlink.cli.command.peer.KeysCommand;
 import io.peerlink.cli.command.peer.ListenCommand;
 import io.peerlink.cli.command.peer.PendingCommand;
+import io.peerlink.cli.command.peer.QueueCommand;
 import io.peerlink.cli.command.peer.ReadCommand;
 import io.peerlink.cli.command.peer.RegisterCommand;
 import io.peerlink.cli.command.peer.RotateKeyCommand;
@@ -79,6 +80,7 @@ public final class PeerLinkCli {
             SendCommand.class,
             ListenCommand.class,
             GroupCommand.class,
+            QueueCommand.class,
             BlockCommand.class,
             RotateKeyCommand.class,
             TokenCommand.class,

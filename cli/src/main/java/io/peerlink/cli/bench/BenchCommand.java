@@ -2,9 +2,11 @@ package io.peerlink.cli.bench;
 
 import io.peerlink.cli.bench.fault.FailoverCommand;
 import io.peerlink.cli.bench.fault.RecoveryCommand;
+import io.peerlink.cli.bench.load.ConversationsBenchCommand;
 import io.peerlink.cli.bench.load.DeliverCommand;
 import io.peerlink.cli.bench.load.FanoutCommand;
 import io.peerlink.cli.bench.load.LatencyCommand;
+import io.peerlink.cli.bench.load.QueueBenchCommand;
 import io.peerlink.cli.bench.load.SendLoadCommand;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,8 @@ import picocli.CommandLine.Spec;
             LatencyCommand.class,
             DeliverCommand.class,
             FanoutCommand.class,
+            QueueBenchCommand.class,
+            ConversationsBenchCommand.class,
             FailoverCommand.class,
             RecoveryCommand.class
         })
@@ -33,6 +37,6 @@ public final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 Objects.requireNonNull(spec).commandLine(),
-                "bench needs a command: send, latency, deliver, fanout, failover or recovery");
+                "bench needs a command: send, latency, deliver, fanout, queue, conversations, failover or recovery");
     }
 }

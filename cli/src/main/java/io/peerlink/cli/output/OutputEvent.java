@@ -49,7 +49,20 @@ public sealed interface OutputEvent {
      *
      * @param which tells people which messages it is about, as in " (bob/7)"; empty if they cannot but know
      */
-    record StateChanged(MessageId id, Receipt.Kind kind, String peer, Instant at, String which) implements OutputEvent {
+    record StateChanged(
+            MessageId id,
+            Receipt.Kind kind,
+            String peer,
+            Instant at,
+            String which,
+            Optional<io.peerlink.client.Failure> failure,
+            boolean job)
+            implements OutputEvent {
+        /** About a message that is not a job and has not failed. */
+        public StateChanged(MessageId id, Receipt.Kind kind, String peer, Instant at, String which) {
+            this(id, kind, peer, at, which, Optional.empty(), false);
+        }
+
         /** About the message that was just sent. */
         public StateChanged(MessageId id, Receipt.Kind kind, String peer, Instant at) {
             this(id, kind, peer, at, "");
@@ -59,6 +72,21 @@ public sealed interface OutputEvent {
     record Registered(String name) implements OutputEvent {}
 
     record GroupCreated(String group) implements OutputEvent {}
+
+    record QueueCreated(String queue) implements OutputEvent {}
+
+    /** Dead letters were retried or purged, as {@code what} says. */
+    record DeadLettersChanged(String what, String queue, long count) implements OutputEvent {}
+
+    /** A program ran for a job or a message. */
+    record Handled(MessageId id, Result result, int attempt, String reason) implements OutputEvent {
+        /** The name in lower case is the JSON type. */
+        public enum Result {
+            CONFIRMED,
+            ATTEMPT_FAILED,
+            REJECTED
+        }
+    }
 
     record Joined(String group) implements OutputEvent {}
 

@@ -5,12 +5,15 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import io.peerlink.cli.Failure;
 import io.peerlink.cli.output.OutputEvent.Changed;
+import io.peerlink.cli.output.OutputEvent.DeadLettersChanged;
 import io.peerlink.cli.output.OutputEvent.Failed;
 import io.peerlink.cli.output.OutputEvent.GroupCreated;
+import io.peerlink.cli.output.OutputEvent.Handled;
 import io.peerlink.cli.output.OutputEvent.Joined;
 import io.peerlink.cli.output.OutputEvent.KeyAccepted;
 import io.peerlink.cli.output.OutputEvent.Left;
 import io.peerlink.cli.output.OutputEvent.MarkedRead;
+import io.peerlink.cli.output.OutputEvent.QueueCreated;
 import io.peerlink.cli.output.OutputEvent.Received;
 import io.peerlink.cli.output.OutputEvent.Registered;
 import io.peerlink.cli.output.OutputEvent.Sent;
@@ -63,6 +66,7 @@ public final class Printer {
     /** Sent, Delivered and Read; that something will never be delivered is no mere state. */
     private static boolean isState(OutputEvent event) {
         return event instanceof Sent
+                || (event instanceof Handled handled && handled.result() == Handled.Result.CONFIRMED)
                 || (event instanceof StateChanged changed
                         && (changed.kind() == Receipt.Kind.DELIVERED || changed.kind() == Receipt.Kind.READ));
     }
@@ -103,7 +107,26 @@ public final class Printer {
             return "Sent";
         }
         if (event instanceof StateChanged changed) {
-            return stateLine(changed.kind()) + changed.peer() + changed.which();
+            return stateLine(changed.kind())
+                    + changed.peer()
+                    + changed.which()
+                    + changed.failure()
+                            .map(failure -> ", " + ResultTables.describe(failure))
+                            .orElse("");
+        }
+        if (event instanceof Handled handled) {
+            String detail = handled.id() + ", attempt " + handled.attempt() + ": " + handled.reason();
+            return switch (handled.result()) {
+                case CONFIRMED -> "Confirmed " + handled.id();
+                case ATTEMPT_FAILED -> "Failed " + detail;
+                case REJECTED -> "Rejected " + detail;
+            };
+        }
+        if (event instanceof QueueCreated created) {
+            return "Queue " + created.queue() + " created";
+        }
+        if (event instanceof DeadLettersChanged changed) {
+            return changed.what() + " " + changed.count() + (changed.count() == 1 ? " dead letter" : " dead letters");
         }
         if (event instanceof Registered registered) {
             return "Registered " + registered.name();
@@ -181,6 +204,27 @@ public final class Printer {
             object.addProperty("id", changed.id().toString());
             object.addProperty("peer", changed.peer());
             object.addProperty("at", changed.at().toString());
+            changed.failure().ifPresent(failure -> {
+                object.addProperty("reason", failure.reason());
+                object.addProperty("attempts", failure.attempts());
+            });
+            if (changed.job()) {
+                object.addProperty("job", true);
+            }
+        } else if (event instanceof Handled handled) {
+            object.addProperty("type", word(handled.result()));
+            object.addProperty("id", handled.id().toString());
+            object.addProperty("attempt", handled.attempt());
+            if (!handled.reason().isEmpty()) {
+                object.addProperty("reason", handled.reason());
+            }
+        } else if (event instanceof QueueCreated created) {
+            object.addProperty("type", "queue_created");
+            object.addProperty("queue", created.queue());
+        } else if (event instanceof DeadLettersChanged changed) {
+            object.addProperty("type", changed.what().toLowerCase(Locale.ROOT));
+            object.addProperty("queue", changed.queue());
+            object.addProperty("count", changed.count());
         } else if (event instanceof Registered registered) {
             object.addProperty("name", registered.name());
         } else if (event instanceof GroupCreated created) {

@@ -4,6 +4,7 @@ import io.peerlink.client.Encryption;
 import io.peerlink.client.GroupInvitation;
 import io.peerlink.client.GroupMember;
 import io.peerlink.client.HistoryPage;
+import io.peerlink.client.JobStatus;
 import io.peerlink.client.MessageStatus;
 import io.peerlink.client.PeerKeys;
 import io.peerlink.client.PendingMessages;
@@ -19,14 +20,35 @@ import java.util.stream.IntStream;
 public final class ResultTables {
     private ResultTables() {}
 
-    /** One row per recipient. */
+    /** One row per recipient. A job, or a message that failed, has further columns. */
     public static Table status(MessageStatus status) {
-        return new Table(
-                List.of("peer", "state", "at"),
-                status.recipients().stream()
-                        .map(recipient -> List.<Object>of(
-                                recipient.peer(), recipient.state().name(), recipient.at()))
-                        .toList());
+        Optional<JobStatus> job = status.job();
+        boolean detailed = job.isPresent()
+                || status.recipients().stream()
+                        .anyMatch(recipient -> recipient.failure().isPresent());
+        List<String> columns = new ArrayList<>(List.of("peer", "state", "at"));
+        job.ifPresent(present -> columns.add("job"));
+        if (detailed) {
+            columns.addAll(List.of("attempts", "reason"));
+        }
+        List<List<Object>> rows = new ArrayList<>();
+        for (MessageStatus.RecipientStatus recipient : status.recipients()) {
+            List<Object> row =
+                    new ArrayList<>(List.of(recipient.peer(), recipient.state().name(), recipient.at()));
+            job.ifPresent(present -> row.add(QueueTables.job(present)));
+            if (detailed) {
+                row.add(Table.orNotKnown(
+                        recipient.failure().map(failure -> failure.attempts()).or(() -> job.map(JobStatus::attempts))));
+                row.add(Table.orNotKnown(recipient.failure().map(failure -> failure.reason())));
+            }
+            rows.add(row);
+        }
+        return new Table(columns, rows);
+    }
+
+    /** Returns the attempt and the reason of a failure, for people. */
+    public static String describe(io.peerlink.client.Failure failure) {
+        return "attempt " + failure.attempts() + ": " + failure.reason();
     }
 
     /** What happened to a message, in the order of time; what is still to come is not there. */
@@ -38,6 +60,7 @@ public final class ResultTables {
                 "sent",
                 status.sender(),
                 log.index() == 0 ? "" : "log index " + log.index() + ", term " + log.term()));
+        status.job().ifPresent(job -> events.addAll(QueueTables.attempts(job)));
         for (MessageStatus.RecipientStatus recipient : status.recipients()) {
             recipient.deliveredAt().ifPresent(at -> events.add(List.of(at, "delivered", recipient.peer(), "")));
             switch (recipient.state()) {
@@ -47,7 +70,12 @@ public final class ResultTables {
                             recipient.at(),
                             recipient.state().name().toLowerCase(Locale.ROOT),
                             recipient.peer(),
-                            recipient.state() == MessageStatus.State.LEFT ? "the group, before delivery" : ""));
+                            recipient.state() == MessageStatus.State.LEFT
+                                    ? "the group, before delivery"
+                                    : recipient
+                                            .failure()
+                                            .map(ResultTables::describe)
+                                            .orElse("")));
                 // Its line is there.
                 case DELIVERED -> {}
             }

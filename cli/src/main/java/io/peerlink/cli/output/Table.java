@@ -1,5 +1,6 @@
 package io.peerlink.cli.output;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -7,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rows under named columns.
@@ -22,6 +25,31 @@ public record Table(List<String> columns, List<List<Object>> rows) {
             return "-";
         }
     };
+
+    /** A value with one form for people and another for JSON. A null {@code json} omits the field. */
+    record Cell(String text, @Nullable JsonElement json) {
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    /** Lays out a table of one row for people: each column becomes a row. JSON keeps the single object. */
+    Table asProperties(OutputFormat format) {
+        return format == OutputFormat.JSON
+                ? this
+                : new Table(
+                        List.of("what", "value"),
+                        IntStream.range(0, columns.size())
+                                .mapToObj(i -> List.<Object>of(
+                                        columns.get(i), rows.get(0).get(i)))
+                                .toList());
+    }
+
+    /** Returns the value, or {@link #NOT_KNOWN}. */
+    static Object orNotKnown(Optional<?> value) {
+        return value.isPresent() ? value.get() : NOT_KNOWN;
+    }
 
     public Table {
         columns = List.copyOf(columns);
@@ -69,6 +97,10 @@ public record Table(List<String> columns, List<List<Object>> rows) {
             Object value = row.get(i);
             if (value == NOT_KNOWN) {
                 object.add(columns.get(i), JsonNull.INSTANCE);
+            } else if (value instanceof Cell cell) {
+                if (cell.json() != null) {
+                    object.add(columns.get(i), cell.json());
+                }
             } else if (value instanceof Number number) {
                 object.addProperty(columns.get(i), number);
             } else if (value instanceof Boolean bool) {

@@ -36,6 +36,9 @@ public final class Theme {
             boolean good = changed.kind() == Receipt.Kind.DELIVERED || changed.kind() == Receipt.Kind.READ;
             return style(good ? "green" : "yellow", (good ? "✓✓ " : "✗ ") + plain);
         }
+        if (event instanceof OutputEvent.Handled handled && handled.result() != OutputEvent.Handled.Result.CONFIRMED) {
+            return style("yellow", plain);
+        }
         return event instanceof Failed ? style("red", plain) : style("green", plain);
     }
 

@@ -35,7 +35,8 @@ final class ReceiptWords {
     }
 
     private static StateChanged change(Receipt receipt, MessageId id, String which) {
-        return new StateChanged(id, receipt.kind(), receipt.peer(), receipt.at(), which);
+        return new StateChanged(
+                id, receipt.kind(), receipt.peer(), receipt.at(), which, receipt.failure(), receipt.job());
     }
 
     /** As people call it: what is between two peers goes by the other one's name. */

@@ -58,6 +58,10 @@ final class SentLog {
      * span it.
      */
     synchronized List<MessageId> concerned(Receipt receipt, List<MessageId> spanned) {
+        if (receipt.job()) {
+            // The range of a job receipt is exact, and a dead letter that is retried gets a second receipt.
+            return spanned;
+        }
         if (receipt.kind() == Receipt.Kind.DELIVERED || receipt.kind() == Receipt.Kind.READ) {
             return spanned.stream()
                     .filter(id -> !endings.contains(new Ending(id, receipt.peer())))

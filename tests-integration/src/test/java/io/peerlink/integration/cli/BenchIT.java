@@ -77,6 +77,29 @@ final class BenchIT {
                 .isGreaterThan(2.0 * number(figures, "size") * number(figures, "acknowledged"));
     }
 
+    @Test
+    void queueWorkersConfirmEachJobOnceAndLeaveTheBacklog() {
+        JsonObject figures =
+                bench(false, "queue", "--workers", "3", "--prefetch", "1", "--backlog", "50", "--in-flight", "4");
+
+        assertThat(number(figures, "confirmed"))
+                .isEqualTo(number(figures, "acknowledged"))
+                .isEqualTo(number(figures, "confirmed_by_routers"));
+        assertThat(number(figures, "ready_min")).isGreaterThanOrEqualTo(50);
+        assertThat(number(figures, "next_job_p50_us")).isPositive();
+    }
+
+    @Test
+    void timesPagesOfTheConversationList() {
+        try (ShellProcess bench =
+                start("bench conversations --count 12 --page-size 5 --duration 200ms --warmup 0s --json --servers "
+                        + String.join(",", CLUSTER.servers()))) {
+            assertThat(bench.end()).as("%s", bench.errors()).isEqualTo(OK);
+            assertThat(number(figures(bench), "listed")).isEqualTo(12);
+            assertThat(number(figures(bench), "middle_p50_us")).isPositive();
+        }
+    }
+
     private static String webServers() {
         return String.join(
                 ",", CLUSTER.routers().stream().map(LocalRouter::webAddress).toList());

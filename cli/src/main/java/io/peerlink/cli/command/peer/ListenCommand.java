@@ -3,9 +3,15 @@ package io.peerlink.cli.command.peer;
 import io.peerlink.cli.CliException;
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.exec.ExecOptions;
+import io.peerlink.cli.exec.HandlerErrors;
+import io.peerlink.cli.exec.MessageRunner;
+import io.peerlink.cli.exec.Program;
+import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.ConnectionState;
+import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PendingMessages;
 import io.peerlink.client.SubscribeOptions;
@@ -16,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,8 +30,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code peerlink listen}. */
@@ -33,6 +42,8 @@ import picocli.CommandLine.Spec;
         header = "Print incoming messages: first the backlog, then new ones.",
         description = {
             "Each printed message is acknowledged, so its sender sees Delivered, unless --peek is given.%n",
+            "With --exec, a program handles each message instead. " + ExecOptions.HELP,
+            "  peerlink --id bob listen --max-attempts 3 --exec ./handle.sh -- ARG",
             "  peerlink --id bob listen --count 1",
             "  peerlink --id bob listen --waiting",
             "  peerlink --id bob --output json listen | jq -r .text"
@@ -58,52 +69,120 @@ public final class ListenCommand implements Callable<Integer> {
     @Option(names = "--peek", description = "do not acknowledge anything")
     private boolean peek;
 
+    @Mixin
+    private final ExecOptions exec = new ExecOptions();
+
+    @Parameters(paramLabel = "ARG", description = "arguments for the program, after --")
+    private List<String> arguments = List.of();
+
+    @Option(
+            names = "--max-attempts",
+            paramLabel = "N",
+            description = "with --exec: reject a message after N failed attempts (default: no limit)")
+    private @Nullable Integer maxAttempts;
+
+    @Option(
+            names = "--backoff",
+            paramLabel = "TIME",
+            description = "with --exec: the delay after the first failed attempt, which then doubles (default: 100ms)")
+    private @Nullable Duration backoff;
+
     @Override
     public Integer call() throws Exception {
         if (count < 1) {
             throw new IllegalArgumentException("--count must be at least 1");
         }
-        return PeerTask.run(Objects.requireNonNull(spec), PeerTask.opening(peek), task -> {
-            Printer printer = task.printer();
-            PendingMessages now = waiting ? task.await(task.client().pending(Optional.empty())) : ENDLESS;
-            if (now.count() == 0 && !now.more()) {
-                return;
+
+        CommandSpec command = Objects.requireNonNull(spec);
+        CommonOptions common = CommonOptions.of(command);
+        Optional<Program> program = exec.program(arguments, common.format());
+        if (program.isEmpty()) {
+            if (maxAttempts != null || backoff != null) {
+                throw new IllegalArgumentException("--max-attempts and --backoff need --exec PROGRAM");
             }
-            // The routers tell when none waits any more, however many they counted at first.
-            AtomicLong left = new AtomicLong(now.more() ? count : Math.min(count, now.count()));
-            CompletableFuture<Void> enough = new CompletableFuture<>();
-            CompletableFuture<Subscription> subscription = new CompletableFuture<>();
-            SubscribeOptions options = peek ? SubscribeOptions.peek() : SubscribeOptions.manual();
-            AtomicBoolean printing = new AtomicBoolean();
-            subscription.complete(task.client().subscribe(options, message -> {
-                printing.set(true);
-                printer.print(OutputEvent.Received.of(message));
-                try {
-                    CommonOptions.requireOutput();
-                } catch (CliException e) {
-                    subscription.join().close();
-                    enough.completeExceptionally(e);
+            return PeerTask.run(command, PeerTask.opening(peek), task -> {
+                Printer printer = task.printer();
+                listen(
+                        task,
+                        peek ? SubscribeOptions.peek() : SubscribeOptions.manual(),
+                        new CompletableFuture<>(),
+                        message -> print(printer, message));
+            });
+        }
+        if (peek) {
+            throw new IllegalArgumentException("give either --peek or --exec, not both");
+        }
+        if (maxAttempts != null && maxAttempts < 1) {
+            throw new IllegalArgumentException("--max-attempts must be at least 1");
+        }
+        SubscribeOptions options = backoff == null
+                ? SubscribeOptions.manual()
+                : SubscribeOptions.manual().withBackoff(backoff);
+        MessageRunner runner =
+                new MessageRunner(program.get(), common.printer(), maxAttempts == null ? 0 : maxAttempts);
+        return StopSignal.run(stop -> PeerTask.run(
+                command, builder -> PeerTask.opening(false).apply(builder).errorListener(new HandlerErrors()), task -> {
+                    try {
+                        listen(task, options, stop.thenRun(runner::stop), runner::handle);
+                    } finally {
+                        runner.stop();
+                    }
+                }));
+    }
+
+    /** Returns true if it has finished with the message. A {@link CliException} ends the command, and any other causes a retry. */
+    private interface Handler {
+        boolean handle(IncomingMessage message) throws Exception;
+    }
+
+    private static boolean print(Printer printer, IncomingMessage message) {
+        printer.print(OutputEvent.Received.of(message));
+        CommonOptions.requireOutput();
+        message.ack();
+        return true;
+    }
+
+    private void listen(PeerTask task, SubscribeOptions options, CompletableFuture<Void> stop, Handler handler)
+            throws InterruptedException, ExecutionException {
+        PendingMessages now = waiting ? task.await(task.client().pending(Optional.empty())) : ENDLESS;
+        if (now.count() == 0 && !now.more()) {
+            return;
+        }
+        // The routers report when the inbox is empty, whatever they counted at first.
+        AtomicLong left = new AtomicLong(now.more() ? count : Math.min(count, now.count()));
+        CompletableFuture<Void> enough = new CompletableFuture<>();
+        CompletableFuture<Subscription> subscription = new CompletableFuture<>();
+        Runnable end = () -> {
+            subscription.join().close();
+            enough.complete(null);
+        };
+        AtomicBoolean printing = new AtomicBoolean();
+        subscription.complete(task.client().subscribe(options, message -> {
+            printing.set(true);
+            try {
+                if (!handler.handle(message)) {
                     return;
                 }
-                message.ack();
-                printing.set(false);
-                if (left.decrementAndGet() == 0) {
-                    // From within, so that none is opened which is not shown: it would be marked as a repeat later.
-                    subscription.join().close();
-                    enough.complete(null);
-                }
-            }));
-            if (waiting) {
-                endWhenNoneWaits(task.client(), enough, peek ? standstillOf(left, printing) : () -> false, () -> {
-                    subscription.join().close();
-                    enough.complete(null);
-                });
+            } catch (CliException e) {
+                subscription.join().close();
+                enough.completeExceptionally(e);
+                return;
             }
-            task.awaitUnlessRefused(enough);
-            if (!peek) {
-                requireConfirmed(task);
+            printing.set(false);
+            if (left.decrementAndGet() == 0) {
+                // Inside the handler, so that the client decrypts no further message: it would be marked as a repeat
+                // later.
+                end.run();
             }
-        });
+        }));
+        stop.thenRun(end);
+        if (waiting) {
+            endWhenNoneWaits(task.client(), enough, peek ? standstillOf(left, printing) : () -> false, end);
+        }
+        task.awaitUnlessRefused(enough);
+        if (!peek) {
+            requireConfirmed(task);
+        }
     }
 
     /**

@@ -5,6 +5,7 @@ import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ConversationName;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.output.OutputEvent;
+import io.peerlink.cli.output.ResultTables;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
@@ -36,11 +37,11 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink send}. */
 @Command(
         name = "send",
-        header = "Send a message to a peer or a group.",
+        header = "Send a message to a peer or a group, or a job to a queue.",
         description = {
             "Prints Sent once the message is on the disks of a majority of routers. With --wait, the command also",
-            "waits until every recipient has received (or read) the message. It fails if the message expires or a",
-            "recipient leaves the group first.%n",
+            "waits until every recipient has received (or read) the message. It fails if the message expires or is",
+            "rejected, or if a recipient leaves the group first. For a job, it waits for a worker's confirmation.%n",
             "  peerlink --id alice send bob hello there",
             "  peerlink --id alice send team -f report.txt --ttl 1h --wait delivered",
             "  date | peerlink --id alice send bob -",
@@ -153,9 +154,11 @@ public final class SendCommand implements Callable<Integer> {
         Map<String, State> shown = new HashMap<>();
         while (true) {
             MessageStatus status = statusOf(task, receipt.id());
-            status.recipients().forEach(recipient -> show(task, receipt, recipient, shown));
-            if (status.recipients().stream().noneMatch(recipient -> isOpen(waitFor, recipient.state()))) {
-                requireEveryone(waitFor, status);
+            status.recipients().forEach(recipient -> show(task, status, recipient, shown));
+            // Nobody reads a job, so its confirmation ends every wait.
+            WaitFor goal = status.job().isPresent() ? WaitFor.DELIVERED : waitFor;
+            if (status.recipients().stream().noneMatch(recipient -> isOpen(goal, recipient.state()))) {
+                requireEveryone(goal, status);
                 return;
             }
             if (System.nanoTime() > deadline) {
@@ -185,11 +188,19 @@ public final class SendCommand implements Callable<Integer> {
         }
     }
 
-    private static void show(PeerTask task, SendReceipt receipt, RecipientStatus recipient, Map<String, State> shown) {
+    private static void show(PeerTask task, MessageStatus status, RecipientStatus recipient, Map<String, State> shown) {
         State before = shown.put(recipient.peer(), recipient.state());
         if (before != recipient.state() && recipient.state() != State.SENT) {
             Receipt.Kind kind = Receipt.Kind.valueOf(recipient.state().name());
-            task.printer().print(new OutputEvent.StateChanged(receipt.id(), kind, recipient.peer(), recipient.at()));
+            task.printer()
+                    .print(new OutputEvent.StateChanged(
+                            status.id(),
+                            kind,
+                            recipient.peer(),
+                            recipient.at(),
+                            "",
+                            recipient.failure(),
+                            status.job().isPresent()));
         }
     }
 
@@ -200,8 +211,14 @@ public final class SendCommand implements Callable<Integer> {
     /** Fails if a recipient will never have it. */
     static void requireEveryone(WaitFor waitFor, MessageStatus status) {
         String without = status.recipients().stream()
-                .filter(recipient -> recipient.state() == State.LEFT || recipient.state() == State.EXPIRED)
-                .map(recipient -> recipient.peer() + " (" + word(recipient.state()) + ")")
+                .filter(recipient -> recipient.state() == State.LEFT
+                        || recipient.state() == State.EXPIRED
+                        || recipient.state() == State.FAILED)
+                .map(recipient -> recipient.peer() + " (" + word(recipient.state())
+                        + recipient
+                                .failure()
+                                .map(failure -> ", " + ResultTables.describe(failure))
+                                .orElse("") + ")")
                 .collect(Collectors.joining(", "));
         if (!without.isEmpty()) {
             throw new CliException(

@@ -1,0 +1,51 @@
+package io.peerlink.cli.command.peer;
+
+import io.peerlink.cli.output.OutputFormat;
+import io.peerlink.cli.output.Table;
+import io.peerlink.client.Page;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import picocli.CommandLine.Option;
+
+/** The options of a command that prints a paged list. It holds one page in memory at a time. */
+final class ListOptions {
+    private static final int PAGE_SIZE = 100;
+
+    @Option(
+            names = {"-n", "--limit"},
+            paramLabel = "N",
+            description = "at most N rows (default: 100)")
+    private long limit = PAGE_SIZE;
+
+    @Option(names = "--all", description = "list every row")
+    private boolean all;
+
+    /** Lays out the entries of one page. */
+    interface Layout<T> {
+        Table of(List<T> items) throws InterruptedException;
+    }
+
+    /** Prints pages up to the limit. {@code pages} takes a cursor and a page size. */
+    <T> void print(PeerTask task, BiFunction<String, Integer, CompletableFuture<Page<T>>> pages, Layout<T> layout)
+            throws InterruptedException {
+        if (limit < 1) {
+            throw new IllegalArgumentException("--limit must be at least 1");
+        }
+        long left = all ? Long.MAX_VALUE : limit;
+        boolean printed = false;
+        String cursor = "";
+        do {
+            Page<T> page = task.await(pages.apply(cursor, (int) Math.min(left, PAGE_SIZE)));
+            if (!page.items().isEmpty() || (!printed && !page.more())) {
+                task.printer().print(layout.of(page.items()));
+                printed = true;
+            }
+            left -= page.items().size();
+            cursor = page.cursor();
+        } while (!cursor.isEmpty() && left > 0 && !System.out.checkError());
+        if (!cursor.isEmpty() && left <= 0 && task.printer().format() != OutputFormat.JSON) {
+            System.err.println("hint: the list continues; use --limit or --all");
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package io.peerlink.cli.command.peer;
+
+import io.peerlink.cli.CliException;
+import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.output.OutputEvent;
+import io.peerlink.cli.output.QueueTables;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.QueueOptions;
+import io.peerlink.client.WorkQueue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code peerlink queue}. */
+@Command(
+        name = "queue",
+        header = "Create, inspect and work on queues.",
+        description = {
+            "A queue leases each job to one worker. Add jobs with peerlink send. Manage members, invitations and",
+            "roles, or delete a queue, with peerlink group."
+        },
+        subcommands = QueueWorkCommand.class)
+public final class QueueCommand implements Runnable {
+    private static final String IDS = "job ids, such as jobs/7 or 7 (default: all dead letters)";
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec().commandLine(), "queue needs a command; see peerlink queue --help");
+    }
+
+    @Command(header = "Create a queue with yourself as its first member and owner.")
+    int create(
+            @Parameters(paramLabel = "QUEUE") String name,
+            @Option(
+                            names = "--max-attempts",
+                            paramLabel = "N",
+                            description = "attempts before a job becomes a dead letter (default: 5)")
+                    @Nullable Integer maxAttempts,
+            @Option(
+                            names = "--lease",
+                            paramLabel = "TIME",
+                            description = "how long an unresponsive worker keeps a job (default: 30s)")
+                    @Nullable Duration lease,
+            @Option(
+                            names = "--backoff",
+                            paramLabel = "TIME",
+                            description = "the delay after the first failed attempt, which then doubles (default: 1s)")
+                    @Nullable Duration backoff,
+            @Option(names = "--private", description = "only invited peers may join") boolean closed)
+            throws Exception {
+        QueueOptions defaults = QueueOptions.defaults();
+        QueueOptions options = new QueueOptions(
+                Objects.requireNonNullElse(maxAttempts, defaults.maxAttempts()),
+                Objects.requireNonNullElse(lease, defaults.lease()),
+                Objects.requireNonNullElse(backoff, defaults.backoff()),
+                closed);
+        return PeerTask.run(spec(), task -> {
+            WorkQueue queue = task.client().queue(name);
+            task.await(queue.create(options));
+            task.printer().print(new OutputEvent.QueueCreated(queue.name()));
+        });
+    }
+
+    @Command(header = "Join a queue to send or work on jobs. Succeeds if you are already a member.")
+    int join(@Parameters(paramLabel = "QUEUE") String name) throws Exception {
+        return PeerTask.run(spec(), task -> {
+            WorkQueue queue = task.client().queue(name);
+            task.await(queue.join());
+            task.printer().print(new OutputEvent.Joined(queue.name()));
+        });
+    }
+
+    @Command(header = "Leave a queue.")
+    int leave(@Parameters(paramLabel = "QUEUE") String name) throws Exception {
+        return PeerTask.run(spec(), task -> {
+            WorkQueue queue = task.client().queue(name);
+            task.await(queue.leave());
+            task.printer().print(new OutputEvent.Left(queue.name()));
+        });
+    }
+
+    @Command(name = "ls", header = "List your queues with their job counts.")
+    int list() throws Exception {
+        return PeerTask.run(
+                spec(),
+                task -> task.printer()
+                        .print(QueueTables.queues(
+                                task.await(task.client().queues()),
+                                task.printer().format())));
+    }
+
+    @Command(header = "Show a queue's settings and counts.")
+    int info(@Parameters(paramLabel = "QUEUE") String name) throws Exception {
+        return PeerTask.run(
+                spec(),
+                task -> task.printer()
+                        .print(QueueTables.info(
+                                task.await(task.client().queue(name).info()),
+                                task.printer().format())));
+    }
+
+    @Command(header = "List a queue's dead letters, oldest first.")
+    int dead(@Parameters(paramLabel = "QUEUE") String name, @Mixin ListOptions list) throws Exception {
+        return PeerTask.run(
+                spec(),
+                task -> list.print(
+                        task,
+                        task.client().queue(name)::deadLetters,
+                        letters ->
+                                QueueTables.deadLetters(letters, task.printer().format())));
+    }
+
+    @Command(header = "Make dead letters available again, with a new attempt count.")
+    int retry(
+            @Parameters(index = "0", paramLabel = "QUEUE") String name,
+            @Parameters(index = "1..*", paramLabel = "ID", description = IDS) @Nullable List<String> ids)
+            throws Exception {
+        return change("Retried", name, ids, WorkQueue::retry, WorkQueue::retry);
+    }
+
+    @Command(header = "Discard dead letters.")
+    int purge(
+            @Parameters(index = "0", paramLabel = "QUEUE") String name,
+            @Parameters(index = "1..*", paramLabel = "ID", description = IDS) @Nullable List<String> ids)
+            throws Exception {
+        return change("Purged", name, ids, WorkQueue::purge, WorkQueue::purge);
+    }
+
+    private int change(
+            String done,
+            String name,
+            @Nullable List<String> ids,
+            Function<WorkQueue, CompletableFuture<Long>> all,
+            BiFunction<WorkQueue, MessageId, CompletableFuture<Long>> one)
+            throws Exception {
+        return PeerTask.run(spec(), task -> {
+            WorkQueue queue = task.client().queue(name);
+            if (ids == null) {
+                // The SDK makes one call for each batch, and each call has its own timeout.
+                task.printer()
+                        .print(new OutputEvent.DeadLettersChanged(
+                                done, queue.name(), all.apply(queue).join()));
+                return;
+            }
+            List<MessageId> jobs =
+                    ids.stream().map(id -> jobId(queue.name(), id)).distinct().toList();
+            List<MessageId> missing = new ArrayList<>();
+            for (MessageId job : jobs) {
+                if (task.await(one.apply(queue, job)) == 0) {
+                    missing.add(job);
+                }
+            }
+            task.printer()
+                    .print(new OutputEvent.DeadLettersChanged(done, queue.name(), (long) jobs.size() - missing.size()));
+            if (!missing.isEmpty()) {
+                throw new CliException(
+                        ExitCode.NOT_FOUND,
+                        "UNKNOWN_MESSAGE",
+                        "not a dead letter: "
+                                + missing.stream().map(MessageId::toString).collect(Collectors.joining(", ")),
+                        "list them with: peerlink queue dead " + queue.name());
+            }
+        });
+    }
+
+    private static MessageId jobId(String queue, String typed) {
+        MessageId id = MessageId.parse(typed.contains("/") ? typed.toLowerCase(Locale.ROOT) : queue + "/" + typed);
+        if (!id.conversation().equals(queue)) {
+            throw new IllegalArgumentException(id + " is not a job of queue " + queue);
+        }
+        return id;
+    }
+
+    private CommandSpec spec() {
+        return Objects.requireNonNull(spec);
+    }
+}

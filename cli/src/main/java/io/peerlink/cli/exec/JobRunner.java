@@ -1,0 +1,124 @@
+package io.peerlink.cli.exec;
+
+import io.peerlink.cli.CliException;
+import io.peerlink.cli.Failure;
+import io.peerlink.cli.output.OutputEvent;
+import io.peerlink.cli.output.Printer;
+import io.peerlink.client.Job;
+import io.peerlink.client.WorkOptions;
+import io.peerlink.client.WorkQueue;
+import io.peerlink.client.Worker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a program for the jobs of a queue, and prints each result once the routers have committed it. */
+public final class JobRunner implements AutoCloseable {
+    private static final long REPORT_TIMEOUT_SECONDS = 5;
+
+    private final Program program;
+    private final Printer printer;
+    private final List<Worker> workers = new ArrayList<>();
+    private final Map<Job, CompletableFuture<?>> reports = new ConcurrentHashMap<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** The runs that no worker has reserved yet. */
+    private final AtomicLong unreserved = new AtomicLong(Long.MAX_VALUE);
+
+    public JobRunner(Program program, Printer printer) {
+        this.program = program;
+        this.printer = printer;
+    }
+
+    /**
+     * Starts to take jobs.
+     *
+     * @param count how often to run the program; null for no limit
+     * @return a future that completes after the last run, and fails if an error stops the work
+     */
+    public CompletableFuture<Void> start(WorkQueue queue, WorkOptions options, @Nullable Long count) {
+        if (count == null) {
+            startWorker(queue, options);
+        } else {
+            // A started job cannot be returned, so each slot is a worker that reserves a run before it leases a job.
+            long slots = Math.min(options.concurrency(), count);
+            unreserved.set(count - slots);
+            for (int i = 0; i < slots; i++) {
+                startWorker(queue, WorkOptions.defaults());
+            }
+        }
+        CompletableFuture.allOf(workers.stream().map(Worker::stopped).toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> ended.complete(null));
+        return ended;
+    }
+
+    private void startWorker(WorkQueue queue, WorkOptions options) {
+        CompletableFuture<Worker> self = new CompletableFuture<>();
+        Worker worker = queue.work(options, job -> {
+            try {
+                run(job);
+            } finally {
+                if (ended.isDone() || unreserved.decrementAndGet() < 0) {
+                    self.join().close();
+                }
+            }
+        });
+        self.complete(worker);
+        workers.add(worker);
+        worker.stopped().exceptionally(failure -> {
+            ended.completeExceptionally(failure);
+            return null;
+        });
+    }
+
+    private void run(Job job) throws AttemptFailedException, InterruptedException {
+        Program.Outcome outcome;
+        try {
+            outcome = program.run(ProgramInput.of(job), job::reply);
+        } catch (CliException e) {
+            ended.completeExceptionally(e);
+            outcome = Program.Outcome.failed(String.valueOf(e.getMessage()));
+        }
+        report(job, outcome);
+        switch (outcome.result()) {
+            case CONFIRMED -> {}
+            case REJECTED -> job.reject(outcome.reason());
+            case ATTEMPT_FAILED -> throw new AttemptFailedException(outcome.reason());
+        }
+    }
+
+    private void report(Job job, Program.Outcome outcome) {
+        CompletableFuture<?> printed = job.settled().whenComplete((done, error) -> {
+            if (error == null) {
+                printer.print(new OutputEvent.Handled(job.id(), outcome.result(), job.attempt(), outcome.reason()));
+            } else {
+                Failure failure = Failure.of(error);
+                printer.print(new OutputEvent.Failed(new Failure(
+                        failure.exitCode(), failure.code(), job.id() + ": " + failure.message(), failure.hint())));
+            }
+        });
+        reports.put(job, printed);
+        printed.whenComplete((done, error) -> reports.remove(job));
+    }
+
+    /** Stops taking jobs, and waits for the running programs and their results. */
+    @Override
+    public void close() {
+        ended.complete(null);
+        // Each close blocks, and no worker may take a job while another one finishes.
+        workers.stream()
+                .map(worker ->
+                        CompletableFuture.runAsync(worker::close, task -> new Thread(task, "worker-close").start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+        CompletableFuture.allOf(reports.values().toArray(CompletableFuture<?>[]::new))
+                .exceptionally(printed -> null)
+                .completeOnTimeout(null, REPORT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,69 @@
+package io.peerlink.cli.exec;
+
+import io.peerlink.cli.output.OutputEvent;
+import io.peerlink.cli.output.Printer;
+import io.peerlink.client.IncomingMessage;
+
+/** Runs a program for the messages of an inbox, and acknowledges or rejects them. Needs manual acknowledgement. */
+public final class MessageRunner {
+    private final Program program;
+    private final Printer printer;
+    private final int maxAttempts;
+    private volatile boolean stopped;
+
+    /** A {@code maxAttempts} of 0 means no limit. */
+    public MessageRunner(Program program, Printer printer, int maxAttempts) {
+        this.program = program;
+        this.printer = printer;
+        this.maxAttempts = maxAttempts;
+    }
+
+    /**
+     * Makes one attempt. Returns false, and leaves the message in the inbox, after {@link #stop}.
+     *
+     * @throws CliException if the program cannot be started
+     * @throws Exception if the attempt failed and the client must retry it
+     */
+    public synchronized boolean handle(IncomingMessage message) throws Exception {
+        if (stopped) {
+            return false;
+        }
+        Program.Outcome outcome = run(message);
+        OutputEvent.Handled.Result result = outcome.result();
+        // Ctrl-C also interrupts the program, which is no reason to give up on the message.
+        if (result == OutputEvent.Handled.Result.ATTEMPT_FAILED
+                && maxAttempts > 0
+                && message.attempt() >= maxAttempts
+                && !stopped) {
+            result = OutputEvent.Handled.Result.REJECTED;
+        }
+        printer.print(new OutputEvent.Handled(message.id(), result, message.attempt(), outcome.reason()));
+        switch (result) {
+            case CONFIRMED -> message.ack();
+            case REJECTED -> message.reject(outcome.reason());
+            case ATTEMPT_FAILED -> throw new AttemptFailedException(outcome.reason());
+        }
+        return true;
+    }
+
+    private Program.Outcome run(IncomingMessage message) throws InterruptedException {
+        if (!message.encryption().isReadable()) {
+            return new Program.Outcome(
+                    OutputEvent.Handled.Result.REJECTED, "cannot decrypt the message: " + message.encryption());
+        }
+        return program.run(ProgramInput.of(message), (body, contentType) -> {
+            // Otherwise two listeners would answer each other for ever.
+            if (message.inReplyTo().isEmpty()) {
+                message.reply(body, contentType);
+            }
+        });
+    }
+
+    /** Waits for the running program, and starts no other. */
+    public void stop() {
+        stopped = true;
+        synchronized (this) {
+            // The monitor is free once the running attempt has its result.
+        }
+    }
+}

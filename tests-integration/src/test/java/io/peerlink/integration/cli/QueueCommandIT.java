@@ -1,0 +1,146 @@
+package io.peerlink.integration.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.integration.support.CommandResult;
+import io.peerlink.integration.support.ShellProcess;
+import io.peerlink.integration.support.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code peerlink queue}, and {@code send}, {@code status} and {@code trace} on a queue. */
+@Tag("parallel")
+final class QueueCommandIT {
+    @RegisterExtension
+    static final TestCluster CLUSTER = TestCluster.ofOne();
+
+    @TempDir
+    private Path data;
+
+    private Terminal withQueue(String peer, String queueAndOptions) {
+        Terminal cli = new Terminal(CLUSTER, data).register(peer);
+        cli.run(peer + " queue create " + queueAndOptions);
+        return cli;
+    }
+
+    @Test
+    void nineJobsOnThreeWorkersRunNineTimes() throws IOException {
+        Terminal cli = withQueue("boss", "nine").register("w1", "w2", "w3");
+        Path log = data.resolve("runs");
+        List<ShellProcess> workers = new ArrayList<>();
+        try (ShellProcess shell = cli.start("boss shell")) {
+            for (int i = 1; i <= 3; i++) {
+                cli.run("w" + i + " queue join nine");
+                workers.add(cli.start(
+                        "w" + i + " queue work nine --count 3 --concurrency 2 --exec sh -- -c",
+                        "echo \"$PL_ID $PL_SENDER $(cat)\" >> \"$0\"",
+                        log.toString()));
+            }
+            IntStream.rangeClosed(1, 9).forEach(i -> shell.type("SEND_MSG nine job " + i));
+            workers.forEach(worker -> assertThat(Terminal.finish(worker, 0).output())
+                    .hasSize(3)
+                    .allMatch(line -> line.startsWith("Confirmed nine/")));
+            await().atMost(TestCluster.PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(shell.output()).anyMatch(line -> line.startsWith("Delivered to w3")));
+        } finally {
+            workers.forEach(ShellProcess::close);
+        }
+
+        assertThat(Files.readAllLines(log))
+                .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 9)
+                        .mapToObj(i -> "nine/" + i + " boss job " + i)
+                        .toList());
+        assertThat(cli.json("boss queue ls").get("confirmed_total").getAsInt()).isEqualTo(9);
+    }
+
+    @Test
+    void aFailingJobBecomesADeadLetterAndCanBeRetried() {
+        Terminal cli = withQueue("ann", "flaky --max-attempts 2 --backoff 10ms");
+        String reason = "exit status 3: \u241b[2Jdisk\u240afull";
+        try (ShellProcess worker = cli.start(
+                "ann queue work flaky --count 2 --exec sh -- -c", "printf '\\033[2Jdisk\\nfull' >&2; exit 3")) {
+            assertThat(cli.fail(8, "ann send flaky hello --wait delivered --timeout 60s"))
+                    .contains("ann (failed, attempt 2: " + reason + ")");
+            assertThat(Terminal.finish(worker, 0).output()).contains("Failed flaky/1, attempt 2: " + reason);
+        }
+        assertThat(cli.run("ann status flaky/1"))
+                .singleElement()
+                .asString()
+                .startsWith("ann FAILED ")
+                .endsWith(" DEAD 2 " + reason);
+        assertThat(cli.json("ann queue dead flaky").get("reason").getAsString())
+                .isEqualTo("exit status 3: \033[2Jdisk\nfull");
+
+        assertThat(cli.fail(3, "ann queue purge flaky 2")).contains("not a dead letter: flaky/2");
+        assertThat(cli.run("ann queue retry flaky flaky/1")).containsExactly("Retried 1 dead letter");
+        assertThat(cli.fail(2, "ann queue work flaky --exec", "echo hello")).contains("program not found");
+        assertThat(cli.run("ann queue work flaky -n 1 --exec sh -- -c", "echo attempt $PL_ATTEMPT"))
+                .containsExactly("attempt 1", "Confirmed flaky/1");
+        assertThat(cli.run("ann trace flaky/1"))
+                .map(line -> line.split(" ", -1)[1])
+                .containsSubsequence("sent", "leased", "released", "leased", "delivered");
+    }
+
+    @Test
+    void bodiesAndHeadersStayTextAndTheTokenIsWithheld() throws Exception {
+        Terminal cli = withQueue("eve", "hostile");
+        String text = "$(touch pwned); `touch pwned` \"'";
+        cli.run("eve send hostile --header", "x-cmd=" + text, text);
+        ProcessBuilder worker = ShellProcess.prepare(
+                CLUSTER.servers(),
+                data,
+                "queue",
+                "work",
+                "hostile",
+                "-n",
+                "1",
+                "--exec",
+                "sh",
+                "--",
+                "-c",
+                "cat; echo; echo \"$PL_HEADER_X_CMD\"; echo \"$0\"; echo \"[$PEERLINK_TOKEN$PL_HEADER_OLD]\"; exit 65",
+                text);
+        worker.environment().put("PEERLINK_TOKEN", cli.run("eve token create").get(0));
+        worker.environment().put("PL_HEADER_OLD", "inherited");
+
+        assertThat(CommandResult.run(worker, data, new byte[0])
+                        .assertStatus(0)
+                        .output()
+                        .lines())
+                .containsExactly(text, text, text, "[]", "Rejected hostile/1, attempt 1: exit status 65");
+        assertThat(data.resolve("pwned")).doesNotExist();
+        assertThat(cli.run("eve queue purge hostile")).containsExactly("Purged 1 dead letter");
+    }
+
+    @Test
+    void aProgramMayIgnoreItsInputButItsReplyIsBounded() throws IOException {
+        Terminal cli = withQueue("big", "large");
+        cli.run(
+                "big send large -f",
+                Files.writeString(data.resolve("body"), "x".repeat(200_000)).toString());
+
+        assertThat(cli.run("big queue work large -n 1 --reply --exec head -- -c 20000000 /dev/zero"))
+                .containsExactly("Failed large/1, attempt 1: the reply is larger than 262144 bytes");
+    }
+
+    @Test
+    void sigtermLetsTheRunningJobFinish() {
+        Terminal cli = withQueue("tom", "slow");
+        cli.run("tom send slow first");
+        cli.run("tom send slow second");
+
+        assertThat(cli.run("tom queue work slow --exec sh -- -c", "kill -TERM $PPID; sleep 2"))
+                .containsExactly("Confirmed slow/1");
+        assertThat(cli.run("tom queue info slow")).contains("ready 1", "leased 0", "confirmed_total 1");
+    }
+}
