@@ -9,14 +9,19 @@ import io.peerlink.cli.command.cluster.ConfigCommand;
 import io.peerlink.cli.command.cluster.DoctorCommand;
 import io.peerlink.cli.command.cluster.TopCommand;
 import io.peerlink.cli.command.peer.BlockCommand;
+import io.peerlink.cli.command.peer.ConversationsCommand;
 import io.peerlink.cli.command.peer.GroupCommand;
 import io.peerlink.cli.command.peer.HistoryCommand;
 import io.peerlink.cli.command.peer.KeysCommand;
 import io.peerlink.cli.command.peer.ListenCommand;
+import io.peerlink.cli.command.peer.PeersCommand;
 import io.peerlink.cli.command.peer.PendingCommand;
+import io.peerlink.cli.command.peer.PresenceCommand;
+import io.peerlink.cli.command.peer.ProfileCommand;
 import io.peerlink.cli.command.peer.QueueCommand;
 import io.peerlink.cli.command.peer.ReadCommand;
 import io.peerlink.cli.command.peer.RegisterCommand;
+import io.peerlink.cli.command.peer.RequestCommand;
 import io.peerlink.cli.command.peer.RotateKeyCommand;
 import io.peerlink.cli.command.peer.SendCommand;
 import io.peerlink.cli.command.peer.StatusCommand;
@@ -78,6 +83,7 @@ public final class PeerLinkCli {
             ShellCommand.class,
             RegisterCommand.class,
             SendCommand.class,
+            RequestCommand.class,
             ListenCommand.class,
             GroupCommand.class,
             QueueCommand.class,
@@ -89,6 +95,10 @@ public final class PeerLinkCli {
             PendingCommand.class,
             HistoryCommand.class,
             ReadCommand.class,
+            ConversationsCommand.class,
+            PeersCommand.class,
+            PresenceCommand.class,
+            ProfileCommand.class,
             KeysCommand.class,
             ClusterCommand.class,
             AdminCommand.class,

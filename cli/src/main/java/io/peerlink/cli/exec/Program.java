@@ -27,6 +27,10 @@ public final class Program {
     /** The exit status that rejects the input: EX_DATAERR in sysexits.h. */
     public static final int REJECT_STATUS = 65;
 
+    private static final int INTERRUPTED_STATUS = 128 + 2;
+    private static final int TERMINATED_STATUS = 128 + 15;
+    private static final long SIGNAL_GRACE_MILLIS = 500;
+
     private static final int REPLY_BYTES_MAX = 256 << 10;
 
     /** With the exit status in front, this fits into the 500 bytes that routers keep of a reason. */
@@ -106,6 +110,11 @@ public final class Program {
                 copy(process.getErrorStream(), List.of(errors, System.err)),
                 copy(process.getInputStream(), List.of(output == Output.REPLY ? captured : System.err)));
         int status = process.waitFor();
+        if (status == INTERRUPTED_STATUS || status == TERMINATED_STATUS) {
+            // A signal to the process group reaches the program first. The command must notice its own before it takes
+            // more work.
+            Thread.sleep(SIGNAL_GRACE_MILLIS);
+        }
         copied.completeOnTimeout(null, OUTPUT_GRACE_SECONDS, TimeUnit.SECONDS).join();
         if (status != 0) {
             String tail = new String(errors.bytes(), StandardCharsets.UTF_8)
@@ -148,10 +157,7 @@ public final class Program {
             return builder.start();
         } catch (IOException e) {
             throw new CliException(
-                    ExitCode.FAILED,
-                    "EXEC_FAILED",
-                    String.valueOf(e.getMessage()),
-                    "check the program and its #! line");
+                    ExitCode.FAILED, "FAILED", String.valueOf(e.getMessage()), "check the program and its #! line");
         }
     }
 

@@ -2,6 +2,7 @@ package io.peerlink.cli.output;
 
 import io.peerlink.cli.Failure;
 import io.peerlink.client.Encryption;
+import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.Receipt;
@@ -29,6 +30,17 @@ public sealed interface OutputEvent {
             boolean again,
             Body body)
             implements OutputEvent {
+        public static Received of(HistoryMessage message) {
+            return new Received(
+                    message.id(),
+                    message.from(),
+                    message.group(),
+                    message.sentAt(),
+                    message.encryption(),
+                    false,
+                    Body.of(message));
+        }
+
         public static Received of(IncomingMessage message) {
             return new Received(
                     message.id(),

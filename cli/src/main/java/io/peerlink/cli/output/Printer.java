@@ -80,6 +80,17 @@ public final class Printer {
         }
     }
 
+    /** Prints the reply to a request: its text without the final line break, or in JSON the whole event. */
+    public synchronized void printReply(Received reply) {
+        if (format == OutputFormat.JSON) {
+            print(reply);
+            return;
+        }
+        String text =
+                SealText.text(reply.sender(), reply.encryption(), reply.body().text());
+        lines.accept(TerminalText.neutralise(text.replaceFirst("\\r?\\n\\z", "")));
+    }
+
     /** Prints a line for people; JSON readers are spared it. */
     public synchronized void note(String text) {
         if (format != OutputFormat.JSON) {
@@ -173,7 +184,7 @@ public final class Printer {
         };
     }
 
-    private static JsonObject json(OutputEvent event) {
+    static JsonObject json(OutputEvent event) {
         JsonObject object = new JsonObject();
         object.addProperty("type", event.getClass().getSimpleName().toLowerCase(Locale.ROOT));
         if (event instanceof Received received) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rows under named columns.
@@ -26,8 +25,8 @@ public record Table(List<String> columns, List<List<Object>> rows) {
         }
     };
 
-    /** A value with one form for people and another for JSON. A null {@code json} omits the field. */
-    record Cell(String text, @Nullable JsonElement json) {
+    /** A value with one form for people and another for JSON. */
+    record Cell(String text, JsonElement json) {
         @Override
         public String toString() {
             return text;
@@ -98,9 +97,7 @@ public record Table(List<String> columns, List<List<Object>> rows) {
             if (value == NOT_KNOWN) {
                 object.add(columns.get(i), JsonNull.INSTANCE);
             } else if (value instanceof Cell cell) {
-                if (cell.json() != null) {
-                    object.add(columns.get(i), cell.json());
-                }
+                object.add(columns.get(i), cell.json());
             } else if (value instanceof Number number) {
                 object.addProperty(columns.get(i), number);
             } else if (value instanceof Boolean bool) {

@@ -49,6 +49,7 @@ final class InteractiveShell {
         this.printer = new Printer(format, options.statesShown(), theme, this::printAbove);
         this.session = new ShellSession(PeerSource.of(options), options.timeout(), printer, this::onConnection);
         session.encrypt(encrypt);
+        session.showActivity(text -> printer.note(theme.style("faint", "· " + text)));
         this.commands = new ShellCommands(session, printer, options.idOrEmpty());
         this.line = commands.commandLine();
         this.reader = LineReaderBuilder.builder()

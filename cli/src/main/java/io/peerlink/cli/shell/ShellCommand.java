@@ -4,6 +4,7 @@ import io.peerlink.cli.CliException;
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.TerminalText;
 import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,11 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(names = "--encrypt", description = "encrypt messages end to end; direct messages only (or type ENCRYPT on)")
     private boolean encrypt;
 
+    @Option(
+            names = "--activity",
+            description = "show typing and the sends of your other devices in a piped shell too; not in JSON")
+    private boolean activity;
+
     @Override
     public Integer call() throws IOException {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
@@ -46,6 +52,9 @@ public final class ShellCommand implements Callable<Integer> {
         Printer printer = options.printer();
         ShellSession session = new ShellSession(PeerSource.of(options), options.timeout(), printer, event -> {});
         session.encrypt(encrypt);
+        if (activity) {
+            session.showActivity(text -> printer.note(TerminalText.neutralise(text)));
+        }
         return piped(session, System.in, printer, options.idOrEmpty());
     }
 

@@ -2,12 +2,19 @@ package io.peerlink.cli.shell;
 
 import io.peerlink.cli.CliException;
 import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.output.ChatTables;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.QueueTables;
 import io.peerlink.cli.output.ResultTables;
+import io.peerlink.client.Conversation;
+import io.peerlink.client.DeadLetter;
 import io.peerlink.client.GroupRole;
 import io.peerlink.client.MessageId;
+import io.peerlink.client.Page;
 import io.peerlink.client.PendingMessages;
+import io.peerlink.client.Profile;
+import io.peerlink.client.QueueOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,6 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "")
 final class ShellCommands {
     private static final String HISTORY_LIMIT = "20";
+    private static final int PAGE_SIZE = 100;
 
     private final ShellSession session;
     private final Printer printer;
@@ -89,6 +97,72 @@ final class ShellCommands {
     @Command(name = "SEND_MSG", aliases = "SEND", header = "Send a message to a peer or a group.")
     void send(@Parameters(paramLabel = "TO") String to, @Parameters(paramLabel = "TEXT") String text) {
         session.send(to, text);
+    }
+
+    @Command(name = "REQUEST", header = "Send a request and wait for the reply.")
+    void request(@Parameters(paramLabel = "TO") String to, @Parameters(paramLabel = "TEXT") String text) {
+        session.request(to, text);
+    }
+
+    @Command(name = "REPLY", header = "Answer a message (PEER: the newest one).")
+    void reply(@Parameters(paramLabel = "PEER|ID") String id, @Parameters(paramLabel = "TEXT") String text) {
+        session.reply(id, text);
+    }
+
+    @Command(name = "CONVERSATIONS", header = "List conversations with unread counts.")
+    void conversations(@Parameters(arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
+        Page<Conversation> page = session.ask(client -> client.chat().conversations("", limit));
+        page.items().forEach(conversation -> session.names().add(conversation.name()));
+        printer.print(ChatTables.conversations(page.items(), printer.format()));
+        noteMore(page, "conversations");
+    }
+
+    @Command(name = "PRESENCE", header = "Show whether peers are online.")
+    void presence(@Parameters(arity = "1..*", paramLabel = "PEER") List<String> peers) {
+        printer.print(ChatTables.presence(session.ask(client -> client.chat().presence(peers))));
+    }
+
+    @Command(name = "PEERS", header = "Search the directory.")
+    void peers(@Parameters(arity = "0..1", paramLabel = "PREFIX", defaultValue = "") String prefix) {
+        Page<Profile> page = session.ask(client -> client.chat().search(prefix, "", "", PAGE_SIZE));
+        List<String> found = page.items().stream().map(Profile::peer).toList();
+        session.names().addAll(found);
+        printer.print(ChatTables.peers(
+                page.items(), session.ask(client -> client.chat().presence(found)), printer.format()));
+        noteMore(page, "peers");
+    }
+
+    @Command(name = "CREATE_QUEUE", header = "Create a work queue with default settings.")
+    void createQueue(@Parameters(paramLabel = "QUEUE") String queue) {
+        session.createQueue(queue, QueueOptions.defaults());
+    }
+
+    @Command(name = "JOIN_QUEUE", header = "Join a queue (SEND_MSG adds a job).")
+    void joinQueue(@Parameters(paramLabel = "QUEUE") String queue) {
+        session.joinQueue(queue);
+    }
+
+    @Command(name = "QUEUES", header = "List your queues.")
+    void queues() {
+        printer.print(QueueTables.queues(session.ask(client -> client.queues()), printer.format()));
+    }
+
+    @Command(name = "QUEUE_INFO", header = "Show a queue's settings and counts.")
+    void queueInfo(@Parameters(paramLabel = "QUEUE") String queue) {
+        printer.print(QueueTables.info(session.ask(client -> client.queue(queue).info()), printer.format()));
+    }
+
+    @Command(name = "DEAD_LETTERS", header = "List a queue's oldest dead letters.")
+    void deadLetters(@Parameters(paramLabel = "QUEUE") String queue) {
+        Page<DeadLetter> page = session.ask(client -> client.queue(queue).deadLetters("", PAGE_SIZE));
+        printer.print(QueueTables.deadLetters(page.items(), printer.format()));
+        noteMore(page, "queue dead");
+    }
+
+    private void noteMore(Page<?> page, String command) {
+        if (page.more()) {
+            printer.note("The list continues; see peerlink " + command + " --all");
+        }
     }
 
     @Command(name = "ENCRYPT", header = "Set or show encryption of direct messages.")

@@ -18,6 +18,9 @@ final class ShellHelp {
     private static final List<Subject> SUBJECTS = List.of(
             new Subject("Session", "REGISTER", "HELP", "QUIT"),
             new Subject("Messages", "SEND_MSG", "STATUS", "PENDING", "HISTORY", "READ"),
+            new Subject("Requests", "REQUEST", "REPLY"),
+            new Subject("Chat", "CONVERSATIONS", "PRESENCE", "PEERS"),
+            new Subject("Queues", "CREATE_QUEUE", "JOIN_QUEUE", "QUEUES", "QUEUE_INFO", "DEAD_LETTERS"),
             new Subject(
                     "Groups",
                     "CREATE_GROUP",

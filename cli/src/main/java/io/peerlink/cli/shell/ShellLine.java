@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Splits a line of the shell into words. The text of a message is taken as it stands: quotes and blanks are the sender's. */
 final class ShellLine {
-    private static final Set<String> WITH_TEXT = Set.of("SEND_MSG", "SEND");
+    private static final Set<String> WITH_TEXT = Set.of("SEND_MSG", "SEND", "REQUEST", "REPLY");
 
     private ShellLine() {}
 

@@ -13,12 +13,15 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.ManagedGroup;
 import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.QueueOptions;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.Receipt;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +31,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +59,7 @@ final class ShellSession implements AutoCloseable {
     private volatile boolean closing;
     private volatile boolean encrypting;
     private volatile int line;
+    private volatile @Nullable Consumer<String> activity;
     private CompletableFuture<Void> receiptsShown = CompletableFuture.completedFuture(null);
 
     /**
@@ -132,6 +137,10 @@ final class ShellSession implements AutoCloseable {
         client = fresh;
         fresh.onReceipt(this::onReceipt);
         fresh.subscribe(this::onMessage);
+        Consumer<String> lines = activity;
+        if (lines != null) {
+            fresh.chat().watch(List.of(), new LiveActivity(fresh.name(), lines));
+        }
         names.add(fresh.name());
         // Heard of only now: a refusal of the first attach is what attach throws.
         refusal.thenAccept(this::end);
@@ -176,10 +185,49 @@ final class ShellSession implements AutoCloseable {
         return current;
     }
 
-    void send(String to, String text) {
+    /** Passes typing and the sends of other devices to {@code lines}, which must neutralise them. Call it before attaching. */
+    void showActivity(Consumer<String> lines) {
+        activity = lines;
+    }
+
+    private OutgoingMessage compose(String to, String text) {
         names.add(to);
         OutgoingMessage plain = OutgoingMessage.text(to, text);
-        OutgoingMessage message = encrypting ? plain.sealed() : plain;
+        return encrypting ? plain.sealed() : plain;
+    }
+
+    void send(String to, String text) {
+        send(to, compose(to, text));
+    }
+
+    /** Answers a message's sender. A conversation's name selects its newest message. */
+    void reply(String id, String text) {
+        MessageId original = message(id);
+        MessageStatus status = ask(client -> client.status(original));
+        if (status.sender().equals(client().name()) && !id.contains("/")) {
+            throw new IllegalArgumentException(
+                    "the newest message, " + original + ", is your own; give an id from HISTORY");
+        }
+        send(status.sender(), compose(status.sender(), text).inReplyTo(original));
+    }
+
+    /** Sends a request, and blocks until its reply is printed. */
+    void request(String to, String text) {
+        awaitOutcomes();
+        printer.print(OutputEvent.Received.of(client().request(compose(to, text), patience)));
+    }
+
+    void createQueue(String name, QueueOptions options) {
+        names.add(name);
+        tellWhenDone(() -> client().queue(name).create(options), done -> new OutputEvent.QueueCreated(fold(name)));
+    }
+
+    void joinQueue(String name) {
+        names.add(name);
+        tellWhenDone(() -> client().queue(name).join(), done -> new OutputEvent.Joined(fold(name)));
+    }
+
+    private void send(String to, OutgoingMessage message) {
         tellWhenDone(message.to(), () -> client().sendAsync(message), receipt -> {
             log.sent(receipt.id());
             lastSent = receipt.id();

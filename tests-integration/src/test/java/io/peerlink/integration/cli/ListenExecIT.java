@@ -32,7 +32,7 @@ final class ListenExecIT {
                         "Confirmed alice~bob/2",
                         "Failed alice~bob/3, attempt 1: exit status 1",
                         "Rejected alice~bob/3, attempt 2: exit status 1");
-        assertThat(cli.run("bob pending")).isEmpty();
+        assertThat(cli.run("bob pending")).containsExactly("0 waiting for bob");
         JsonObject status = cli.json("alice status bob/3");
         assertThat(status.get("state").getAsString()).isEqualTo("FAILED");
         assertThat(status.get("attempts").getAsInt()).isEqualTo(2);

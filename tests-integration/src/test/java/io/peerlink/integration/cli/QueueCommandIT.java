@@ -66,20 +66,21 @@ final class QueueCommandIT {
     @Test
     void aFailingJobBecomesADeadLetterAndCanBeRetried() {
         Terminal cli = withQueue("ann", "flaky --max-attempts 2 --backoff 10ms");
-        String reason = "exit status 3: \u241b[2Jdisk\u240afull";
+        // Routers replace the control characters of a reason with spaces.
+        String reason = "exit status 3:  [2Jdisk full";
         try (ShellProcess worker = cli.start(
                 "ann queue work flaky --count 2 --exec sh -- -c", "printf '\\033[2Jdisk\\nfull' >&2; exit 3")) {
             assertThat(cli.fail(8, "ann send flaky hello --wait delivered --timeout 60s"))
                     .contains("ann (failed, attempt 2: " + reason + ")");
-            assertThat(Terminal.finish(worker, 0).output()).contains("Failed flaky/1, attempt 2: " + reason);
+            assertThat(Terminal.finish(worker, 0).output())
+                    .contains("Failed flaky/1, attempt 2: exit status 3: \u241b[2Jdisk\u240afull");
         }
         assertThat(cli.run("ann status flaky/1"))
                 .singleElement()
                 .asString()
                 .startsWith("ann FAILED ")
                 .endsWith(" DEAD 2 " + reason);
-        assertThat(cli.json("ann queue dead flaky").get("reason").getAsString())
-                .isEqualTo("exit status 3: \033[2Jdisk\nfull");
+        assertThat(cli.json("ann queue dead flaky").get("reason").getAsString()).isEqualTo(reason);
 
         assertThat(cli.fail(3, "ann queue purge flaky 2")).contains("not a dead letter: flaky/2");
         assertThat(cli.run("ann queue retry flaky flaky/1")).containsExactly("Retried 1 dead letter");

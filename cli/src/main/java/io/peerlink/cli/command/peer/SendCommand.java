@@ -1,12 +1,10 @@
 package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ConversationName;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.ResultTables;
-import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
 import io.peerlink.client.MessageStatus.RecipientStatus;
@@ -15,13 +13,8 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.Receipt;
 import io.peerlink.client.SendReceipt;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -29,9 +22,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code peerlink send}. */
@@ -60,38 +53,17 @@ public final class SendCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "TO", description = "a peer's or a group's name")
-    private String to = "";
-
-    @Parameters(index = "1..*", paramLabel = "TEXT", description = "the text; - reads it from standard input")
-    private List<String> text = List.of();
-
-    @Option(
-            names = {"-f", "--file"},
-            paramLabel = "FILE",
-            description = "send the contents of a file")
-    private @Nullable Path file;
-
-    @Option(
-            names = "--content-type",
-            paramLabel = "TYPE",
-            description = "default: text/plain; charset=utf-8, or application/octet-stream for binary data")
-    private @Nullable String contentType;
+    @Mixin
+    private final MessageOptions content = new MessageOptions();
 
     @Option(names = "--ttl", paramLabel = "TIME", description = "time to live of the message, for example 1h")
     private @Nullable Duration ttl;
-
-    @Option(names = "--header", paramLabel = "NAME=VALUE", description = "add a header; may be repeated")
-    private Map<String, String> headers = new LinkedHashMap<>();
 
     @Option(names = "--reply-to", paramLabel = "ID", description = "the message that this one answers, such as bob/17")
     private @Nullable String replyTo;
 
     @Option(names = "--no-receipts", description = "get no receipts for this message; peerlink status still works")
     private boolean noReceipts;
-
-    @Option(names = "--encrypt", description = "encrypt end to end (direct messages only)")
-    private boolean encrypt;
 
     @Option(
             names = "--wait",
@@ -104,48 +76,18 @@ public final class SendCommand implements Callable<Integer> {
         if (noReceipts && waitFor != WaitFor.SENT) {
             throw new IllegalArgumentException("give either --wait or --no-receipts, not both");
         }
-        OutgoingMessage bare = noReceipts ? message().withoutReceipts() : message();
-        for (Map.Entry<String, String> header : headers.entrySet()) {
-            bare = bare.withHeader(header.getKey(), header.getValue());
-        }
-        OutgoingMessage plain = ttl == null ? bare : bare.withTtl(ttl);
-        OutgoingMessage message = encrypt ? plain.sealed() : plain;
-        return PeerTask.run(Objects.requireNonNull(spec), this::withKeys, task -> {
+        OutgoingMessage bare = noReceipts ? content.message().withoutReceipts() : content.message();
+        OutgoingMessage message = ttl == null ? bare : bare.withTtl(ttl);
+        return PeerTask.run(Objects.requireNonNull(spec), content::withKeys, task -> {
             OutgoingMessage complete = replyTo == null
                     ? message
                     : message.inReplyTo(task.await(ConversationName.resolveMessage(task.client(), replyTo)));
             SendReceipt receipt = task.await(task.client().sendAsync(complete));
-            task.printer().print(new OutputEvent.Sent(receipt.id(), to, receipt.recipients()));
+            task.printer().print(new OutputEvent.Sent(receipt.id(), content.to(), receipt.recipients()));
             if (waitFor != WaitFor.SENT) {
                 awaitRecipients(task, receipt);
             }
         });
-    }
-
-    private ClientBuilder withKeys(ClientBuilder builder) {
-        return encrypt ? CommonOptions.visiting(builder) : builder;
-    }
-
-    private OutgoingMessage message() throws IOException {
-        if (file != null && !text.isEmpty()) {
-            throw new IllegalArgumentException("give either TEXT or --file, not both");
-        }
-        if (file != null) {
-            if (!Files.exists(file)) {
-                throw new IllegalArgumentException("file not found: " + file);
-            }
-            if (Files.isDirectory(file)) {
-                throw new IllegalArgumentException(file + " is a directory");
-            }
-            return MessageBody.ofBytes(to, Files.readAllBytes(file), file.toString(), contentType);
-        }
-        if (text.isEmpty()) {
-            throw new IllegalArgumentException("nothing to send; give a TEXT, - or --file");
-        }
-        if (text.equals(List.of("-"))) {
-            return MessageBody.ofBytes(to, System.in.readAllBytes(), "standard input", contentType);
-        }
-        return MessageBody.ofArguments(to, String.join(" ", text), contentType);
     }
 
     /** Asks for the status until everybody is there: a question sees what a subscription might have missed. */

@@ -1,0 +1,79 @@
+package io.peerlink.cli.command.peer;
+
+import io.peerlink.cli.CommonOptions;
+import io.peerlink.client.ClientBuilder;
+import io.peerlink.client.OutgoingMessage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The recipient and the content of a message, as {@code send} and {@code request} take them. */
+final class MessageOptions {
+    @Parameters(index = "0", paramLabel = "TO", description = "the name of a peer, a group or a queue")
+    private String to = "";
+
+    @Parameters(index = "1..*", paramLabel = "TEXT", description = "the text; - reads it from standard input")
+    private List<String> text = List.of();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "send the contents of a file")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--content-type",
+            paramLabel = "TYPE",
+            description = "default: text/plain; charset=utf-8, or application/octet-stream for binary data")
+    private @Nullable String contentType;
+
+    @Option(names = "--header", paramLabel = "NAME=VALUE", description = "add a header; may be repeated")
+    private Map<String, String> headers = new LinkedHashMap<>();
+
+    @Option(names = "--encrypt", description = "encrypt end to end (direct messages only)")
+    private boolean encrypt;
+
+    String to() {
+        return to;
+    }
+
+    OutgoingMessage message() throws IOException {
+        OutgoingMessage message = body();
+        for (Map.Entry<String, String> header : headers.entrySet()) {
+            message = message.withHeader(header.getKey(), header.getValue());
+        }
+        return encrypt ? message.sealed() : message;
+    }
+
+    ClientBuilder withKeys(ClientBuilder builder) {
+        return encrypt ? CommonOptions.visiting(builder) : builder;
+    }
+
+    private OutgoingMessage body() throws IOException {
+        if (file != null && !text.isEmpty()) {
+            throw new IllegalArgumentException("give either TEXT or --file, not both");
+        }
+        if (file != null) {
+            if (!Files.exists(file)) {
+                throw new IllegalArgumentException("file not found: " + file);
+            }
+            if (Files.isDirectory(file)) {
+                throw new IllegalArgumentException(file + " is a directory");
+            }
+            return MessageBody.ofBytes(to, Files.readAllBytes(file), file.toString(), contentType);
+        }
+        if (text.isEmpty()) {
+            throw new IllegalArgumentException("nothing to send; give a TEXT, - or --file");
+        }
+        if (text.equals(List.of("-"))) {
+            return MessageBody.ofBytes(to, System.in.readAllBytes(), "standard input", contentType);
+        }
+        return MessageBody.ofArguments(to, String.join(" ", text), contentType);
+    }
+}

@@ -1,0 +1,95 @@
+package io.peerlink.cli.command.peer;
+
+import io.peerlink.cli.CliException;
+import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.output.ChatTables;
+import io.peerlink.cli.output.OutputEvent;
+import io.peerlink.cli.output.OutputFormat;
+import io.peerlink.client.Chat;
+import io.peerlink.client.Profile;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code peerlink profile}. */
+@Command(name = "profile", header = "Show or change your directory entry, and hide your presence.")
+public final class ProfileCommand implements Callable<Integer> {
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        return show(null);
+    }
+
+    @Command(header = "Show a peer's profile (default: your own).")
+    int show(@Parameters(arity = "0..1", paramLabel = "PEER") @Nullable String peer) throws Exception {
+        return PeerTask.run(Objects.requireNonNull(spec), task -> {
+            Chat chat = task.client().chat();
+            String name = peer == null ? task.client().name() : peer;
+            Optional<Profile> profile = task.await(chat.profile(name));
+            OutputFormat format = task.printer().format();
+            if (name.equalsIgnoreCase(task.client().name())) {
+                task.printer()
+                        .print(ChatTables.ownProfile(
+                                task.client().name(), profile, task.await(chat.isPresenceHidden()), format));
+            } else {
+                task.printer()
+                        .print(ChatTables.profile(
+                                profile.orElseThrow(() -> new CliException(
+                                        ExitCode.NOT_FOUND, "UNKNOWN_NAME", "no profile for " + name, "")),
+                                format));
+            }
+        });
+    }
+
+    @Command(header = "List yourself in the directory, replacing your previous profile.")
+    int set(
+            @Option(
+                            names = "--display-name",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "up to 64 characters")
+                    String displayName,
+            @Option(
+                            names = "--description",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "up to 1000 characters")
+                    String description,
+            @Option(names = "--tag", paramLabel = "TAG", split = ",", description = "up to 16 tags") @Nullable List<String> tags)
+            throws Exception {
+        return change("Listed", chat -> chat.setProfile(displayName, description, tags == null ? List.of() : tags));
+    }
+
+    @Command(header = "Remove yourself from the directory.")
+    int remove() throws Exception {
+        return change("Unlisted", Chat::removeProfile);
+    }
+
+    @Command(name = "hide-presence", header = "Hide your presence and typing from other peers.")
+    int hidePresence() throws Exception {
+        return change("Hid presence of", chat -> chat.hidePresence(true));
+    }
+
+    @Command(name = "show-presence", header = "Let other peers see your presence and typing.")
+    int showPresence() throws Exception {
+        return change("Showed presence of", chat -> chat.hidePresence(false));
+    }
+
+    private int change(String done, Function<Chat, CompletableFuture<Void>> change) throws Exception {
+        return PeerTask.run(Objects.requireNonNull(spec), task -> {
+            task.await(change.apply(task.client().chat()));
+            task.printer().print(new OutputEvent.Changed(done, task.client().name(), ""));
+        });
+    }
+}

@@ -1,0 +1,104 @@
+package io.peerlink.integration.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.ShellProcess;
+import io.peerlink.integration.support.TestCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Requests, the conversation list and the directory, as one-shot commands and in the shell. */
+@Tag("parallel")
+final class ChatCommandIT {
+    @RegisterExtension
+    static final TestCluster CLUSTER = TestCluster.ofOne();
+
+    @TempDir
+    private Path data;
+
+    @Test
+    void aRequestGetsAReplyARejectionOrATimeout() {
+        Terminal cli = new Terminal(CLUSTER, data).register("caller", "server");
+        assertThat(cli.fail(8, "caller request server early --timeout 5s"))
+                .contains("REQUEST_TIMED_OUT", "no recipient has confirmed it");
+
+        try (ShellProcess server =
+                cli.start("server listen -n 2 --reply --exec sh -- -c", "grep ok || { echo refused >&2; exit 65; }")) {
+            assertThat(cli.run("caller request server --encrypt --timeout 60s", "ok \033[2J"))
+                    .containsExactly("ok \u241b[2J");
+            assertThat(cli.fail(1, "caller request server bad --timeout 60s"))
+                    .contains("MESSAGE_FAILED", "exit status 65: refused");
+            Terminal.finish(server, 0);
+        }
+
+        cli.run("caller queue create upper");
+        try (ShellProcess worker = cli.start("caller queue work upper -n 1 --reply --exec tr -- a-z A-Z")) {
+            assertThat(cli.run("caller request upper hello --raw --timeout 60s"))
+                    .containsExactly("HELLO");
+            Terminal.finish(worker, 0);
+        }
+    }
+
+    @Test
+    void listsConversationsProfilesAndPresence() {
+        Terminal cli = new Terminal(CLUSTER, data).register("ann", "ben");
+        cli.run("ben send ann", "lunch\n?");
+        cli.run("ben profile set --tag ops --display-name", "Big Ben");
+        cli.run("ben profile hide-presence");
+
+        JsonObject conversation = cli.json("ann conversations");
+        assertThat(conversation.get("unread").getAsInt()).isEqualTo(1);
+        assertThat(conversation.getAsJsonObject("last_message").get("text").getAsString())
+                .isEqualTo("lunch\n?");
+        assertThat(cli.run("ann peers big --tag ops")).containsExactly("ben UNKNOWN ops Big Ben");
+        assertThat(cli.run("ann presence ann ben")).containsExactly("ann ONLINE -", "ben UNKNOWN -");
+        cli.run("ben profile remove");
+        assertThat(cli.run("ben profile")).contains("listed false", "presence_hidden true");
+        assertThat(cli.run("ann peers big")).isEmpty();
+    }
+
+    @Test
+    void theShellHandlesRequestsQueuesAndOtherDevices() {
+        Terminal cli = new Terminal(CLUSTER, data).register("sam", "tia");
+        try (ShellProcess sam = cli.start("sam shell --activity --timeout 60s");
+                ShellProcess tia = cli.start("tia shell")) {
+            sam.type("REQUEST tia ready?");
+            tia.awaitLine("sam : ready?");
+            tia.type("REPLY sam -yes", "Sent");
+            sam.awaitLine("tia : -yes");
+            sam.type("PRESENCE tia", "tia ONLINE -");
+            sam.type("CONVERSATIONS").type("PEERS nobody");
+
+            sam.type("CREATE_QUEUE chores", "Queue chores created");
+            tia.type("JOIN_QUEUE chores", "Joined chores");
+            sam.type("SEND_MSG chores dishes", "Sent");
+            sam.type("QUEUE_INFO chores", "ready 1");
+            cli.run("tia queue work chores -n 1 --exec sh -- -c", "exit 65");
+            sam.awaitLine("Not delivered, failed: tia, attempt 1: exit status 65");
+            sam.type("DEAD_LETTERS chores");
+
+            cli.run("sam send tia from the phone");
+            sam.awaitLine("Sent to tia from another device : from the phone");
+            try (PeerLinkClient typist = PeerLinkClient.builder()
+                    .servers(CLUSTER.servers())
+                    .identity(Identity.generate("uma"))
+                    .build()
+                    .connect()) {
+                typist.send(OutgoingMessage.text("sam", "hello"));
+                typist.chat().typing("sam", true).join();
+                sam.awaitLine("uma is typing");
+            }
+            assertThat(Terminal.finish(sam, 0).output())
+                    .containsOnlyOnce("tia : -yes")
+                    .anyMatch(line -> line.matches("tia 1 \\S+ tia : -yes"))
+                    .anyMatch(line -> line.endsWith(" sam tia 1 \"exit status 65\" dishes"));
+        }
+    }
+}
