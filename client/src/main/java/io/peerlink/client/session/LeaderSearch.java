@@ -301,7 +301,7 @@ final class LeaderSearch implements Connection.Events {
                 drop(candidate);
                 followHint(frame.getGoingAway().getLeaderAddress());
             }
-            case OUTCOMES, DELIVERIES, PONG, KIND_NOT_SET ->
+            case OUTCOMES, DELIVERIES, PONG, SIGNAL, KIND_NOT_SET ->
                 LOGGER.debug("ignoring frame {} before attach", frame.getKindCase());
         }
     }
