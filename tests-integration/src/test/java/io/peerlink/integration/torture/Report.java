@@ -22,12 +22,14 @@ final class Report {
             out.println("again: " + trial.plan().replayCommand());
         }
         out.println(trial.verdict().traffic());
+        out.println(trial.verdict().jobs());
         out.println(trial.verdict().line());
     }
 
     void print(Verdict verdict) {
         violations(verdict);
         out.println(verdict.traffic());
+        out.println(verdict.jobs());
         out.println(verdict.line());
     }
 

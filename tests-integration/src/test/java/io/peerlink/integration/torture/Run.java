@@ -8,6 +8,7 @@ import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.integration.torture.check.Checker;
 import io.peerlink.integration.torture.check.Verdict;
 import io.peerlink.integration.torture.client.ClientSettings;
+import io.peerlink.integration.torture.client.JobProducer;
 import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
@@ -43,12 +44,14 @@ final class Run implements AutoCloseable {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(90);
+    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
     private static final Duration DIGEST_LIMIT = Duration.ofSeconds(30);
 
     private final RunPlan plan;
     private final HistoryWriter history;
     private final Environment ground;
     private final LocalCluster cluster;
+    private final ClientSettings settings;
     private final ClientProcesses clients;
     private final Proxies proxies;
     private final Stage stage;
@@ -63,7 +66,7 @@ final class Run implements AutoCloseable {
                 .operatedBy(Members.OPERATOR)
                 .withWeb();
         history = new HistoryWriter(directory.resolve("nemesis.history"));
-        ClientSettings settings = new ClientSettings(
+        settings = new ClientSettings(
                 0,
                 directory,
                 cluster.servers(),
@@ -103,22 +106,25 @@ final class Run implements AutoCloseable {
     void perform() {
         proxies.start();
         stage.makeWhole();
-        try {
-            play();
+        try (JobProducer producer = plan.cast().hasQueue() ? new JobProducer(settings, history) : null) {
+            play(Optional.ofNullable(producer));
         } finally {
             noteEnded();
         }
     }
 
-    private void play() {
+    private void play(Optional<JobProducer> producer) {
         clients.start();
         clients.tell("go");
+        producer.ifPresent(JobProducer::start);
         new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history)
                 .rage(plan.time(), this::checkSoFar);
         stage.checkAlive();
+        producer.ifPresent(JobProducer::stop);
         clients.tell("stop");
         checkSoFar();
         settle();
+        producer.ifPresent(this::drainQueue);
         clients.tell("quiet");
         clients.tell("stored");
         noteDigests();
@@ -167,6 +173,15 @@ final class Run implements AutoCloseable {
             }
             calmRounds = clients.tell("quiesce") == 0 ? calmRounds + 1 : 0;
         }
+    }
+
+    /** The checker reports the jobs that have not ended or have no receipt when the time is up. */
+    private void drainQueue(JobProducer producer) {
+        if (!Waiting.comesTrue(DRAIN_LIMIT, producer::isDrained)) {
+            System.out.println("the queue did not drain within " + DRAIN_LIMIT.toSeconds() + " s");
+        }
+        clients.tell("stop-work");
+        producer.recordStatuses();
     }
 
     /** Asks all routers until they speak of the same log entry; ticks go on all the time. */

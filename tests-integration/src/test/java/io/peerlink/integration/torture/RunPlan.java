@@ -43,7 +43,7 @@ record RunPlan(
                 Duration.ofMinutes(1),
                 seed,
                 3,
-                new ClientSettings.Cast(3, 4, 3),
+                new ClientSettings.Cast(3, 4, 3, true),
                 20,
                 FaultCatalogue.names(),
                 Optional.empty());
@@ -57,7 +57,7 @@ record RunPlan(
                 time,
                 seed,
                 bug.routers(),
-                new ClientSettings.Cast(1, 4, 3),
+                new ClientSettings.Cast(bug.needsQueue() ? 2 : 1, 4, 3, bug.needsQueue()),
                 10,
                 bug.faults(),
                 Optional.of(bug));

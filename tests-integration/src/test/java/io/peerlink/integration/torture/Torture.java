@@ -36,7 +36,7 @@ public final class Torture implements Callable<Integer> {
     @Option(names = "--nodes", description = "routers: 1, 3 or 5 (default 3, or what the plant needs)")
     private @Nullable Integer nodes;
 
-    @Option(names = "--clients", description = "client processes (default 3; 1 with a plant)")
+    @Option(names = "--clients", description = "client processes (default 3; 1 or 2 with a plant)")
     private @Nullable Integer clients;
 
     @Option(names = "--peers", description = "peers in each client process (default 4)")
@@ -136,7 +136,8 @@ public final class Torture implements Callable<Integer> {
                 new ClientSettings.Cast(
                         clients != null ? clients : cast.clients(),
                         peers != null ? peers : cast.peersPerClient(),
-                        groups != null ? groups : cast.groups()),
+                        groups != null ? groups : cast.groups(),
+                        cast.hasQueue()),
                 paceMs != null ? paceMs : usual.paceMs(),
                 faults != null
                         ? faults.stream().filter(name -> !name.equals("none")).toList()

@@ -29,6 +29,7 @@ final class TortureIT {
             "pause-follower",
             "rolling-restart",
             "kill-client",
+            "pause-client",
             "slow-consumer",
             "connection-storm",
             "damaged-tail",
@@ -56,15 +57,16 @@ final class TortureIT {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aShortRunOfCommonFaultsBreaksNoPromise() {
-        List<String> faults = List.of("kill-leader", "kill-client", "pause-leader", "reset-connections");
-        endured(Duration.ofSeconds(15), 2, faults).deleteFiles();
+        List<String> faults =
+                List.of("kill-leader", "kill-client", "pause-leader", "pause-client", "reset-connections");
+        endured(Duration.ofSeconds(25), 2, faults).deleteFiles();
     }
 
     /** Every client waits for entries that a majority has stored without the leader knowing. The mix rarely causes this. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aLeaderThatMissesAnswersGoesOn() {
-        Trial trial = endured(Duration.ofSeconds(10), 1, List.of("lost-answers"));
+        Trial trial = endured(Duration.ofSeconds(15), 1, List.of("lost-answers"));
         trial.deleteFiles();
     }
 

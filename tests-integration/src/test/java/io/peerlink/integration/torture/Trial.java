@@ -44,6 +44,9 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
     List<String> missing() {
         List<String> missing = new ArrayList<>(verdict.missing());
         missing.addAll(verdict.traffic().missing(plan.routers() > 1));
+        if (plan.cast().hasQueue()) {
+            missing.addAll(verdict.jobs().missing());
+        }
         if (verdict.faults() == 0 && !plan.faults().isEmpty()) {
             missing.add("0 faults");
         }

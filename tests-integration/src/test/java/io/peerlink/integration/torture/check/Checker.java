@@ -22,6 +22,7 @@ public final class Checker {
     private final FaultCount faults = new FaultCount();
     private final Coverage coverage = new Coverage();
     private final Traffic traffic = new Traffic();
+    private final JobCounts jobs = new JobCounts();
     private final List<Invariant> invariants = List.of(
             new NoAckedLoss(),
             new NoPhantom(),
@@ -41,7 +42,10 @@ public final class Checker {
             new DurableCursors(),
             new Liveness(),
             new Authorization(),
-            new JustifiedRefusals());
+            new JustifiedRefusals(),
+            new JobsEndOnce(),
+            new ExclusiveLeases(),
+            new DurableAttempts());
 
     private Checker() {}
 
@@ -129,6 +133,7 @@ public final class Checker {
         faults.on(event);
         coverage.on(event);
         traffic.on(event);
+        jobs.on(event);
         ledger.on(event);
     }
 
@@ -160,6 +165,13 @@ public final class Checker {
                 faults.kinds(),
                 gap.longestMillis());
         return new Verdict(
-                ledger.events(), gap.acknowledged(), faults.count(), coverage.missing(), traffic, violations, line);
+                ledger.events(),
+                gap.acknowledged(),
+                faults.count(),
+                coverage.missing(),
+                traffic,
+                jobs,
+                violations,
+                line);
     }
 }

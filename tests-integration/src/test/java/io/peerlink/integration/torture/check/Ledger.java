@@ -4,12 +4,16 @@ import io.peerlink.client.Receipt;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Op;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What the histories say, put together by message, receiver and sender. Fed with all events in the order of time. */
 final class Ledger {
+    private final Map<Long, JobRecords> jobs = new TreeMap<>();
     private final LongIndex<Sent> sends = new LongIndex<>();
     private final LongIndex<Sent> places = new LongIndex<>();
     /** When requests that are no sends were made. */
@@ -37,6 +41,8 @@ final class Ledger {
             case INVOKE -> invoked(event);
             case OK, FAIL, UNKNOWN -> ended(event);
             case PRESENT -> presented(event);
+            case JOB_SENT, JOB_STARTED, JOB_SETTLED, JOB_RECEIPT, JOB_ATTEMPT, JOB_STATUS ->
+                job(event).add(event);
             case STORED -> {
                 historyRead = true;
                 Sent message = sent(event);
@@ -52,6 +58,15 @@ final class Ledger {
                                 event.nanos(), event.life(), event.code(), event.place(), event.number()));
             default -> {}
         }
+    }
+
+    /** Returns the records of the job that an event is about. */
+    JobRecords job(Event event) {
+        return jobs.computeIfAbsent(event.place(), JobRecords::new);
+    }
+
+    Collection<JobRecords> jobs() {
+        return jobs.values();
     }
 
     private void invoked(Event event) {

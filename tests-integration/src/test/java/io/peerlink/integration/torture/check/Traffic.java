@@ -70,7 +70,7 @@ public final class Traffic {
         return missing;
     }
 
-    private static void require(List<String> missing, long count, String what, int minimum) {
+    static void require(List<String> missing, long count, String what, int minimum) {
         if (count < minimum) {
             missing.add(count + " " + what + " (of at least " + minimum + ")");
         }

@@ -10,6 +10,7 @@ import java.util.List;
  * @param faults faults that really happened
  * @param missing what happened too rarely for the run to prove anything
  * @param traffic the operations of each protocol
+ * @param jobs the queue's counts
  * @param violations one for each invariant that does not hold
  * @param line the last line of a run
  */
@@ -19,6 +20,7 @@ public record Verdict(
         long faults,
         List<String> missing,
         Traffic traffic,
+        JobCounts jobs,
         List<Violation> violations,
         String line) {
     /** Copies the lists. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -56,9 +57,13 @@ public final class ClientMain implements Runnable {
     @Option(names = "--pace-ms", required = true)
     private int paceMs;
 
+    @Option(names = "--queue", required = true, arity = "1")
+    private boolean hasQueue;
+
     private final Life.SlowDown slowDown = new Life.SlowDown();
     private final List<Performance> performances = new ArrayList<>();
     private Optional<Attacker> attacker = Optional.empty();
+    private Optional<JobWorker> worker = Optional.empty();
 
     public static void main(String[] arguments) {
         System.exit(new picocli.CommandLine(new ClientMain()).execute(arguments));
@@ -73,7 +78,7 @@ public final class ClientMain implements Runnable {
                 Arrays.asList(webServers),
                 seed,
                 runId,
-                new ClientSettings.Cast(clients, peers, groups),
+                new ClientSettings.Cast(clients, peers, groups, hasQueue),
                 paceMs);
         Recollection past = new Recollection(directory, number);
         HistoryWriter history = new HistoryWriter(past.nextFile());
@@ -81,7 +86,10 @@ public final class ClientMain implements Runnable {
         for (int i = 0; i < peers; i++) {
             performances.add(performance(settings, past, history, roles, number * peers + i));
         }
+        worker = hasQueue ? Optional.of(new JobWorker(settings, history)) : Optional.empty();
+        Optional<CompletableFuture<Void>> joined = worker.map(JobWorker::join);
         performances.parallelStream().forEach(each -> each.enter(past.isReborn()));
+        joined.ifPresent(CompletableFuture::join);
         if (number == 0 && !past.isReborn()) {
             attacker = Optional.of(new Attacker(settings, new Chronicle(history::append, number, Names.ATTACKER)));
         }
@@ -132,7 +140,12 @@ public final class ClientMain implements Runnable {
             case "go" -> {
                 performances.forEach(Performance::start);
                 attacker.ifPresent(Attacker::start);
+                worker.ifPresent(JobWorker::start);
             }
+            case "hold-job" -> {
+                return worker.isPresent() && worker.get().holdJob() ? 1 : 0;
+            }
+            case "stop-work" -> worker.ifPresent(JobWorker::stop);
             case "slow" -> slowDown.set(value);
             case "storm" -> {
                 return storm();

@@ -30,8 +30,9 @@ public record ClientSettings(
      * @param clients processes
      * @param peersPerClient peers in each
      * @param groups groups
+     * @param hasQueue whether the run has a queue, with a worker in each process
      */
-    public record Cast(int clients, int peersPerClient, int groups) {
+    public record Cast(int clients, int peersPerClient, int groups, boolean hasQueue) {
         public int peers() {
             return clients * peersPerClient;
         }

@@ -50,7 +50,19 @@ public enum Kind {
      */
     ROUTE,
     /** The response to a repeat of the accepted send {@code number}: {@code place} is its sequence, or 0 if it was refused. */
-    REPEATED;
+    REPEATED,
+    /** The routers acknowledged job {@code place}. {@link JobEvents} encodes this kind and the following ones. */
+    JOB_SENT,
+    /** Worker {@code other} started attempt {@code number}; {@code code} is the result that it will report. */
+    JOB_STARTED,
+    /** The same attempt has ended; {@code extra} says whether its result counted. */
+    JOB_SETTLED,
+    /** The producer got a receipt: {@code code} is its kind, and {@code other} the worker that it names. */
+    JOB_RECEIPT,
+    /** An attempt in a job's final status. It lasted from {@code hash} to {@code extra}, in cluster milliseconds. */
+    JOB_ATTEMPT,
+    /** A job's final state {@code code} after {@code number} attempts, reached at {@code hash}; its TTL ends at {@code extra}. */
+    JOB_STATUS;
 
     @SuppressWarnings("EnumOrdinal") // what the number is for is said above
     int number() {

@@ -24,6 +24,16 @@ public final class Names {
         return "g" + number;
     }
 
+    /** Returns the name of a client process's queue worker. */
+    public static String worker(int client) {
+        return "w" + client;
+    }
+
+    /** Returns a worker's number, or {@link #UNKNOWN}. */
+    public static int workerNumber(String name) {
+        return number(name, 'w');
+    }
+
     /** A peer's number, or {@link #UNKNOWN}. */
     public static int peerNumber(String name) {
         return name.equals("mallory") ? ATTACKER : number(name, 'p');

@@ -50,6 +50,7 @@ public final class ClientProcesses implements AutoCloseable {
                 "--clients", String.valueOf(settings.cast().clients()),
                 "--peers", String.valueOf(settings.cast().peersPerClient()),
                 "--groups", String.valueOf(settings.cast().groups()),
+                "--queue", String.valueOf(settings.cast().hasQueue()),
                 "--pace-ms", String.valueOf(settings.paceMs())));
         return words;
     }
@@ -64,6 +65,13 @@ public final class ClientProcesses implements AutoCloseable {
 
     ToldProcess some(Random random) {
         return processes.get(random.nextInt(processes.size()));
+    }
+
+    /** Picks a process, and waits briefly until its worker is in the middle of a job. */
+    ToldProcess someWithJob(Random random) {
+        ToldProcess chosen = some(random);
+        chosen.tell("hold-job", 0);
+        return chosen;
     }
 
     /** Starts all and waits until all their peers are attached. */

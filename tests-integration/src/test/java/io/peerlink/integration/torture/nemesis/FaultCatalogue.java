@@ -42,7 +42,8 @@ public final class FaultCatalogue {
             new ProxyFault(Effect.ONE_WAY_CONNECTIONS),
             new ProxyFault(Effect.OVERTAKING_CONNECTIONS),
             new ClockJump(),
-            new ProxyFault(Effect.LOST_ANSWERS));
+            new ProxyFault(Effect.LOST_ANSWERS),
+            new PauseClient());
 
     private FaultCatalogue() {}
 

@@ -19,7 +19,7 @@ final class KillClient implements Fault {
 
     @Override
     public void inject(Stage stage, Random random) {
-        ToldProcess chosen = stage.clients().some(random);
+        ToldProcess chosen = stage.clients().someWithJob(random);
         victim = chosen;
         pid = chosen.pid();
         stage.clients().kill(chosen);

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param faults that provoke it
  * @param like another one that breaks the same invariant: the suite has one for each, and leaves this one out
  * @param time how long it takes to provoke it on a machine that is not busy: {@code # seconds: N}, two if not said
+ * @param needsQueue whether the run needs a queue: {@code # queue: yes}
  * @param script the rules
  */
 public record Plant(
@@ -35,6 +36,7 @@ public record Plant(
         List<String> faults,
         Optional<String> like,
         Duration time,
+        boolean needsQueue,
         Path script) {
     private static final String SECONDS = "2";
     /** Times {@code time}. */
@@ -95,6 +97,7 @@ public record Plant(
                         .toList(),
                 Optional.ofNullable(head.get("like")),
                 Duration.ofSeconds(Long.parseLong(head.getOrDefault("seconds", SECONDS))),
+                "yes".equals(head.get("queue")),
                 script);
     }
 

@@ -1,0 +1,131 @@
+package io.peerlink.integration.torture.client;
+
+import io.peerlink.client.JobStatus;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.QueueInfo;
+import io.peerlink.client.Receipt;
+import io.peerlink.integration.torture.history.HistoryWriter;
+import io.peerlink.integration.torture.history.JobEvents;
+import io.peerlink.integration.torture.history.Names;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Sends jobs, and records their receipts and final statuses. It runs in the harness's process, which no fault kills, so it must
+ * see each receipt exactly once.
+ */
+public final class JobProducer implements AutoCloseable {
+    static final Duration SHORT_TTL = Duration.ofSeconds(1);
+
+    private static final Duration PACE = Duration.ofMillis(200);
+
+    private final PeerLinkClient client;
+    private final HistoryWriter history;
+    private final Set<Long> receipted = ConcurrentHashMap.newKeySet();
+    private final Thread thread = new Thread(this::produce, "job-producer");
+    private volatile boolean stopping;
+
+    /** Connects and creates the queue. */
+    public JobProducer(ClientSettings settings, HistoryWriter history) {
+        this.history = history;
+        client = TortureQueue.client(settings, "producer").reportFailures().build();
+        try {
+            client.onReceipt(this::record);
+            client.subscribeToReceipts();
+            client.queue(TortureQueue.NAME).create(TortureQueue.OPTIONS).join();
+        } catch (RuntimeException e) {
+            client.close();
+            throw e;
+        }
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    private void produce() {
+        for (long turn = 0; !stopping; turn++) {
+            JobType type = JobType.of(turn);
+            OutgoingMessage job = OutgoingMessage.text(TortureQueue.NAME, type.name());
+            client.sendAsync(type.hasShortTtl() ? job.withTtl(SHORT_TTL) : job).whenComplete((sent, failure) -> {
+                if (sent != null) {
+                    history.append(JobEvents.sent(sent.id().sequence()));
+                } else {
+                    System.err.println("a job was not acknowledged: " + failure);
+                }
+            });
+            LockSupport.parkNanos(PACE.toNanos());
+        }
+    }
+
+    private void record(Receipt receipt) {
+        for (long job = receipt.fromSequence(); job <= receipt.upToSequence(); job++) {
+            history.append(JobEvents.receipt(job, receipt.kind(), Names.workerNumber(receipt.peer())));
+            receipted.add(job);
+        }
+    }
+
+    /** Stops sending jobs. */
+    public void stop() {
+        stopping = true;
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns whether every send has an outcome, and every job has ended and has a receipt. */
+    public boolean isDrained() {
+        if (client.unsettled() > 0) {
+            return false;
+        }
+        QueueInfo queue = info();
+        return queue.ready() + queue.delayed() + queue.leased() == 0
+                && receipted.size() >= queue.totals().sent();
+    }
+
+    private QueueInfo info() {
+        return client.queue(TortureQueue.NAME).info().join();
+    }
+
+    /** Records the status of every job in the queue, including jobs whose send was not acknowledged. */
+    public void recordStatuses() {
+        long last = info().totals().sent();
+        for (long job = 1; job <= last; job++) {
+            record(job, client.status(new MessageId(TortureQueue.NAME, job)).join());
+        }
+    }
+
+    private void record(long job, MessageStatus message) {
+        JobStatus status = message.job().orElseThrow();
+        int number = 0;
+        for (JobStatus.Attempt attempt : status.history()) {
+            history.append(JobEvents.attempt(
+                    job,
+                    Names.workerNumber(attempt.worker()),
+                    ++number,
+                    attempt.result(),
+                    attempt.startedAt().toEpochMilli(),
+                    attempt.endedAt().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE)));
+        }
+        history.append(JobEvents.status(
+                job,
+                status.state(),
+                status.attempts(),
+                message.recipients().get(0).at().toEpochMilli(),
+                message.expiresAt().toEpochMilli()));
+    }
+
+    @Override
+    public void close() {
+        stop();
+        client.close();
+    }
+}

@@ -1,0 +1,121 @@
+package io.peerlink.integration.torture.client;
+
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.ErrorListener;
+import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.Job;
+import io.peerlink.client.JobStatus.Result;
+import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.WorkOptions;
+import io.peerlink.client.WorkQueue;
+import io.peerlink.client.Worker;
+import io.peerlink.integration.torture.history.HistoryWriter;
+import io.peerlink.integration.torture.history.JobEvents;
+import io.peerlink.integration.torture.history.JobEvents.Settlement;
+import io.peerlink.integration.torture.history.Names;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The worker of one client process. It records each attempt that it starts, and whether the result counted. */
+final class JobWorker implements ErrorListener {
+    private static final int CONCURRENCY = 2;
+    private static final Duration LONG_JOB = TortureQueue.LEASE.plusSeconds(1);
+    /** Long enough for the nemesis to signal the process. */
+    private static final Duration HELD_JOB = Duration.ofSeconds(1);
+
+    private static final Duration HOLD_WAIT = Duration.ofSeconds(3);
+
+    private final int number;
+    private final HistoryWriter history;
+    private final WorkQueue queue;
+    private final SynchronousQueue<Job> held = new SynchronousQueue<>();
+    private final Queue<CompletableFuture<?>> records = new ConcurrentLinkedQueue<>();
+    private @Nullable Worker worker;
+
+    JobWorker(ClientSettings settings, HistoryWriter history) {
+        this.number = settings.client();
+        this.history = history;
+        this.queue = TortureQueue.client(settings, Names.worker(number))
+                .errorListener(this)
+                .build()
+                .queue(TortureQueue.NAME);
+    }
+
+    CompletableFuture<Void> join() {
+        return queue.join();
+    }
+
+    /** Starts to work. Every second process prefetches, so that it also holds jobs that it has not started. */
+    void start() {
+        worker = queue.work(new WorkOptions(CONCURRENCY, number % 2 * CONCURRENCY), this::handle);
+    }
+
+    /** Waits for the next job that will succeed, and keeps it running for a moment. Returns false if none arrives in time. */
+    boolean holdJob() throws InterruptedException {
+        return held.poll(HOLD_WAIT.toMillis(), TimeUnit.MILLISECONDS) != null;
+    }
+
+    /** Returns when every result is recorded. Throws if an error had stopped the worker. */
+    void stop() {
+        if (worker != null) {
+            worker.close();
+            worker.stopped().join();
+        }
+        records.forEach(CompletableFuture::join);
+    }
+
+    private void handle(Job job) throws InterruptedException {
+        JobType type = JobType.valueOf(job.text());
+        Result result = type.resultOf(job.attempt());
+        long sequence = job.id().sequence();
+        history.append(JobEvents.started(sequence, number, job.attempt(), result));
+        records.add(job.settled()
+                .handle((counted, failure) -> history.append(
+                        JobEvents.settled(sequence, number, job.attempt(), result, settlement(failure)))));
+        if (result == Result.CONFIRMED && held.offer(job)) {
+            Thread.sleep(HELD_JOB.toMillis());
+        }
+        if (type == JobType.LONG) {
+            Thread.sleep(LONG_JOB.toMillis());
+        } else if (type == JobType.EXPIRES) {
+            job.retryAfter(JobProducer.SHORT_TTL.multipliedBy(2));
+        } else if (result == Result.REJECTED) {
+            job.reject("planned rejection");
+        } else if (result == Result.RELEASED) {
+            throw new PlannedFailure();
+        }
+    }
+
+    private static Settlement settlement(@Nullable Throwable failure) {
+        if (failure == null) {
+            return Settlement.COUNTED;
+        }
+        return Chronicle.codeOf(failure) == ErrorCode.LEASE_LOST ? Settlement.LEASE_LOST : Settlement.UNKNOWN;
+    }
+
+    @Override
+    public void jobFailed(Job job, Throwable error) {
+        if (!(error instanceof PlannedFailure)) {
+            ErrorListener.super.jobFailed(job, error);
+        }
+    }
+
+    @Override
+    public void handlerFailed(IncomingMessage message, Throwable error) {
+        System.err.println(Names.worker(number) + ": " + error);
+    }
+
+    @Override
+    public void failed(PeerLinkException error) {
+        System.err.println(Names.worker(number) + ": " + error);
+    }
+
+    private static final class PlannedFailure extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+}
