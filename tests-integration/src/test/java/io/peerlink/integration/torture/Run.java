@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * One run, up to the point where all that happened lies in files: start everything, let the nemesis rage, make everything whole,
@@ -44,6 +45,7 @@ final class Run implements AutoCloseable {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(90);
+    private static final Duration TRAFFIC_LIMIT = Duration.ofSeconds(30);
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
     private static final Duration DIGEST_LIMIT = Duration.ofSeconds(30);
 
@@ -120,6 +122,9 @@ final class Run implements AutoCloseable {
         new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history)
                 .rage(plan.time(), this::checkSoFar);
         stage.checkAlive();
+        if (plan.plant().isEmpty()) {
+            awaitTraffic();
+        }
         producer.ifPresent(JobProducer::stop);
         clients.tell("stop");
         checkSoFar();
@@ -172,6 +177,19 @@ final class Run implements AutoCloseable {
                 throw new Waiting.TooLate("all cursors are at the head", QUIET_LIMIT);
             }
             calmRounds = clients.tell("quiesce") == 0 ? calmRounds + 1 : 0;
+        }
+    }
+
+    /** On a busy machine, a short run can end below the traffic minimums. The clients then continue for a limited time. */
+    private void awaitTraffic() {
+        long deadline = System.nanoTime() + TRAFFIC_LIMIT.toNanos();
+        while (System.nanoTime() < deadline) {
+            Verdict verdict = Checker.checkSoFar(plan.directory());
+            if (verdict.missing().isEmpty()
+                    && verdict.traffic().missing(plan.routers() > 1).isEmpty()) {
+                return;
+            }
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
         }
     }
 
