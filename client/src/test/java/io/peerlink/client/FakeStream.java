@@ -85,7 +85,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
             case PING ->
                 send(RouterFrame.newBuilder()
                         .setPong(Pong.newBuilder().setNonce(frame.getPing().getNonce())));
-            case KIND_NOT_SET -> throw new IllegalStateException("empty frame");
+            case WATCH, KIND_NOT_SET -> throw new IllegalStateException("unexpected frame " + frame.getKindCase());
         }
     }
 
