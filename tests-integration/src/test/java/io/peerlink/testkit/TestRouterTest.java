@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,8 +41,8 @@ final class TestRouterTest {
     }
 
     @Test
-    void appliesSettingsAndLeavesNothingBehind() {
-        Set<Thread> before = Thread.getAllStackTraces().keySet();
+    void appliesSettingsAndDeletesItsData() {
+
         Path data;
         try (TestRouter router = TestRouter.start("limits.body-bytes = 10")) {
             data = router.dataDirectory();
@@ -52,10 +51,36 @@ final class TestRouterTest {
         }
 
         assertThat(data.getParent()).doesNotExist();
-        await().atMost(WAIT)
-                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                        .as("threads that keep the JVM alive")
-                        .allMatch(thread -> thread.isDaemon() || before.contains(thread)));
+    }
+
+    /** In a JVM of its own, because other tests start threads meanwhile. */
+    @Test
+    void leavesNoThreadThatKeepsTheJvmAlive() throws Exception {
+        Process program = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Program.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            assertThat(program.onExit()).succeedsWithin(WAIT.multipliedBy(2));
+            assertThat(program.exitValue()).isZero();
+        } finally {
+            program.destroyForcibly();
+        }
+    }
+
+    static final class Program {
+        private Program() {}
+
+        public static void main(String[] args) {
+            try (TestRouter router = TestRouter.start()) {
+                router.client("alice").send(OutgoingMessage.text("alice", "hello"));
+            }
+        }
     }
 
     @Test

@@ -65,7 +65,9 @@ final class ShellIT {
             ben.type("Send_Msg ann still here", "Sent", "Delivered to ann");
             cat.type("leave_GROUP crew", "Left crew");
             ann.type("SEND_MSG crew who is left?", "Sent", "Delivered to ben");
-            ann.type("SEND_MSG nobody hello", "error: UNKNOWN_NAME no peer or group has this name: nobody (line 6)");
+            ann.type(
+                    "SEND_MSG nobody hello",
+                    "error: UNKNOWN_NAME no peer, group or queue has this name: nobody (line 6)");
             assertThat(List.of(ann.end(), ben.end(), cat.end())).containsExactly(NOT_FOUND, OK, OK);
             assertThat(ann.output())
                     .startsWith("Registered ann", "Group crew created", "Sent", "Delivered to ben", "Sent")
@@ -73,7 +75,7 @@ final class ShellIT {
                             "ben : still here",
                             "Sent",
                             "Delivered to ben",
-                            "error: UNKNOWN_NAME no peer or group has this name: nobody (line 6)")
+                            "error: UNKNOWN_NAME no peer, group or queue has this name: nobody (line 6)")
                     .hasSize(11);
             assertThat(ben.output())
                     .containsExactly(
@@ -111,7 +113,7 @@ final class ShellIT {
             bob.type("DELETE_GROUP den", "Deleted den");
             bob.type("BLOCK amy", "Blocked amy");
             bob.type("BLOCKED", "amy");
-            amy.type("SEND_MSG bob x", "error: UNKNOWN_NAME no peer or group has this name: bob (line 10)");
+            amy.type("SEND_MSG bob x", "error: UNKNOWN_NAME no peer, group or queue has this name: bob (line 10)");
             bob.type("UNBLOCK amy", "Unblocked amy");
             amy.type("SEND_MSG bob hello", "Sent", "Delivered to bob");
             amy.end();

@@ -126,7 +126,9 @@ final class EncryptionIT {
             max.type("SEND_MSG ida psst", "Sent", "Delivered to ida");
             ida.awaitLine("max [sealed] : psst");
             max.type("CREATE_GROUP loud", "Group loud created");
-            max.type("SEND_MSG loud x", "error: NOT_A_PEER loud is a group and has no encryption key (line 4)");
+            max.type(
+                    "SEND_MSG loud x",
+                    "error: NOT_A_PEER loud is a group or a queue and has no encryption key (line 4)");
 
             // As if another one had been met under the name.
             Identity other = Identity.generate("max");

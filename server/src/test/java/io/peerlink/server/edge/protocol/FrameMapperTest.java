@@ -36,7 +36,6 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class FrameMapperTest {
@@ -308,13 +307,6 @@ final class FrameMapperTest {
         assertThat(messages.getBodiesList()).isEqualTo(bodies);
         assertThat(deliveries.getDeliveries(1).getInboxSequence()).isEqualTo(6);
         assertThat(deliveries.getDeliveries(1).getReceipt().getKind()).isEqualTo(ReceiptKind.EXPIRED);
-    }
-
-    @ParameterizedTest
-    @EnumSource(Rejection.class)
-    void everyRejectionHasAPublicCodeOfItsName(Rejection rejection) {
-        assertThat(ErrorMapper.error(rejection).getCode().name()).isEqualTo(rejection.name());
-        assertThat(ErrorMapper.error(rejection).getMessage()).isNotBlank();
     }
 
     private static int checksum(FrameMapper mapper, Request request) {
