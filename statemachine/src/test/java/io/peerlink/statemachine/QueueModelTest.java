@@ -34,12 +34,12 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs random lives of a queue against {@link QueueModel}. Workers disappear, settle after their leases have ended, and
+ * Runs random command sequences on a queue against {@link QueueModel}. Workers disappear, settle after their leases have ended, and
  * repeat their requests. The state machine restarts from checkpoints, as a new leader would have it, and must end with the
- * same tables as one that never restarted. {@code -Dpeerlink.seed=N} repeats one life.
+ * same tables as one that never restarted. {@code -Dpeerlink.seed=N} repeats one sequence.
  */
 final class QueueModelTest {
-    private static final long LIVES = 20;
+    private static final long SEEDS = 20;
     private static final int BATCHES = 400;
     private static final String QUEUE = "jobs";
     private static final List<String> WORKERS = List.of("w1", "w2", "w3");
@@ -51,16 +51,16 @@ final class QueueModelTest {
     @TestFactory
     List<DynamicTest> behavesAsTheModelAcrossRestarts() {
         Long only = Long.getLong("peerlink.seed");
-        return (only == null ? LongStream.rangeClosed(1, LIVES) : LongStream.of(only))
+        return (only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only))
                 .mapToObj(seed -> DynamicTest.dynamicTest(
-                        "-Dpeerlink.seed=" + seed, () -> new Life(seed, directory.resolve("s" + seed)).run()))
+                        "-Dpeerlink.seed=" + seed, () -> new RandomRun(seed, directory.resolve("s" + seed)).run()))
                 .toList();
     }
 
     /** A command, and the check that advances the model and compares the outcome. */
     private record Step(Command command, Consumer<Outcome> check) {}
 
-    private static final class Life {
+    private static final class RandomRun {
         private final Random random;
         private final Path home;
         private final QueueModel model = new QueueModel(QUEUE);
@@ -70,7 +70,7 @@ final class QueueModelTest {
 
         private StateMachine machine;
 
-        Life(long seed, Path home) {
+        RandomRun(long seed, Path home) {
             this.random = new Random(seed);
             this.home = home;
             this.machine = StateMachine.open(home.resolve("live"), null);

@@ -43,7 +43,7 @@ final class TickApplier {
                     due -> budget.takeAbove(rowsMax * 3 / 8),
                     due -> queues.checkJobs(due, budget));
         }
-        // Before trimming: senders are told of what is stored.
+        // Read receipts run before trimming, because they need the stored messages to find the senders.
         work(
                 ScheduledTask.Type.READING,
                 state.clockMs(),

@@ -139,6 +139,7 @@ final class WorkQueueIT extends SdkFixture {
         List<Job> runs = new CopyOnWriteArrayList<>();
         queue.work(WorkOptions.defaults().withConcurrency(2), job -> {
             runs.add(job);
+            // Runs for more than two lease times.
             Thread.sleep(5_000);
         });
 
@@ -179,6 +180,7 @@ final class WorkQueueIT extends SdkFixture {
             assertThat(frozen.await(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             queue.work(job -> {});
             assertThat(boss.track(prefetched).worker()).succeedsWithin(WAIT).isEqualTo("paused-boss");
+            // Lets the handler return, so that the worker considers the prefetched job while it is still paused.
             Thread.sleep(200);
             resume.complete(null);
 
@@ -219,6 +221,7 @@ final class WorkQueueIT extends SdkFixture {
         WorkQueue queue = create(boss, "idle", QueueOptions.defaults());
         List<Worker> workers =
                 IntStream.range(0, 20).mapToObj(i -> queue.work(job -> {})).toList();
+        // Stays idle for longer than the request timeout.
         Thread.sleep(2_500);
 
         assertThat(boss.track(add(boss, queue, "late")).worker()).succeedsWithin(WAIT);

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Who is connected to this router, and when the others were last seen. Thread-safe. */
+/** Tracks the online peers of this router and the last-seen times of offline peers. Thread-safe. */
 final class PresenceTable {
     /** A client that reconnects or starts its next poll within this time stays online. */
     private static final long GRACE_MS = 5_000;

@@ -16,7 +16,7 @@ public enum Protocol {
         this.label = label;
     }
 
-    /** Of every four peers, two use gRPC, one uses WebSocket and one uses HTTP. */
+    /** Assigns gRPC, WebSocket and HTTP to peers in the ratio 2:1:1. */
     public static Protocol ofPeer(int peer) {
         return BY_PEER.get(peer % BY_PEER.size());
     }
