@@ -16,10 +16,15 @@ public final class Tools {
         for (String program : programs) {
             boolean found = Arrays.stream(System.getenv("PATH").split(":", -1))
                     .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
-            if ("true".equals(System.getenv("CI"))) {
-                assertThat(found).as("%s is installed", program).isTrue();
-            }
-            assumeTrue(found, "SKIPPED: " + program + " is not installed");
+            require(found, program + " is not installed");
         }
+    }
+
+    /** Skips the test with the notice unless {@code available}. With {@code CI=true} the test fails instead. */
+    static void require(boolean available, String notice) {
+        if ("true".equals(System.getenv("CI"))) {
+            assertThat(available).as(notice).isTrue();
+        }
+        assumeTrue(available, "SKIPPED: " + notice);
     }
 }
