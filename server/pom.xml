@@ -19,6 +19,9 @@
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
+    <!-- Browser libraries of the console: Preact with htm, and uPlot. -->
+    <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
     <!-- The JSON form of session frames on a WebSocket. -->
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId></dependency>
@@ -44,6 +47,15 @@
         <directory>${project.basedir}/../conf</directory>
         <includes><include>peerlink.conf</include></includes>
         <targetPath>io/peerlink/server/config</targetPath>
+      </resource>
+      <!-- The console, and the JavaScript client that it imports. -->
+      <resource>
+        <directory>${project.basedir}/console/src</directory>
+        <targetPath>io/peerlink/server/console/src</targetPath>
+      </resource>
+      <resource>
+        <directory>${project.basedir}/../client/js/src</directory>
+        <targetPath>io/peerlink/server/console/peerlink</targetPath>
       </resource>
     </resources>
     <plugins>

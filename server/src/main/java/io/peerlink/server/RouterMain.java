@@ -108,9 +108,8 @@ public final class RouterMain {
                                 .orElse(config.listensBeyondLoopback() ? " --insecure" : "")
                         + " shell --id alice");
                 if (config.web().port() > 0) {
-                    System.out.println("HTTP API: " + (config.tls().isPresent() ? "https://" : "http://")
-                            + new ServerConfig.HostPort(
-                                    config.self().client().host(), config.web().port()) + "/v1");
+                    System.out.println("HTTP API: " + config.webUrl() + "/v1");
+                    System.out.println("Console: " + config.webUrl() + "/");
                 }
                 System.out.flush();
             }

@@ -105,11 +105,17 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Enables the HTTP API on all routers, including those prepared later, from their next start. */
+    /** Enables the HTTP API and the console on all routers, including those prepared later, from their next start. */
     public LocalCluster withWeb() {
         web = true;
-        routers.forEach(LocalRouter::enableWeb);
+        routers.forEach(router -> router.enableWeb(this::webUrls));
         return this;
+    }
+
+    /** The base URLs of all routers' web ports; see {@link #withWeb}. */
+    public List<String> webUrls() {
+        String scheme = trust instanceof RouterTrust.PlainText ? "http://" : "https://";
+        return routers.stream().map(router -> scheme + router.webAddress()).toList();
     }
 
     /** Asks the routers so from now on: their configuration must fit. */
@@ -163,7 +169,7 @@ public final class LocalCluster implements AutoCloseable {
                 + "  ]\n" + UNLIMITED + extraConfig + "\n}\n";
         Files.writeString(router.config(), config);
         if (web) {
-            router.enableWeb();
+            router.enableWeb(this::webUrls);
         }
         routers.add(router);
         return router;

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +26,7 @@ public final class LocalRouter {
     private final RouterPlacement place;
     private @Nullable Process process;
 
-    private boolean web;
+    private @Nullable Supplier<List<String>> webUrls;
 
     /** The router's addresses as host:port: for gRPC clients, routers, monitoring and the HTTP API. */
     record Addresses(String client, String raft, String http, String web) {}
@@ -68,8 +70,8 @@ public final class LocalRouter {
     }
 
     /** Enables the HTTP API from the next start. */
-    void enableWeb() {
-        web = true;
+    void enableWeb(Supplier<List<String>> urls) {
+        webUrls = urls;
     }
 
     /** The address of the HTTP API, as host:port; see {@link LocalCluster#withWeb}. */
@@ -113,7 +115,11 @@ public final class LocalRouter {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(place.environment());
-        if (web) {
+        if (webUrls != null) {
+            builder.environment()
+                    .put(
+                            "PEERLINK_WEB_URLS",
+                            webUrls.get().stream().collect(Collectors.joining("\", \"", "[\"", "\"]")));
             builder.environment()
                     .put(
                             "PEERLINK_WEB_PORT",

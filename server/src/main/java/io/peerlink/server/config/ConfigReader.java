@@ -40,6 +40,7 @@ final class ConfigReader {
 
     private static final Pattern ORIGIN =
             Pattern.compile("\\*|[a-z][a-z0-9+.-]*://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?/?");
+    private static final Pattern BASE_URL = Pattern.compile("https?://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?/?");
     private static final Pattern NUMBER = Pattern.compile("[0-9.\\s]+");
     private static final List<String> ROUTER_KEYS = List.of("id", "client", "raft");
     private static final List<String> TLS_FILES =
@@ -109,15 +110,19 @@ final class ConfigReader {
 
     private Web web() {
         List<String> origins = texts("web.origins", ORIGIN, "an origin such as https://app.example.com, or *");
+        List<String> urls = texts("web.urls", BASE_URL, "a URL without a path, such as https://n1.example.com:7421");
         return new Web(
                 (int) number("web.port", 0, 65_535),
-                // Browsers omit the default port.
-                origins.stream()
-                        .map(origin -> origin.replaceFirst("/$", "")
-                                .replaceFirst("^(http:.*):80$", "$1")
-                                .replaceFirst("^(https:.*):443$", "$1"))
-                        .toList(),
-                texts("web.hosts", HOST, "a host name without a port"));
+                origins.stream().map(ConfigReader::asBrowsersSendIt).toList(),
+                texts("web.hosts", HOST, "a host name without a port"),
+                urls.stream().map(ConfigReader::asBrowsersSendIt).distinct().toList());
+    }
+
+    /** Browsers omit the default port and the final slash from an origin. */
+    private static String asBrowsersSendIt(String origin) {
+        return origin.replaceFirst("/$", "")
+                .replaceFirst("^(http:.*):80$", "$1")
+                .replaceFirst("^(https:.*):443$", "$1");
     }
 
     /** A list of strings of one form, in lower case. */

@@ -134,17 +134,27 @@ public record ServerConfig(
      */
     public record Http(String bind, int port) {}
 
+    /** The base URL of this router's web port at the host of its client address; empty if the port is disabled. */
+    public String webUrl() {
+        return web.port() == 0
+                ? ""
+                : (tls.isPresent() ? "https://" : "http://")
+                        + new HostPort(self().client().host(), web.port());
+    }
+
     /**
      * The HTTP API. It listens on the same address as the client port.
      *
      * @param port 0 if it is disabled
      * @param origins browser origins that may use it, in lower case; {@code *} allows all
      * @param hosts host names, in lower case, that it accepts on loopback in addition to loopback names
+     * @param urls the origins of all routers' web ports as browsers reach them, in lower case
      */
-    public record Web(int port, List<String> origins, List<String> hosts) {
+    public record Web(int port, List<String> origins, List<String> hosts, List<String> urls) {
         public Web {
             origins = List.copyOf(origins);
             hosts = List.copyOf(hosts);
+            urls = List.copyOf(urls);
         }
     }
 

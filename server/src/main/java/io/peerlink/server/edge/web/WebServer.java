@@ -1,11 +1,14 @@
 package io.peerlink.server.edge.web;
 
+import static org.awaitility.Awaitility.await;
+
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.web.http.BrowserPolicy;
 import io.peerlink.server.edge.web.http.ConnectionAcceptor;
+import io.peerlink.server.edge.web.http.ConsoleFiles;
 import io.peerlink.server.edge.web.http.RequestRouter;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.server.edge.web.routes.Routes;
@@ -56,7 +59,13 @@ public final class WebServer implements AutoCloseable {
         InetAddress address =
                 InetAddress.getByName(config.bindHost(config.self().client()));
         HttpServerOptions options = options(config, tls).setHost(address.getHostAddress());
-        var services = new RequestRouter.Services(context, api, new BrowserPolicy(config), observer);
+        var services = new RequestRouter.Services(
+                context,
+                api,
+                new BrowserPolicy(config),
+                new ConsoleFiles(config.web().urls()),
+                config.registration(),
+                observer);
         List<Route> routes = Routes.all();
         WebServer server = new WebServer(vertx(context));
         Deployable listener = loop -> {

@@ -3,8 +3,11 @@ package io.peerlink.server.edge.web.http;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.config.ServerConfig;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -17,18 +20,34 @@ import java.util.regex.Pattern;
 public final class BrowserPolicy {
     private static final Pattern LOOPBACK =
             Pattern.compile("([a-z0-9.-]+\\.)?localhost\\.?|127(\\.[0-9]{1,3}){3}|\\[::1]");
+    private static final List<String> LOOPBACK_ALIASES = List.of("localhost", "127.0.0.1", "[::1]");
     private static final Pattern PORT = Pattern.compile(":[0-9]*$");
     private static final Pattern HEADER_NAMES = Pattern.compile("[A-Za-z0-9._, -]*");
 
     private final ServerConfig.Web web;
-    private final String ownHost;
+    private final Set<String> ownHosts = new HashSet<>();
+    private final Set<String> ownOrigins = new HashSet<>();
     private final boolean checksHost;
 
     /** Resolves a host name, so do not call it on an event loop. */
     public BrowserPolicy(ServerConfig config) {
         this.web = config.web();
-        this.ownHost = config.self().client().host().toLowerCase(Locale.ROOT);
+
         this.checksHost = config.servesOnlyLoopback();
+        ownHosts.add(config.self().client().host().toLowerCase(Locale.ROOT));
+        ownHosts.addAll(web.hosts());
+        web.urls().forEach(this::addOwnUrl);
+    }
+
+    private void addOwnUrl(String url) {
+        int hostStart = url.indexOf("://") + "://".length();
+        String host = PORT.matcher(url.substring(hostStart)).replaceFirst("");
+        ownHosts.add(host);
+        ownOrigins.add(url);
+        if (LOOPBACK.matcher(host).matches()) {
+            String port = url.substring(hostStart + host.length());
+            LOOPBACK_ALIASES.forEach(alias -> ownOrigins.add(url.substring(0, hostStart) + alias + port));
+        }
     }
 
     /** Throws {@link Problem} for a forbidden host or origin, and otherwise adds the CORS headers to the response. */
@@ -41,7 +60,8 @@ public final class BrowserPolicy {
         if (origin == null || origin.equalsIgnoreCase("http://" + host) || origin.equalsIgnoreCase("https://" + host)) {
             return;
         }
-        boolean listed = web.origins().contains(origin.toLowerCase(Locale.ROOT));
+        String name = origin.toLowerCase(Locale.ROOT);
+        boolean listed = ownOrigins.contains(name) || web.origins().contains(name);
         if (!listed && !web.origins().contains("*")) {
             throw forbidden("origin " + Problem.quote(origin), "list it in web.origins");
         }
@@ -63,9 +83,7 @@ public final class BrowserPolicy {
     }
 
     private boolean isOwn(String name) {
-        return LOOPBACK.matcher(name).matches()
-                || name.equals(ownHost)
-                || web.hosts().contains(name);
+        return LOOPBACK.matcher(name).matches() || ownHosts.contains(name);
     }
 
     private static Problem forbidden(String what, String hint) {

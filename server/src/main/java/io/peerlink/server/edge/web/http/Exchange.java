@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +94,11 @@ public final class Exchange {
             throw Problem.badRequest("the header " + name + " is given twice", "");
         }
         return values.stream().findFirst();
+    }
+
+    /** Whether the request came through a proxy. */
+    public static boolean isForwarded(HttpServerRequest request) {
+        return Stream.of("X-Forwarded-For", "Forwarded", "X-Real-IP").anyMatch(request.headers()::contains);
     }
 
     /** The client's address, behind any trusted proxies. */

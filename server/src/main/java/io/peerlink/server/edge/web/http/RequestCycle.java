@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +69,49 @@ final class RequestCycle {
         });
     }
 
+    /** Serves a file of the console, which needs no credential. */
+    void serveConsole(Vertx vertx) {
+        guarded(() -> {
+            services.browsers().check(request);
+            label = "GET /console";
+            if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+                response.putHeader("Allow", "GET, HEAD");
+                throw new Problem(405, ErrorCode.BAD_REQUEST, "this path does not support the method", "use GET, HEAD");
+            }
+            String resource = ConsoleFiles.resource(request.path()).orElseThrow(RequestCycle::noSuchFile);
+            ConsoleFiles files = services.console();
+            files.cached(resource).ifPresentOrElse(this::respondWithFile, () -> {
+                connection.process();
+                vertx.executeBlocking(() -> files.load(resource), false)
+                        .onSuccess(file -> guarded(() -> respondWithFile(file.orElseThrow(RequestCycle::noSuchFile))))
+                        .onFailure(this::refuse);
+            });
+        });
+    }
+
+    private static Problem noSuchFile() {
+        return new Problem(404, ErrorCode.BAD_REQUEST, "no such file", "the console is at /");
+    }
+
+    private void respondWithFile(ConsoleFiles.Content file) {
+        response.putHeader("Cache-Control", "no-cache")
+                .putHeader("ETag", file.etag())
+                .putHeader("Referrer-Policy", "no-referrer");
+        file.policy().ifPresent(policy -> response.putHeader("Content-Security-Policy", policy));
+        // The header is a list, and a proxy that compresses responses marks the tag as weak.
+        if (request.headers().getAll("If-None-Match").stream().anyMatch(tags -> tags.contains(file.etag()))) {
+            respond(304, Buffer.buffer());
+            return;
+        }
+        response.putHeader("Content-Type", file.type())
+                .putHeader("Content-Length", String.valueOf(file.bytes().size()));
+        respond(
+                200,
+                request.method().equals(HttpMethod.HEAD)
+                        ? Buffer.buffer()
+                        : Buffer.buffer(file.bytes().toByteArray()));
+    }
+
     private void otherMethod(List<Route> candidates) {
         String methods = candidates.stream().map(route -> route.method().name()).collect(Collectors.joining(", "));
         response.putHeader("Allow", methods);
@@ -84,7 +127,7 @@ final class RequestCycle {
         String token = bearerToken();
         if (route.access() == Route.Access.PEER) {
             Exchange.requireToken(token);
-        } else if (route.access() == Route.Access.OPERATOR && token.isEmpty() && isForwarded()) {
+        } else if (route.access() == Route.Access.OPERATOR && token.isEmpty() && Exchange.isForwarded(request)) {
             // A loopback router trusts local callers, and a local proxy makes everyone look local.
             throw new Problem(
                     401,
@@ -125,10 +168,6 @@ final class RequestCycle {
         return value.regionMatches(true, 0, BEARER, 0, BEARER.length())
                 ? value.substring(BEARER.length()).strip()
                 : "";
-    }
-
-    private boolean isForwarded() {
-        return Stream.of("X-Forwarded-For", "Forwarded", "X-Real-IP").anyMatch(request.headers()::contains);
     }
 
     private boolean hasBody() {
@@ -220,6 +259,13 @@ final class RequestCycle {
     }
 
     private void respond(int status, String contentType, String json) {
+        if (!json.isEmpty() && !response.headWritten()) {
+            response.putHeader("Content-Type", contentType);
+        }
+        respond(status, Buffer.buffer(json.isEmpty() ? "" : json + "\n"));
+    }
+
+    private void respond(int status, Buffer body) {
         if (responded || response.closed()) {
             return;
         }
@@ -232,10 +278,7 @@ final class RequestCycle {
             request.handler(chunk -> connection.consumed()).endHandler(end -> connection.awaitRequest());
         }
         request.resume();
-        Buffer body = Buffer.buffer(json.isEmpty() ? "" : json + "\n");
-        if (!json.isEmpty()) {
-            response.putHeader("Content-Type", contentType);
-        }
+
         Exchange finished = exchange;
         connection
                 .holdDuring(response.setStatusCode(status).end(body), body.length())

@@ -3,6 +3,7 @@ package io.peerlink.server.edge.web.http;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.CallRefusalReason;
 import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.api.ClientApi;
@@ -15,14 +16,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Dispatches requests to routes, and answers all others with a problem document. One instance per event loop. */
 public final class RequestRouter {
     private final Services services;
     private final Router router;
 
-    /** What every request needs. */
-    public record Services(EdgeContext context, ClientApi api, BrowserPolicy browsers, WebObserver observer) {}
+    /**
+     * What every request needs.
+     *
+     * @param registration the mode in force, never {@code AUTO}
+     */
+    public record Services(
+            EdgeContext context,
+            ClientApi api,
+            BrowserPolicy browsers,
+            ConsoleFiles console,
+            ServerConfig.Registration registration,
+            WebObserver observer) {}
 
     public RequestRouter(Vertx vertx, Services services, List<Route> routes) {
         this.services = services;
@@ -32,6 +44,9 @@ public final class RequestRouter {
                 .forEach((path, candidates) -> router.route(
                                 path.replace('{', ':').replace("}", ""))
                         .handler(routing -> cycle(routing.request()).serve(routing, candidates)));
+        Stream.of("/", "/console/*")
+                .forEach(path -> router.route(path)
+                        .handler(routing -> cycle(routing.request()).serveConsole(vertx)));
         router.errorHandler(
                 404,
                 routing -> cycle(routing.request())

@@ -7,6 +7,7 @@ import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
 import io.peerlink.protocol.v1.CreateInviteRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.GetChallengeRequest;
 import io.peerlink.protocol.v1.GetLeaderRequest;
 import io.peerlink.protocol.v1.GetRouterRequest;
 import io.peerlink.protocol.v1.Invite;
@@ -61,7 +62,19 @@ final class OperatorRoutes {
                 .map(route -> route.withAccess(Route.Access.OPERATOR));
         Route leader =
                 Route.of("GET /v1/cluster/leader", OperatorRoutes::leader).withAccess(Route.Access.PUBLIC);
-        return Stream.concat(Stream.of(leader), restricted).toList();
+        Route info = Route.of("GET /v1/info", OperatorRoutes::info).withAccess(Route.Access.PUBLIC);
+        return Stream.concat(Stream.of(leader, info), restricted).toList();
+    }
+
+    private static CompletableFuture<Reply> info(Exchange exchange) {
+        List<String> urls = exchange.services().context().config().web().urls();
+        return exchange.call(Operations.GET_CHALLENGE, GetChallengeRequest.getDefaultInstance())
+                .thenApply(router -> Reply.ok(Json.object(
+                        "cluster", router.getClusterId(),
+                        "router", router.getRouterId(),
+                        "urls", Json.array(urls, url -> url),
+                        "registration", Json.lowerCase(exchange.services().registration()),
+                        "operator_token_needed", router.getProofNeeded() || Exchange.isForwarded(exchange.request()))));
     }
 
     private static CompletableFuture<Reply> leader(Exchange exchange) {
