@@ -14,6 +14,9 @@ public interface QueueView {
     /** All queues by name, as of the last tick or later. */
     List<Summary> all(String afterQueue, int queuesMax);
 
+    /** Like {@link #all}, but reflects every applied entry, and may wait for RocksDB to write them. */
+    List<Summary> allCurrent(String afterQueue, int queuesMax);
+
     /** The stored jobs in {@code first..last}, ascending. */
     List<StateView.MessagesView> jobs(String queue, long first, long last);
 

@@ -3,6 +3,7 @@ package io.peerlink.statemachine;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Read access to the applied state. Every method may be called from any thread, concurrently with apply; each answer is one
@@ -73,6 +74,13 @@ public interface StateView {
             boolean lackingOnly,
             String afterPeer,
             int recipientsMax);
+
+    /** Like {@link #status}, but for any stored message. Only operators may see the result. */
+    Optional<MessageStatus> trace(
+            String conversation, long sequence, boolean lackingOnly, String afterPeer, int recipientsMax);
+
+    /** Registered peers by name, for operators. The scan is bounded, so a filtered page can be short before the end. */
+    PeerPage peers(PeerFilter filter, String afterPeer, int peersMax);
 
     /**
      * Messages that {@code peer} has not confirmed and that are still owed.
@@ -343,6 +351,34 @@ public interface StateView {
     record PendingPage(long count, boolean more, List<PendingView> oldest) {}
 
     record PendingView(String conversation, long sequence, String sender) {}
+
+    /**
+     * @param name tests each name that starts with the prefix
+     * @param backlogOnly only peers whose backlog is above 0 or capped
+     */
+    record PeerFilter(String prefix, Predicate<String> name, boolean backlogOnly) {}
+
+    /** @param nextAfter the name after which the next page starts; empty on the last page */
+    record PeerPage(List<PeerView> peers, String nextAfter) {}
+
+    /**
+     * @param backlog unconfirmed messages among the oldest entries of the inbox
+     * @param backlogCapped whether the inbox has more entries than were examined
+     */
+    record PeerView(
+            String name,
+            long registeredAtMs,
+            Credential credential,
+            boolean locked,
+            long backlog,
+            boolean backlogCapped) {}
+
+    /** What owns a peer's name. */
+    enum Credential {
+        KEY,
+        TOKEN,
+        ISSUER
+    }
 
     /**
      * @param messages ascending

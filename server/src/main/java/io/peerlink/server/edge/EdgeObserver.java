@@ -39,6 +39,9 @@ public interface EdgeObserver {
     /** A call that only operators may make was let in or refused. */
     void operatorCalled(boolean admitted);
 
+    /** A poll returned messages, receipts or jobs. */
+    void polled(int deliveries);
+
     /** A session subscribed; what comes back hears of each page that is pushed to it, one thread at a time. */
     Consumer<InboxPage> subscribed();
 }

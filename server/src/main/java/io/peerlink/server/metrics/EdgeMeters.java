@@ -60,7 +60,7 @@ public final class EdgeMeters implements EdgeObserver {
                 "Attaches rejected with RATE_LIMITED: registrations (too many new names or wrong keys from one"
                         + " address) or sessions (one peer opened too many)");
         this.deliveries = Counter.builder("peerlink.deliveries")
-                .description("Messages and receipts pushed to sessions")
+                .description("Messages, receipts and jobs pushed to sessions or returned by polls")
                 .register(registry);
         this.delivery = Timer.builder("peerlink.delivery")
                 .description(
@@ -161,6 +161,11 @@ public final class EdgeMeters implements EdgeObserver {
     public Consumer<InboxPage> subscribed() {
         long sinceMs = System.currentTimeMillis();
         return page -> pushed(page, sinceMs);
+    }
+
+    @Override
+    public void polled(int count) {
+        deliveries.increment(count);
     }
 
     private void pushed(InboxPage page, long subscribedMs) {

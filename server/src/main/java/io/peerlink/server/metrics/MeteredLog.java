@@ -5,8 +5,11 @@ import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.distribution.ValueAtPercentile;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.server.raft.CommandLog;
+import io.peerlink.server.raft.CommandLog.AppendResult;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -16,6 +19,13 @@ final class MeteredLog implements CommandLog {
 
     private final CommandLog log;
     private final Timer commit;
+
+    /** Not exported. Its short window lets a live chart follow the latency, and reading it resets nothing. */
+    private final Timer recentCommit = Timer.builder("recent.commit")
+            .publishPercentiles(P99)
+            .distributionStatisticExpiry(Duration.ofSeconds(10))
+            .register(new SimpleMeterRegistry());
+
     private final DistributionSummary commands;
     private final DistributionSummary bytes;
     private final Counter lost;
@@ -52,7 +62,11 @@ final class MeteredLog implements CommandLog {
         CompletableFuture<AppendResult> result = log.append(batch);
         result.thenAccept(found -> {
             if (found instanceof AppendResult.Applied) {
-                found.done().thenRun(() -> commit.record(System.nanoTime() - start, TimeUnit.NANOSECONDS));
+                found.done().thenRun(() -> {
+                    long nanos = System.nanoTime() - start;
+                    commit.record(nanos, TimeUnit.NANOSECONDS);
+                    recentCommit.record(nanos, TimeUnit.NANOSECONDS);
+                });
             } else {
                 lost.increment();
             }
@@ -60,9 +74,9 @@ final class MeteredLog implements CommandLog {
         return result;
     }
 
-    /** What 99 of 100 of the entries of the last minutes took at most, in microseconds; 0 without any. */
+    /** The 99th percentile of the commit times of about the last 10 s, in microseconds; 0 without any. */
     long p99Micros() {
-        for (ValueAtPercentile value : commit.takeSnapshot().percentileValues()) {
+        for (ValueAtPercentile value : recentCommit.takeSnapshot().percentileValues()) {
             return (long) value.value(TimeUnit.MICROSECONDS);
         }
         return 0;

@@ -59,7 +59,7 @@ final class QueueApplier {
     }
 
     Outcome apply(QueueCommand command) {
-        Rejection refusal = Callers.refusal(state, command.getCaller());
+        Rejection refusal = isByOperator(command) ? null : Callers.refusal(state, command.getCaller());
         if (refusal == null) {
             refusal = refusal(command);
         }
@@ -77,6 +77,11 @@ final class QueueApplier {
         };
     }
 
+    /** The leader has authenticated the operator, who can change dead letters but cannot work. */
+    private static boolean isByOperator(QueueCommand command) {
+        return command.hasChangeDead() && !command.getOperator().isEmpty();
+    }
+
     private @Nullable Rejection refusal(QueueCommand command) {
         String name = command.getQueue();
         String peer = command.getCaller().getPeer();
@@ -88,6 +93,9 @@ final class QueueApplier {
         NameKind kind = state.nameKind(name);
         if (kind != NameKind.QUEUE) {
             return kind == NameKind.PEER || kind == NameKind.GROUP ? Rejection.NOT_A_QUEUE : Rejection.UNKNOWN_NAME;
+        }
+        if (isByOperator(command)) {
+            return null;
         }
         MemberRecord member = state.groups().member(name, peer);
         if (member == null) {

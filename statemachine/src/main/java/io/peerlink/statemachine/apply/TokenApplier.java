@@ -59,7 +59,8 @@ final class TokenApplier {
     }
 
     Outcome revoke(RevokeToken command) {
-        Rejection refusal = Callers.refusal(state, command.getCaller());
+        boolean byOperator = !command.getOperator().isEmpty() && state.entry().hasQueuesAndChat();
+        Rejection refusal = byOperator ? null : Callers.refusal(state, command.getCaller());
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }

@@ -52,13 +52,24 @@ final class SnapshotQueueView implements QueueView {
 
     @Override
     public List<Summary> all(String afterQueue, int queuesMax) {
-        List<Summary> queues = new ArrayList<>();
         try (ReadSnapshot rows = store.writtenSnapshot()) {
-            rows.scan(Tables.QUEUES, KeyCodec.after(KeyCodec.name(afterQueue)), END, row -> {
-                summary(rows, KeyCodec.nameAt(row.key(), 0)).ifPresent(queues::add);
-                return queues.size() < queuesMax;
-            });
+            return all(rows, afterQueue, queuesMax);
         }
+    }
+
+    @Override
+    public List<Summary> allCurrent(String afterQueue, int queuesMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return all(rows, afterQueue, queuesMax);
+        }
+    }
+
+    private static List<Summary> all(Rows rows, String afterQueue, int queuesMax) {
+        List<Summary> queues = new ArrayList<>();
+        rows.scan(Tables.QUEUES, KeyCodec.after(KeyCodec.name(afterQueue)), END, row -> {
+            summary(rows, KeyCodec.nameAt(row.key(), 0)).ifPresent(queues::add);
+            return queues.size() < queuesMax;
+        });
         return queues;
     }
 

@@ -146,6 +146,18 @@ public final class SnapshotStateView implements StateView {
     }
 
     @Override
+    public Optional<MessageStatus> trace(
+            String conversation, long sequence, boolean lackingOnly, String afterPeer, int recipientsMax) {
+        return ask(rows -> new StatusReader(rows, new MessageReader(rows, runs), conversation, sequence)
+                .read(null, lackingOnly, afterPeer, recipientsMax));
+    }
+
+    @Override
+    public PeerPage peers(PeerFilter filter, String afterPeer, int peersMax) {
+        return ask(rows -> new PeerListReader(rows, filter, peersMax).read(afterPeer));
+    }
+
+    @Override
     public PendingPage pending(String peer, Optional<String> sender, int oldestMax, int entriesMax) {
         return ask(rows -> new PendingReader(rows, peer).read(sender, oldestMax, entriesMax));
     }

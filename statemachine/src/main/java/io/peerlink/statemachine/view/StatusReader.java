@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Tells what became of one message for each of its recipients. Belongs to one call. */
 final class StatusReader {
@@ -36,7 +37,8 @@ final class StatusReader {
         this.sequence = sequence;
     }
 
-    Optional<MessageStatus> read(String viewer, boolean lackingOnly, String afterPeer, int recipientsMax) {
+    /** @param viewer null for an operator, who sees every message */
+    Optional<MessageStatus> read(@Nullable String viewer, boolean lackingOnly, String afterPeer, int recipientsMax) {
         var record = rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation));
         // What was deleted is passed over one by one, so nobody looks for it.
         boolean isGone = sequence <= 0 || record == null || sequence < record.getFirstSequence();
@@ -46,11 +48,14 @@ final class StatusReader {
         }
         String sender = found.sender(sequence);
         if (!Conversations.isDirect(conversation) && rows.get(Tables.QUEUES, KeyCodec.name(conversation)) != null) {
-            boolean permitted =
-                    viewer.equals(sender) || rows.get(Tables.MEMBERS, KeyCodec.names(conversation, viewer)) != null;
+            boolean permitted = viewer == null
+                    || viewer.equals(sender)
+                    || rows.get(Tables.MEMBERS, KeyCodec.names(conversation, viewer)) != null;
             return permitted ? Optional.of(job(found, lackingOnly, afterPeer)) : Optional.empty();
         }
-        if (!viewer.equals(sender) && !Entitlements.isRecipient(rows, conversation, sequence, sender, viewer)) {
+        if (viewer != null
+                && !viewer.equals(sender)
+                && !Entitlements.isRecipient(rows, conversation, sequence, sender, viewer)) {
             return Optional.empty();
         }
         long sentAtMs = found.run().sentAtMs();

@@ -167,8 +167,18 @@ public final class AdminHandler {
         return thread;
     }
 
-    /** A follower refuses these operations, because its view of the cluster may be stale. */
-    private <T> CompletableFuture<T> onLeader(OperatorCall<?> call, Function<String, CompletableFuture<T>> task) {
+    /** Runs a read on the leader without auditing it, because consoles repeat it every second. */
+    public <T> CompletableFuture<T> onLeaderUnaudited(
+            OperatorCall<?> call, Function<String, CompletableFuture<T>> task) {
+        return CompletableFuture.supplyAsync(() -> gate.requireWritten(call), context.work())
+                .thenCompose(operator -> {
+                    context.leadership().requireServing();
+                    return task.apply(operator);
+                });
+    }
+
+    /** Runs and audits a task, which gets the operator's name. A follower refuses it, because its view may be stale. */
+    public <T> CompletableFuture<T> onLeader(OperatorCall<?> call, Function<String, CompletableFuture<T>> task) {
         return asOperator(call, operator -> {
             context.leadership().requireServing();
             return task.apply(operator);

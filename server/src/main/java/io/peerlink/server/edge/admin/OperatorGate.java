@@ -15,6 +15,7 @@ import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -75,7 +76,15 @@ public final class OperatorGate {
                 .setClusterId(config.clusterId())
                 .setRouterId(config.routerId())
                 .setProofNeeded(proofNeeded)
+                .setWebUrl(browserUrl())
                 .build();
+    }
+
+    /** This router's own URL, unless {@code web.urls} shows that browsers reach the routers under other names. */
+    private String browserUrl() {
+        String own = config.webUrl();
+        List<String> urls = config.web().urls();
+        return own.isEmpty() || urls.isEmpty() || urls.contains(own) ? own : urls.get(0);
     }
 
     /**
@@ -150,7 +159,8 @@ public final class OperatorGate {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private String requireWritten(OperatorCall<?> call) {
+    /** Returns the operator's name. Audits only a refusal. */
+    String requireWritten(OperatorCall<?> call) {
         try {
             return require(call);
         } catch (RouterException e) {

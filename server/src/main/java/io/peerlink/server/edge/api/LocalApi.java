@@ -14,6 +14,7 @@ import io.peerlink.server.edge.chat.ChatHandler;
 import io.peerlink.server.edge.inbox.InboxHandler;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.OperatorQueries;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.QueryHandler;
 import io.peerlink.server.edge.queue.QueueHandler;
@@ -30,6 +31,7 @@ import io.peerlink.statemachine.StateView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,11 @@ public final class LocalApi implements ClientApi, BackupApi {
         R read(Principal caller, StateView view, Q request);
     }
 
+    /** Authenticates an operator and then runs a task, which gets the operator's name. */
+    private interface OperatorAdmission<R> {
+        CompletableFuture<R> admit(OperatorCall<?> call, Function<String, CompletableFuture<R>> task);
+    }
+
     /** Serves peers and operators. Resolves host names, so it must not run on an event loop. */
     public LocalApi(EdgeContext context, ClusterAccess cluster) {
         this(context, cluster.reads(), cluster);
@@ -70,8 +77,10 @@ public final class LocalApi implements ClientApi, BackupApi {
         this.mapper = new FrameMapper(context.config(), context.freeSpace()::isLow);
         this.authenticator = new Authenticator(context);
         this.queries = new QueryHandler(reads, context.queries());
-        bindPeerOperations(reads);
-        bindQueueOperations(new QueueHandler(context, mapper, queries));
+        TokenHandler tokens = new TokenHandler(context, mapper);
+        QueueHandler queues = new QueueHandler(context, mapper, queries);
+        bindPeerOperations(reads, tokens);
+        bindQueueOperations(queues);
         bindChatOperations(new ChatHandler(context, mapper));
         if (cluster == null) {
             this.admin = null;
@@ -80,14 +89,14 @@ public final class LocalApi implements ClientApi, BackupApi {
                     context.config(), cluster.operators(), cluster.audit(), context.random(), context.observer());
             this.admin = new AdminHandler(context, cluster, gate);
             bindClusterOperations(new ClusterHandler(context, cluster, gate), admin);
+            bindInspection(admin, queues, tokens);
         }
     }
 
-    private void bindPeerOperations(LinearizableReads reads) {
+    private void bindPeerOperations(LinearizableReads reads, TokenHandler tokens) {
         SubmitHandler submissions = new SubmitHandler(context, mapper, reads);
         InboxHandler inbox = new InboxHandler(context, mapper, queries, reads);
         AccountHandler accounts = new AccountHandler(context);
-        TokenHandler tokens = new TokenHandler(context, mapper);
 
         peer(Operations.SUBMIT, (caller, request, call) -> submissions.submit(caller, request));
         peer(
@@ -156,6 +165,27 @@ public final class LocalApi implements ClientApi, BackupApi {
         operator(Operations.LOCK_PEER, admin::lockPeer);
     }
 
+    private void bindInspection(AdminHandler admin, QueueHandler queues, TokenHandler tokens) {
+        inspect(Operations.LIST_ALL_QUEUES, admin::onLeaderUnaudited, queues::listAllQueues);
+        inspect(Operations.LIST_DEAD_JOBS, admin::onLeaderUnaudited, queues::listDeadJobs);
+        inspect(
+                Operations.LIST_PEERS,
+                admin::onLeaderUnaudited,
+                new OperatorQueries(context.signals()::unfilteredPresence)::listPeers);
+        inspect(Operations.LIST_PEER_PENDING, admin::onLeaderUnaudited, OperatorQueries::listPeerPending);
+        inspect(Operations.LIST_PEER_TOKENS, admin::onLeaderUnaudited, OperatorQueries::listPeerTokens);
+        inspect(Operations.TRACE_MESSAGE, admin::onLeader, OperatorQueries::traceMessage);
+        operator(
+                Operations.RETRY_DEAD_JOBS,
+                call -> admin.onLeader(call, name -> queues.changeDeadAsOperator(name, call.request(), false)));
+        operator(
+                Operations.PURGE_DEAD_JOBS,
+                call -> admin.onLeader(call, name -> queues.changeDeadAsOperator(name, call.request(), true)));
+        operator(
+                Operations.REVOKE_PEER_TOKEN,
+                call -> admin.onLeader(call, name -> tokens.revokeAsOperator(name, call.request())));
+    }
+
     /** Binds an operation that needs no credential. */
     private <Q extends Message, R extends Message> void bind(Operation<Q, R> operation, Handler<Q, R> handler) {
         Handler<Message, R> untyped = (request, call) -> handler.handle(operation.asRequest(request), call);
@@ -201,6 +231,17 @@ public final class LocalApi implements ClientApi, BackupApi {
     private <Q extends Message, R extends Message> void operator(
             Operation<Q, R> operation, Function<OperatorCall<Q>, CompletableFuture<R>> handler) {
         bind(operation, (request, call) -> handler.apply(operatorCall(operation.method(), request, call)));
+    }
+
+    /** Binds a linearizable read for operators. Each operator has the query limits of a peer, under a name that no peer can have. */
+    private <Q extends Message, R extends Message> void inspect(
+            Operation<Q, R> operation, OperatorAdmission<R> admission, BiFunction<StateView, Q, R> query) {
+        bind(
+                operation,
+                (request, call) -> admission.admit(
+                        operatorCall(operation.method(), request, call),
+                        operator -> queries.run(
+                                "~operator " + operator, view -> query.apply(view, request), call.closed()::thenRun)));
     }
 
     private static <Q extends Message> OperatorCall<Q> operatorCall(String method, Q request, CallContext call) {

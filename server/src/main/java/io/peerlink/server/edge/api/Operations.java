@@ -50,6 +50,7 @@ import io.peerlink.protocol.v1.ListBlockedRequest;
 import io.peerlink.protocol.v1.ListBlockedResponse;
 import io.peerlink.protocol.v1.ListConversationsRequest;
 import io.peerlink.protocol.v1.ListConversationsResponse;
+import io.peerlink.protocol.v1.ListDeadJobsResponse;
 import io.peerlink.protocol.v1.ListDeadLettersRequest;
 import io.peerlink.protocol.v1.ListDeadLettersResponse;
 import io.peerlink.protocol.v1.ListGroupsRequest;
@@ -60,6 +61,9 @@ import io.peerlink.protocol.v1.ListInvitesRequest;
 import io.peerlink.protocol.v1.ListInvitesResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListPeerTokensRequest;
+import io.peerlink.protocol.v1.ListPeersRequest;
+import io.peerlink.protocol.v1.ListPeersResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
 import io.peerlink.protocol.v1.ListPendingResponse;
 import io.peerlink.protocol.v1.ListQueuesRequest;
@@ -76,6 +80,7 @@ import io.peerlink.protocol.v1.RejectRequest;
 import io.peerlink.protocol.v1.RejectResponse;
 import io.peerlink.protocol.v1.RevokeInviteRequest;
 import io.peerlink.protocol.v1.RevokeInviteResponse;
+import io.peerlink.protocol.v1.RevokePeerTokenRequest;
 import io.peerlink.protocol.v1.RevokeTokenRequest;
 import io.peerlink.protocol.v1.RevokeTokenResponse;
 import io.peerlink.protocol.v1.RotateKeyRequest;
@@ -348,6 +353,67 @@ public final class Operations {
             "Administration/LockPeer",
             LockPeerRequest.getDefaultInstance(),
             LockPeerResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
+
+    public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_ALL_QUEUES = define(
+            "Inspection/ListAllQueues",
+            ListQueuesRequest.getDefaultInstance(),
+            ListQueuesResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY,
+            OPERATOR);
+    public static final Operation<ListDeadLettersRequest, ListDeadJobsResponse> LIST_DEAD_JOBS = define(
+            "Inspection/ListDeadJobs",
+            ListDeadLettersRequest.getDefaultInstance(),
+            ListDeadJobsResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY,
+            OPERATOR);
+    public static final Operation<DeadLetterSelection, DeadLetterChange> RETRY_DEAD_JOBS = define(
+            "Inspection/RetryDeadJobs",
+            DeadLetterSelection.getDefaultInstance(),
+            DeadLetterChange.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
+    public static final Operation<DeadLetterSelection, DeadLetterChange> PURGE_DEAD_JOBS = define(
+            "Inspection/PurgeDeadJobs",
+            DeadLetterSelection.getDefaultInstance(),
+            DeadLetterChange.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
+    public static final Operation<GetStatusRequest, GetStatusResponse> TRACE_MESSAGE = define(
+            "Inspection/TraceMessage",
+            GetStatusRequest.getDefaultInstance(),
+            GetStatusResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY,
+            OPERATOR);
+    public static final Operation<ListPeersRequest, ListPeersResponse> LIST_PEERS = define(
+            "Inspection/ListPeers",
+            ListPeersRequest.getDefaultInstance(),
+            ListPeersResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY,
+            OPERATOR);
+    public static final Operation<ListPendingRequest, ListPendingResponse> LIST_PEER_PENDING = define(
+            "Inspection/ListPeerPending",
+            ListPendingRequest.getDefaultInstance(),
+            ListPendingResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY,
+            OPERATOR);
+    public static final Operation<ListPeerTokensRequest, ListTokensResponse> LIST_PEER_TOKENS = define(
+            "Inspection/ListPeerTokens",
+            ListPeerTokensRequest.getDefaultInstance(),
+            ListTokensResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            READ_ONLY,
+            OPERATOR);
+    public static final Operation<RevokePeerTokenRequest, RevokeTokenResponse> REVOKE_PEER_TOKEN = define(
+            "Inspection/RevokePeerToken",
+            RevokePeerTokenRequest.getDefaultInstance(),
+            RevokeTokenResponse.getDefaultInstance(),
             LEADER_ONLY,
             OPERATOR);
 

@@ -17,6 +17,7 @@ import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ChatGrpc;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.ClusterGrpc;
+import io.peerlink.protocol.v1.InspectionGrpc;
 import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.QueuesGrpc;
 import io.peerlink.protocol.v1.RouterFrame;
@@ -55,7 +56,8 @@ public final class GrpcServices {
                         ChatGrpc.getServiceDescriptor(),
                         AccountsGrpc.getServiceDescriptor(),
                         ClusterGrpc.getServiceDescriptor(),
-                        AdministrationGrpc.getServiceDescriptor())
+                        AdministrationGrpc.getServiceDescriptor(),
+                        InspectionGrpc.getServiceDescriptor())
                 .map(this::define)
                 .toList();
     }

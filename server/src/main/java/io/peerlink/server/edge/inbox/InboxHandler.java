@@ -69,7 +69,12 @@ public final class InboxHandler {
                             : "the cursor comes from a read of receipts only");
         }
         InboxSource source = new InboxSource(caller.peer(), after, receiptsOnly, Pages.size(request.getPageSize()));
-        return new LongPoll<>(context, queries, caller, source, closed).start(waitMs, authenticate);
+        return new LongPoll<>(context, queries, caller, source, closed)
+                .start(waitMs, authenticate)
+                .thenApply(page -> {
+                    context.observer().polled(page.getItemsCount());
+                    return page;
+                });
     }
 
     /** Returns the reply to a message of the caller. The other parameters are as in {@link #receive}. */

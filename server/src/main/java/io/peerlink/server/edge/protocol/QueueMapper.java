@@ -121,12 +121,21 @@ public final class QueueMapper {
     }
 
     public static Command changeDead(Principal caller, DeadLetterSelection selection, boolean purge) {
-        return build(command(caller, selection.getQueue())
-                .setChangeDead(QueueCommand.ChangeDead.newBuilder()
-                        .setFirst(sequence(selection.getFirstSequence()))
-                        .setLast(
-                                selection.getLastSequence() == 0 ? SEQUENCE_MAX : sequence(selection.getLastSequence()))
-                        .setPurge(purge)));
+        return changeDead(command(caller, selection.getQueue()), selection, purge);
+    }
+
+    public static Command changeDeadAsOperator(String operator, DeadLetterSelection selection, boolean purge) {
+        return changeDead(
+                QueueCommand.newBuilder().setOperator(operator).setQueue(Names.require(selection.getQueue())),
+                selection,
+                purge);
+    }
+
+    private static Command changeDead(QueueCommand.Builder command, DeadLetterSelection selection, boolean purge) {
+        return build(command.setChangeDead(QueueCommand.ChangeDead.newBuilder()
+                .setFirst(sequence(selection.getFirstSequence()))
+                .setLast(selection.getLastSequence() == 0 ? SEQUENCE_MAX : sequence(selection.getLastSequence()))
+                .setPurge(purge)));
     }
 
     private static long sequence(long value) {

@@ -2,6 +2,7 @@ package io.peerlink.server.edge.protocol;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Admission;
+import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.CreateToken;
 import io.peerlink.log.v1.RegisterPeer;
@@ -92,6 +93,15 @@ public final class TokenMapper {
         return Command.newBuilder()
                 .setRevokeToken(RevokeToken.newBuilder()
                         .setCaller(FrameMapper.caller(caller))
+                        .setId(id))
+                .build();
+    }
+
+    public static Command revokeAsOperator(String operator, String peer, ByteString id) {
+        return Command.newBuilder()
+                .setRevokeToken(RevokeToken.newBuilder()
+                        .setOperator(operator)
+                        .setCaller(Caller.newBuilder().setPeer(peer))
                         .setId(id))
                 .build();
     }

@@ -70,6 +70,10 @@ public final class PeerQueries {
                         request.getAfterPeer(),
                         Pages.size(request.getPageSize()))
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_MESSAGE, "you have no message with this id"));
+        return response(conversation, status, request.getReportFailures());
+    }
+
+    static GetStatusResponse response(String conversation, MessageStatus status, boolean reportFailures) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
                 .setConversation(conversation)
                 .setSender(status.sender())
@@ -85,7 +89,7 @@ public final class PeerQueries {
                     .setAtMs(recipient.atMs())
                     .setDeliveredAtMs(recipient.deliveredAtMs());
             recipient.failure().ifPresent(failure -> {
-                if (request.getReportFailures()) {
+                if (reportFailures) {
                     wire.setFailure(FailureMapper.failure(failure));
                 } else {
                     wire.setState(RecipientState.STATE_EXPIRED);
@@ -110,11 +114,19 @@ public final class PeerQueries {
     public static ListPendingResponse listPending(Principal principal, StateView view, ListPendingRequest request) {
         String caller = Permissions.require(principal, Scope.RECEIVE);
         String peer = request.getPeer().isEmpty() ? caller : Names.require(request.getPeer());
+        Optional<String> sender = peer.equals(caller) ? Optional.empty() : Optional.of(caller);
+        return pending(view, requirePeer(view, peer), sender, request.getPageSize());
+    }
+
+    static String requirePeer(StateView view, String peer) {
         if (view.inboxState(peer).isEmpty()) {
             throw refusal(ErrorCode.UNKNOWN_NAME, "no peer has this name", SPELLING);
         }
-        Optional<String> sender = peer.equals(caller) ? Optional.empty() : Optional.of(caller);
-        PendingPage page = view.pending(peer, sender, Pages.size(request.getPageSize()), PENDING_ENTRIES_MAX);
+        return peer;
+    }
+
+    static ListPendingResponse pending(StateView view, String peer, Optional<String> sender, int pageSize) {
+        PendingPage page = view.pending(peer, sender, Pages.size(pageSize), PENDING_ENTRIES_MAX);
         ListPendingResponse.Builder answer =
                 ListPendingResponse.newBuilder().setCount(page.count()).setMore(page.more());
         page.oldest()
@@ -225,8 +237,12 @@ public final class PeerQueries {
     }
 
     public static ListTokensResponse listTokens(Principal principal, StateView view) {
+        return tokens(view, Permissions.require(principal, Scope.MANAGE));
+    }
+
+    static ListTokensResponse tokens(StateView view, String peer) {
         ListTokensResponse.Builder response = ListTokensResponse.newBuilder();
-        view.tokens(Permissions.require(principal, Scope.MANAGE)).stream()
+        view.tokens(peer).stream()
                 .filter(token -> !token.hasExpired(view.clockMs()))
                 .sorted(Comparator.comparingLong(StateView.TokenView::createdAtMs))
                 .forEach(token -> response.addTokens(TokenMapper.info(token)));
@@ -247,7 +263,7 @@ public final class PeerQueries {
         return Conversations.isDirect(id) || view.inboxState(id).isEmpty() ? id : Conversations.direct(caller, id);
     }
 
-    private static String conversation(String text) {
+    static String conversation(String text) {
         return RequestMapper.conversation(text)
                 .orElseThrow(() -> refusal(
                         ErrorCode.BAD_ID, "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id"));

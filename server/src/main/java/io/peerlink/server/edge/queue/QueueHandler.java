@@ -8,6 +8,7 @@ import io.peerlink.protocol.v1.ExtendLeaseResponse;
 import io.peerlink.protocol.v1.GetQueueRequest;
 import io.peerlink.protocol.v1.LeaseJobsRequest;
 import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.ListDeadJobsResponse;
 import io.peerlink.protocol.v1.ListDeadLettersRequest;
 import io.peerlink.protocol.v1.ListDeadLettersResponse;
 import io.peerlink.protocol.v1.ListQueuesRequest;
@@ -27,6 +28,7 @@ import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.QueryHandler;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.QueueView;
@@ -77,11 +79,20 @@ public final class QueueHandler {
                     .start(context.timer(), waitMs);
         }
         return leased.thenCompose(lease -> lease.jobs().isEmpty()
-                ? CompletableFuture.completedFuture(
-                        QueueResponses.lease(leaseId, lease).build())
-                // Linearizable, because the outcome can arrive before the applied state shows the jobs.
-                : queries.run(
-                        caller.peer(), view -> QueueResponses.withJobs(view, queue, leaseId, lease), closed::thenRun));
+                        ? CompletableFuture.completedFuture(
+                                QueueResponses.lease(leaseId, lease).build())
+                        // Linearizable, because the outcome can arrive before the applied state shows the jobs.
+                        : queries.run(
+                                caller.peer(),
+                                view -> QueueResponses.withJobs(view, queue, leaseId, lease),
+                                closed::thenRun))
+                .thenApply(response -> {
+                    context.observer()
+                            .polled(response.getJobsList().stream()
+                                    .mapToInt(jobs -> jobs.getMessages().getBodiesCount())
+                                    .sum());
+                    return response;
+                });
     }
 
     public CompletableFuture<ExtendLeaseResponse> extend(Principal caller, ExtendLeaseRequest request) {
@@ -112,11 +123,19 @@ public final class QueueHandler {
     public CompletableFuture<DeadLetterChange> changeDead(
             Principal caller, DeadLetterSelection selection, boolean purge) {
         admit(caller, Scope.MANAGE);
-        return submit(
-                        caller,
-                        QueueMapper.changeDead(caller, selection, purge),
-                        Outcome.DeadLettersChanged.class,
-                        "list the dead letters to check")
+        return submitChange(caller.peer(), QueueMapper.changeDead(caller, selection, purge));
+    }
+
+    /** Retries or purges the dead letters of any queue for an authenticated operator. */
+    public CompletableFuture<DeadLetterChange> changeDeadAsOperator(
+            String operator, DeadLetterSelection selection, boolean purge) {
+        admission.requireFormat(Formats.QUEUES_AND_CHAT);
+        return submitChange(CommandBatcher.ROUTER, QueueMapper.changeDeadAsOperator(operator, selection, purge));
+    }
+
+    private CompletableFuture<DeadLetterChange> submitChange(String source, Command command) {
+        return new CommandFuture<>(Outcome.DeadLettersChanged.class, mapper::error, "list the dead letters to check")
+                .submit(context.batcher(), source, command)
                 .thenApply(changed -> DeadLetterChange.newBuilder()
                         .setCount(changed.count())
                         .setNextSequence(changed.nextSequence())
@@ -129,7 +148,17 @@ public final class QueueHandler {
 
     public ListQueuesResponse listQueues(Principal caller, StateView view, ListQueuesRequest request) {
         int size = Pages.size(request.getPageSize());
-        List<QueueView.Summary> queues = view.queues().of(caller.peer(), request.getAfterQueue(), size + 1);
+        return page(view.queues().of(caller.peer(), request.getAfterQueue(), size + 1), size);
+    }
+
+    /** For operators only. */
+    public ListQueuesResponse listAllQueues(StateView view, ListQueuesRequest request) {
+        int size = Pages.size(request.getPageSize());
+        String after = request.getAfterQueue().isEmpty() ? "" : Names.require(request.getAfterQueue());
+        return page(view.queues().allCurrent(after, size + 1), size);
+    }
+
+    private ListQueuesResponse page(List<QueueView.Summary> queues, int size) {
         return ListQueuesResponse.newBuilder()
                 .addAllQueues(queues.stream().limit(size).map(this::info).toList())
                 .setMore(queues.size() > size)
@@ -144,11 +173,27 @@ public final class QueueHandler {
                         queue, FrameMapper.unsigned(request.getAfterSequence()), Pages.size(request.getPageSize())));
     }
 
+    /** For operators only. */
+    public ListDeadJobsResponse listDeadJobs(StateView view, ListDeadLettersRequest request) {
+        String queue = requireQueue(view, request.getQueue()).name();
+        return QueueResponses.deadJobs(view.queues()
+                .deadLetters(
+                        queue, FrameMapper.unsigned(request.getAfterSequence()), Pages.size(request.getPageSize())));
+    }
+
     private QueueInfo info(QueueView.Summary queue) {
         return QueueResponses.info(queue, workers.count(queue.name()));
     }
 
     private QueueView.Summary requireMember(Principal caller, StateView view, String text) {
+        QueueView.Summary queue = requireQueue(view, text);
+        if (!view.isMember(queue.name(), caller.peer())) {
+            throw new RouterException(mapper.error(Rejection.NOT_A_MEMBER));
+        }
+        return queue;
+    }
+
+    private QueueView.Summary requireQueue(StateView view, String text) {
         String name = Names.require(text);
         Optional<QueueView.Summary> queue = view.queues().summary(name);
         if (queue.isEmpty()) {
@@ -156,9 +201,7 @@ public final class QueueHandler {
                     || view.members(name, "", 1).isPresent();
             throw new RouterException(mapper.error(taken ? Rejection.NOT_A_QUEUE : Rejection.UNKNOWN_NAME));
         }
-        if (!view.isMember(name, caller.peer())) {
-            throw new RouterException(mapper.error(Rejection.NOT_A_MEMBER));
-        }
+
         return queue.get();
     }
 

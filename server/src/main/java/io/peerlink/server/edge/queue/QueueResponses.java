@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.queue;
 
 import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.ListDeadJobsResponse;
 import io.peerlink.protocol.v1.ListDeadLettersResponse;
 import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.QueueSettings;
@@ -62,6 +63,24 @@ final class QueueResponses {
         page.letters()
                 .forEach(letter -> response.addDeadLettersBuilder()
                         .setMessage(FrameMapper.messages(letter.job()))
+                        .setWorker(letter.worker())
+                        .setFailure(FailureMapper.failure(letter.failure()))
+                        .setFailedAtMs(letter.failedAtMs()));
+        return response.build();
+    }
+
+    /** Dead letters without their bodies and headers. */
+    static ListDeadJobsResponse deadJobs(QueueView.DeadLetterPage page) {
+        ListDeadJobsResponse.Builder response =
+                ListDeadJobsResponse.newBuilder().setMore(page.more());
+        page.letters()
+                .forEach(letter -> response.addJobsBuilder()
+                        .setQueue(letter.job().conversation())
+                        .setSequence(letter.job().firstSequence())
+                        .setSender(letter.job().sender())
+                        .setSentAtMs(letter.job().sentAtMs())
+                        .setContentType(letter.job().contentType())
+                        .setBodyBytes(letter.job().bodyBytes())
                         .setWorker(letter.worker())
                         .setFailure(FailureMapper.failure(letter.failure()))
                         .setFailedAtMs(letter.failedAtMs()));

@@ -5,6 +5,7 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.CreateTokenResponse;
 import io.peerlink.protocol.v1.RegisterRequest;
+import io.peerlink.protocol.v1.RevokePeerTokenRequest;
 import io.peerlink.protocol.v1.RevokeTokenRequest;
 import io.peerlink.protocol.v1.RevokeTokenResponse;
 import io.peerlink.server.edge.auth.ApiTokens;
@@ -16,6 +17,8 @@ import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
+import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
@@ -75,11 +78,26 @@ public final class TokenHandler {
     /** Revokes a token and ends the sessions that it opened. */
     public CompletableFuture<RevokeTokenResponse> revoke(Principal caller, RevokeTokenRequest request) {
         String peer = Permissions.require(caller, Scope.MANAGE);
-        ByteString id = ApiTokens.parseId(request.getId())
-                .orElseThrow(() -> new RouterException(mapper.error(Rejection.UNKNOWN_TOKEN)));
+        ByteString id = tokenId(request.getId());
         admission.admit(peer, 0, 1);
+        return revoke(peer, id, peer, TokenMapper.revoke(caller, id));
+    }
+
+    /** Revokes any peer's token for an authenticated operator. */
+    public CompletableFuture<RevokeTokenResponse> revokeAsOperator(String operator, RevokePeerTokenRequest request) {
+        String peer = Names.require(request.getPeer());
+        ByteString id = tokenId(request.getId());
+        admission.requireFormat(Formats.QUEUES_AND_CHAT);
+        return revoke(peer, id, CommandBatcher.ROUTER, TokenMapper.revokeAsOperator(operator, peer, id));
+    }
+
+    private ByteString tokenId(String text) {
+        return ApiTokens.parseId(text).orElseThrow(() -> new RouterException(mapper.error(Rejection.UNKNOWN_TOKEN)));
+    }
+
+    private CompletableFuture<RevokeTokenResponse> revoke(String peer, ByteString id, String source, Command command) {
         return new CommandFuture<>(Outcome.AccessChanged.class, mapper::error, "the request is safe to repeat")
-                .submit(context.batcher(), peer, TokenMapper.revoke(caller, id))
+                .submit(context.batcher(), source, command)
                 .thenApply(revoked -> {
                     context.sessions()
                             .end(

@@ -70,6 +70,11 @@ public final class Signals {
         }
     }
 
+    /** The presence even if the peer hides it. For operators only. */
+    public Presence unfilteredPresence(String peer) {
+        return presence.of(peer);
+    }
+
     /** The presence that the viewer may see. */
     public Presence presence(StateView view, String viewer, String peer) {
         return viewer.equals(peer) || view.chat().showsPresence(peer, viewer)

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -151,6 +153,21 @@ public final class Exchange {
         return new Call<>(operation, request, true).start();
     }
 
+    /** Makes one attempt, which fails with {@link TimeoutException} after the timeout. Such calls may run in parallel. */
+    public <Q extends Message, R extends Message> CompletableFuture<R> callOnce(
+            Operation<Q, R> operation, Q request, Duration timeout) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        return services.api()
+                .call(operation, request, callContext(ended))
+                .copy()
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .whenCompleteAsync((response, failure) -> ended.complete(null), connection);
+    }
+
+    private CallContext callContext(CompletableFuture<Void> ended) {
+        return new CallContext("", bearerToken, ByteString.EMPTY, client, channelBinding(), this::authenticated, ended);
+    }
+
     public boolean isClosed() {
         return closed;
     }
@@ -202,16 +219,8 @@ public final class Exchange {
             // Handlers make one call at a time, so the previous response has been sent or dropped.
             lastCall.complete(null);
             lastCall = new CompletableFuture<>();
-            CallContext caller = new CallContext(
-                    "",
-                    bearerToken,
-                    ByteString.EMPTY,
-                    client,
-                    channelBinding(),
-                    Exchange.this::authenticated,
-                    lastCall);
             services.api()
-                    .call(operation, request.get(), caller)
+                    .call(operation, request.get(), callContext(lastCall))
                     .whenComplete((response, failure) -> connection.execute(() -> {
                         if (failure == null) {
                             result.complete(response);

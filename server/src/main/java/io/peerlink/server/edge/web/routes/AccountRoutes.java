@@ -7,6 +7,7 @@ import io.peerlink.protocol.v1.GetPeerKeysRequest;
 import io.peerlink.protocol.v1.GetSelfRequest;
 import io.peerlink.protocol.v1.ListBlockedRequest;
 import io.peerlink.protocol.v1.ListTokensRequest;
+import io.peerlink.protocol.v1.ListTokensResponse;
 import io.peerlink.protocol.v1.PublishKeys;
 import io.peerlink.protocol.v1.RegisterRequest;
 import io.peerlink.protocol.v1.Request;
@@ -109,8 +110,11 @@ final class AccountRoutes {
 
     private static CompletableFuture<Reply> listTokens(Exchange exchange) {
         return exchange.call(Operations.LIST_TOKENS, ListTokensRequest.getDefaultInstance())
-                .thenApply(list ->
-                        Reply.ok(Json.object("tokens", Json.array(list.getTokensList(), AccountRoutes::token))));
+                .thenApply(AccountRoutes::tokens);
+    }
+
+    static Reply tokens(ListTokensResponse list) {
+        return Reply.ok(Json.object("tokens", Json.array(list.getTokensList(), AccountRoutes::token)));
     }
 
     private static CompletableFuture<Reply> revokeToken(Exchange exchange) {

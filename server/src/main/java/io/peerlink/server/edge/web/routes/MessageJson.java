@@ -26,6 +26,10 @@ final class MessageJson {
         return conversation + "/" + sequence;
     }
 
+    static String contentType(String stored) {
+        return stored.isEmpty() ? TEXT : stored;
+    }
+
     /** One object for each message of a run. */
     static List<JsonObject> messages(Messages run) {
         return IntStream.range(0, run.getBodiesCount())
@@ -65,7 +69,7 @@ final class MessageJson {
                 "in_reply_to",
                 Json.ifNotEmpty(run.getInReplyTo()),
                 "content_type",
-                Json.ifNotEmpty(run.getContentType()).orElse(TEXT),
+                contentType(run.getContentType()),
                 text ? "text" : "body_base64",
                 text ? body.toStringUtf8() : Json.base64(body));
     }

@@ -5,12 +5,15 @@ import com.google.gson.JsonObject;
 import io.peerlink.protocol.v1.AcceptedSends;
 import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetStatusRequest;
+import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
+import io.peerlink.protocol.v1.ListPendingResponse;
 import io.peerlink.protocol.v1.MarkRead;
 import io.peerlink.protocol.v1.RecipientState;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Parameters;
@@ -113,17 +116,27 @@ final class MessageRoutes {
     }
 
     private static CompletableFuture<Reply> status(Exchange exchange) {
+        return status(
+                exchange,
+                Operations.GET_STATUS,
+                GetStatusRequest.newBuilder()
+                        .setConversation(exchange.path("name"))
+                        .setByName(true));
+    }
+
+    /** @param conversation a request that names only the conversation */
+    static CompletableFuture<Reply> status(
+            Exchange exchange,
+            Operation<GetStatusRequest, GetStatusResponse> operation,
+            GetStatusRequest.Builder conversation) {
         long sequence = sequence(exchange);
-        GetStatusRequest request = GetStatusRequest.newBuilder()
-                .setConversation(exchange.path("name"))
-                .setByName(true)
+        GetStatusRequest request = conversation
                 .setSequence(sequence)
                 .setReportFailures(true)
                 .setAfterPeer(exchange.query().text("after").orElse(""))
                 .setPageSize(exchange.query().pageSize())
                 .build();
-        return exchange.call(Operations.GET_STATUS, request)
-                .thenApply(status -> Reply.ok(MessageJson.status(status, sequence)));
+        return exchange.call(operation, request).thenApply(status -> Reply.ok(MessageJson.status(status, sequence)));
     }
 
     private static CompletableFuture<Reply> markRead(Exchange exchange) {
@@ -134,11 +147,17 @@ final class MessageRoutes {
     }
 
     private static CompletableFuture<Reply> pending(Exchange exchange) {
+        return pending(
+                exchange, Operations.LIST_PENDING, exchange.query().text("peer").orElse(""));
+    }
+
+    static CompletableFuture<Reply> pending(
+            Exchange exchange, Operation<ListPendingRequest, ListPendingResponse> operation, String peer) {
         ListPendingRequest request = ListPendingRequest.newBuilder()
-                .setPeer(exchange.query().text("peer").orElse(""))
+                .setPeer(peer)
                 .setPageSize(exchange.query().pageSize())
                 .build();
-        return exchange.call(Operations.LIST_PENDING, request)
+        return exchange.call(operation, request)
                 .thenApply(page -> Reply.ok(Json.object(
                         "messages",
                                 Json.array(

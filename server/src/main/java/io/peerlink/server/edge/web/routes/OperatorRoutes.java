@@ -43,9 +43,11 @@ final class OperatorRoutes {
     static List<Route> all() {
         Stream<Route> restricted = Stream.of(
                         Route.of("GET /v1/cluster", OperatorRoutes::status),
+                        Route.of("GET /v1/cluster/routers", RouterOverview::get),
                         Route.of("POST /v1/cluster/transfer", OperatorRoutes::transfer)
                                 .withFields("router"),
-                        Route.of("POST /v1/cluster/checkpoint", OperatorRoutes::checkpoint),
+                        Route.of("POST /v1/cluster/checkpoint", OperatorRoutes::checkpoint)
+                                .withFields("router"),
                         Route.of("POST /v1/cluster/members", OperatorRoutes::addMember)
                                 .withFields("router", "client", "raft", "replaces"),
                         Route.of(
@@ -123,7 +125,10 @@ final class OperatorRoutes {
     }
 
     private static CompletableFuture<Reply> checkpoint(Exchange exchange) {
-        return exchange.call(Operations.CREATE_CHECKPOINT, CreateCheckpointRequest.getDefaultInstance())
+        CreateCheckpointRequest request = CreateCheckpointRequest.newBuilder()
+                .setTargetRouterId(exchange.fields().optionalText("router").orElse(""))
+                .build();
+        return exchange.call(Operations.CREATE_CHECKPOINT, request)
                 .thenApply(done -> Reply.ok(Json.object("router", done.getRouterId(), "checkpoint", done.getIndex())));
     }
 

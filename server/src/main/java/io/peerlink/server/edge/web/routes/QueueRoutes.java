@@ -8,6 +8,7 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetQueueRequest;
 import io.peerlink.protocol.v1.ListDeadLettersRequest;
 import io.peerlink.protocol.v1.ListQueuesRequest;
+import io.peerlink.protocol.v1.ListQueuesResponse;
 import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.server.edge.api.Operation;
@@ -27,7 +28,8 @@ final class QueueRoutes {
 
     static List<Route> all() {
         List<Route> own = List.of(
-                Route.of("GET /v1/queues", QueueRoutes::list).withQuery("after", "limit"),
+                Route.of("GET /v1/queues", exchange -> list(exchange, Operations.LIST_QUEUES))
+                        .withQuery("after", "limit"),
                 Route.of("POST /v1/queues", QueueRoutes::create)
                         .withFields("name", "private", "max_attempts", "lease", "backoff"),
                 Route.of("GET /v1/queues/{queue}", QueueRoutes::get),
@@ -71,12 +73,13 @@ final class QueueRoutes {
         return exchange.call(Operations.GET_QUEUE, request).thenApply(info -> Reply.ok(queue(info)));
     }
 
-    private static CompletableFuture<Reply> list(Exchange exchange) {
+    static CompletableFuture<Reply> list(
+            Exchange exchange, Operation<ListQueuesRequest, ListQueuesResponse> operation) {
         ListQueuesRequest request = ListQueuesRequest.newBuilder()
                 .setAfterQueue(exchange.query().text("after").orElse(""))
                 .setPageSize(exchange.query().pageSize())
                 .build();
-        return exchange.call(Operations.LIST_QUEUES, request)
+        return exchange.call(operation, request)
                 .thenApply(page -> Reply.ok(Json.object(
                         "queues", Json.array(page.getQueuesList(), QueueRoutes::queue), "more", page.getMore())));
     }
@@ -101,13 +104,16 @@ final class QueueRoutes {
                 "oldest_ready_at", Json.time(info.getOldestReadyAtMs()));
     }
 
-    private static CompletableFuture<Reply> deadLetters(Exchange exchange) {
-        ListDeadLettersRequest request = ListDeadLettersRequest.newBuilder()
+    static ListDeadLettersRequest deadLetterPage(Exchange exchange) {
+        return ListDeadLettersRequest.newBuilder()
                 .setQueue(exchange.path("queue"))
                 .setAfterSequence(exchange.query().number("after").orElse(0L))
                 .setPageSize(exchange.query().pageSize())
                 .build();
-        return exchange.call(Operations.LIST_DEAD_LETTERS, request)
+    }
+
+    private static CompletableFuture<Reply> deadLetters(Exchange exchange) {
+        return exchange.call(Operations.LIST_DEAD_LETTERS, deadLetterPage(exchange))
                 .thenApply(page -> Reply.ok(Json.object(
                         "dead_letters", Json.array(page.getDeadLettersList(), QueueRoutes::deadLetter),
                         "more", page.getMore())));
@@ -120,7 +126,7 @@ final class QueueRoutes {
                 Json.object("worker", letter.getWorker(), "failed_at", Json.time(letter.getFailedAtMs())));
     }
 
-    private static CompletableFuture<Reply> changeOne(
+    static CompletableFuture<Reply> changeOne(
             Exchange exchange, Operation<DeadLetterSelection, DeadLetterChange> operation) {
         long sequence = MessageRoutes.sequence(exchange);
         return exchange.call(
@@ -139,7 +145,7 @@ final class QueueRoutes {
     }
 
     /** The core changes a bounded number per call. A failure after the first call must not hide the earlier changes. */
-    private static CompletableFuture<Reply> changeAll(
+    static CompletableFuture<Reply> changeAll(
             Exchange exchange, Operation<DeadLetterSelection, DeadLetterChange> operation, long first, long done) {
         return exchange.call(operation, from(exchange, first).build()).thenCompose(change -> {
             long count = done + change.getCount();

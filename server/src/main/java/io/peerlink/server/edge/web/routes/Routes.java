@@ -40,7 +40,8 @@ public final class Routes {
                         MembershipRoutes.of("group"),
                         DirectoryRoutes.all(),
                         AccountRoutes.all(),
-                        OperatorRoutes.all())
+                        OperatorRoutes.all(),
+                        InspectionRoutes.all())
                 .flatMap(List::stream)
                 .toList();
     }
