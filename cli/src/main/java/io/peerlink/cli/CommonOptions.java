@@ -242,7 +242,8 @@ public final class CommonOptions {
         return Identity.defaultDirectory().resolve("operators");
     }
 
-    private Optional<Identity> operator() {
+    /** The key that {@code --operator} names; empty without that option. */
+    public Optional<Identity> operator() {
         return operator.isEmpty() ? Optional.empty() : Optional.of(operator(operator));
     }
 

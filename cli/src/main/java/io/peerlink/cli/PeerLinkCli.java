@@ -2,6 +2,7 @@ package io.peerlink.cli;
 
 import io.peerlink.cli.bench.BenchCommand;
 import io.peerlink.cli.command.admin.AdminCommand;
+import io.peerlink.cli.command.admin.ConsoleCommand;
 import io.peerlink.cli.command.admin.OperatorCommand;
 import io.peerlink.cli.command.admin.TlsCommand;
 import io.peerlink.cli.command.cluster.ClusterCommand;
@@ -103,6 +104,7 @@ public final class PeerLinkCli {
             ClusterCommand.class,
             AdminCommand.class,
             OperatorCommand.class,
+            ConsoleCommand.class,
             ConfigCommand.class,
             TopCommand.class,
             DoctorCommand.class,

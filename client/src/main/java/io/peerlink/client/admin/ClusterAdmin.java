@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -128,6 +129,34 @@ public final class ClusterAdmin {
                 }
             }
         }
+    }
+
+    /**
+     * Returns the web endpoint of the first router that responds and has its web port enabled. If no responding router
+     * has, the result has no URL. It needs neither a leader nor an operator key.
+     *
+     * @throws PeerLinkException UNAVAILABLE if no router responds
+     */
+    public WebEndpoint webEndpoint() {
+        WebEndpoint found = null;
+        PeerLinkException failure = null;
+        for (String server : servers) {
+            try {
+                found = routers.webEndpoint(server);
+                if (found.url().isPresent()) {
+                    break;
+                }
+            } catch (PeerLinkException e) {
+                if (e.code() != ErrorCode.UNAVAILABLE) {
+                    throw e;
+                }
+                failure = e;
+            }
+        }
+        if (found == null) {
+            throw Objects.requireNonNull(failure);
+        }
+        return found;
     }
 
     /**

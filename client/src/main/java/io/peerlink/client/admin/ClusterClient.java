@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.ClusterGrpc.ClusterBlockingStub;
 import io.peerlink.protocol.v1.GetChallengeRequest;
+import io.peerlink.protocol.v1.GetChallengeResponse;
 import io.peerlink.protocol.v1.GetLeaderRequest;
 import io.peerlink.protocol.v1.GetLeaderResponse;
 import io.peerlink.protocol.v1.GetRouterRequest;
@@ -127,13 +128,21 @@ public final class ClusterClient implements AutoCloseable {
                 Math.max(UNREPORTED_FORMAT, answer.getSupportedFormat()));
     }
 
+    WebEndpoint webEndpoint(String hostPort) {
+        GetChallengeResponse router = ask(hostPort, this::challenge);
+        return new WebEndpoint(Optional.of(router.getWebUrl()).filter(url -> !url.isEmpty()), router.getProofNeeded());
+    }
+
+    private GetChallengeResponse challenge(ManagedChannel channel) {
+        return AdministrationGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .getChallenge(GetChallengeRequest.getDefaultInstance());
+    }
+
     /** Signs a token for the cluster of this router, and returns it if the router accepts it. */
     OperatorToken createToken(String hostPort, Identity key, Duration ttl) {
         return ask(hostPort, channel -> {
-            String clusterId = AdministrationGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                    .getChallenge(GetChallengeRequest.getDefaultInstance())
-                    .getClusterId();
+            String clusterId = challenge(channel).getClusterId();
             OperatorToken token = OperatorToken.create(key, clusterId, ttl);
             var unused = OperatorCredential.of(token)
                     .applyTo(stub(channel), channel, timeout)

@@ -44,6 +44,19 @@ final class ConfigLoaderTest {
     }
 
     @Test
+    void webUrlsAreOriginsAsBrowsersSendThem() throws IOException {
+        Path file = write("peerlink.web.urls = [\"HTTPS://N1.example.com:443/\", \"http://[::1]:7421\"]");
+        assertThat(ConfigLoader.load(Optional.of(file), Map.of()).web().urls())
+                .containsExactly("https://n1.example.com", "http://[::1]:7421");
+
+        assertThat(problems(
+                        write("peerlink.web.urls = [\"*\", \"https://a.example/path\", \"ftp://a.example\"]"),
+                        Map.of()))
+                .hasSize(3)
+                .allMatch(problem -> problem.contains("must be a URL without a path"));
+    }
+
+    @Test
     void fileOverridesDefaultsAndEnvironmentOverridesFile() throws IOException {
         Path file = write("peerlink { raft { batches-in-flight = 7, batch-commands = 9 } }");
 

@@ -23,6 +23,7 @@ import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.ClusterGrpc;
+import io.peerlink.protocol.v1.InspectionGrpc;
 import io.peerlink.protocol.v1.QueriesGrpc;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +31,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -111,6 +113,7 @@ final class OperatorTokenIT {
                 new ArrayList<>(AdministrationGrpc.getServiceDescriptor().getMethods());
         calls.remove(AdministrationGrpc.getGetChallengeMethod());
         calls.add(ClusterGrpc.getGetRouterMethod());
+        calls.addAll(InspectionGrpc.getServiceDescriptor().getMethods());
 
         for (LocalRouter router : List.of(CLUSTER.leader(), CLUSTER.follower())) {
             try (RawSession connection = RawSession.open(router.clientAddress())) {
@@ -144,6 +147,37 @@ final class OperatorTokenIT {
                         .output())
                 .contains(CLUSTER.leader().clientAddress());
         assertThat(JsonParser.parseString(json).getAsJsonObject().keySet()).contains("token", "expires_at");
+    }
+
+    @Test
+    void theConsoleCommandReportsADisabledWebPort() throws Exception {
+        assertThat(console("--operator", "ann").assertStatus(5).errors())
+                .contains("the web port is disabled", "web.port");
+    }
+
+    @Test
+    void theConsoleCommandPrintsASignInLink() throws Exception {
+        String base = "https://peerlink.example.com";
+        String link = console("--operator", "ann", "--ttl", "10m", "--url", base + "/")
+                .assertStatus(0)
+                .output()
+                .strip();
+
+        assertThat(link).startsWith(base + "/#operator=plo_");
+        OperatorToken token = OperatorToken.of(link.substring(link.indexOf('=') + 1));
+        assertThat(token.expiresAt()).isBetween(Instant.now(), Instant.now().plus(Duration.ofMinutes(10)));
+        try (ClusterClient cluster = new ClusterClient(TestCluster.PATIENCE, RouterTrust.plainText(), token)) {
+            LocalRouter router = CLUSTER.follower();
+            assertThat(cluster.router(router.clientAddress()).routerId()).isEqualTo(router.id());
+        }
+        assertThat(console("--url", base).assertStatus(7).errors()).contains("--operator NAME");
+        assertThat(console("--url", base + "/path").assertStatus(2).errors()).contains("--url must be");
+    }
+
+    private static CommandResult console(String... options) throws Exception {
+        ProcessBuilder command = ShellProcess.prepare(CLUSTER.servers(), LAPTOP, "console");
+        command.command().addAll(List.of(options));
+        return CommandResult.run(command, LAPTOP, new byte[0]);
     }
 
     private static <Q, R> R call(RawSession connection, String token, MethodDescriptor<Q, R> method) {

@@ -106,7 +106,7 @@ final class WebInspectionIT {
         assertThat(operator.post(dead + "/retry", "").expect(200).text("count")).isEqualTo("2");
         assertThat(operator.delete("/v1/cluster/queues/drop/dead").expect(200).text("count"))
                 .isEqualTo("2");
-        operator.delete("/v1/cluster/queues/fix-owner/dead").expect(409, "NOT_A_QUEUE");
+        operator.delete("/v1/cluster/queues/fix-owner/dead").expect(400, "NOT_A_QUEUE");
 
         assertThat(inspect("queues").column("queues", "queue", "ready", "dead")).contains("drop 0 0", "fix 3 0");
         assertThat(auditLogs())
