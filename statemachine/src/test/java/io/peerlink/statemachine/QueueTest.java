@@ -8,6 +8,7 @@ import static io.peerlink.statemachine.QueueCommands.settle;
 import static io.peerlink.statemachine.Scenario.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.QueueCommand.Action;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
@@ -56,6 +57,23 @@ final class QueueTest {
         assertThat(scenario.view().queues().of("w1", "", 10))
                 .extracting(QueueView.Summary::name)
                 .containsExactly("jobs");
+    }
+
+    @Test
+    void anOperatorChangesDeadLettersButCannotWork() {
+        scenario.ask("boss", jobs("jobs", 2, TTL_MS));
+        scenario.one(lease("w1", "jobs", 7, 1));
+        scenario.one(settle("w1", "jobs", 7, result(Action.REJECT, 1, 1)));
+
+        assertThat(scenario.one(byOperator(changeDead("", "jobs", 1, 9, true))))
+                .isEqualTo(new Outcome.DeadLettersChanged(1, 0));
+        assertThat(scenario.one(byOperator(lease("", "jobs", 8, 1)))).isInstanceOf(Outcome.Refused.class);
+    }
+
+    private static Command byOperator(Command command) {
+        Command.Builder changed = command.toBuilder();
+        changed.getQueueCommandBuilder().clearCaller().setOperator("olive");
+        return changed.build();
     }
 
     @Test

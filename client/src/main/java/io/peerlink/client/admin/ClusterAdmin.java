@@ -154,7 +154,7 @@ public final class ClusterAdmin {
             }
         }
         if (found == null) {
-            throw Objects.requireNonNull(failure);
+            throw Objects.requireNonNull(failure, "the list of servers is empty");
         }
         return found;
     }

@@ -102,6 +102,8 @@ final class ClusterScriptIT {
         Ended started = run(arguments);
         assertThat(started.status()).as(started.output()).isEqualTo(OK);
         assertThat(started.output().contains("by TLS")).as(started.output()).isEqualTo(byTls);
+        assertThat(started.output())
+                .contains("console: " + (byTls ? "https" : "http") + "://127.0.0.1:" + (base + 21) + "/");
         assertThat(run("status").status()).isEqualTo(OK);
     }
 

@@ -163,11 +163,14 @@ final class WebInspectionIT {
         WebClient hidden = web.register("o-hidden");
         web.register("o-away");
         hidden.put("/v1/me/presence/hidden", "").expect(204);
-        try (EventReader ignored = hidden.events("")) {
+        EventReader stream = hidden.events("");
+        try {
             await().atMost(TestCluster.PATIENCE)
                     .untilAsserted(() -> assertThat(
                                     inspect("peers?prefix=o-&only=online").column("peers", "name", "online"))
                             .containsExactly("o-hidden true"));
+        } finally {
+            stream.close();
         }
     }
 
