@@ -55,6 +55,12 @@
         <exclude>de.erichseifert.vectorgraphics2d</exclude>
         <exclude>org.bouncycastle</exclude>
         <exclude>com.google.crypto.tink</exclude>
+        <exclude>io.modelcontextprotocol.sdk</exclude>
+        <exclude>io.projectreactor</exclude>
+        <exclude>org.reactivestreams</exclude>
+        <exclude>com.networknt</exclude>
+        <exclude>com.fasterxml.jackson.core:jackson-databind</exclude>
+        <exclude>com.fasterxml.jackson.core:jackson-annotations</exclude>
       </excludes>
     </dependencySet>
     <dependencySet>
@@ -68,6 +74,18 @@
         <include>de.erichseifert.vectorgraphics2d</include>
         <include>org.bouncycastle</include>
         <include>com.google.crypto.tink</include>
+      </includes>
+    </dependencySet>
+    <!-- Only peerlink mcp has these on its class path, so that other commands do not open them. -->
+    <dependencySet>
+      <outputDirectory>lib/mcp</outputDirectory>
+      <includes>
+        <include>io.modelcontextprotocol.sdk</include>
+        <include>io.projectreactor</include>
+        <include>org.reactivestreams</include>
+        <include>com.networknt</include>
+        <include>com.fasterxml.jackson.core:jackson-databind</include>
+        <include>com.fasterxml.jackson.core:jackson-annotations</include>
       </includes>
     </dependencySet>
     <!-- RocksDB copies its library from the jar to the temporary directory, 17 MB at each start, and who is killed leaves it there.

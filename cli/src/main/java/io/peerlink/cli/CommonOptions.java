@@ -393,6 +393,11 @@ public final class CommonOptions {
         return client().identity(identity);
     }
 
+    /** Returns a client for {@code PEERLINK_TOKEN}, or empty if that is not set. */
+    public Optional<ClientBuilder> tokenHolder() {
+        return token().map(this::holderOf);
+    }
+
     private ClientBuilder holderOf(String text) {
         if (JwtText.isJwt(text)) {
             String name = id.isEmpty() ? JwtText.subject(text).orElseGet(this::requireId) : id;
@@ -433,9 +438,8 @@ public final class CommonOptions {
      * @param settings what this client needs beyond what the options say
      */
     public PeerLinkClient connect(UnaryOperator<ClientBuilder> settings) {
-        PeerLinkClient client = settings.apply(token().map(this::holderOf)
-                        .orElseGet(() -> existingPeer(requireId()))
-                        .requestTimeout(timeout))
+        PeerLinkClient client = settings.apply(
+                        tokenHolder().orElseGet(() -> existingPeer(requireId())).requestTimeout(timeout))
                 .build();
         try {
             return client.connect();

@@ -29,6 +29,7 @@ import io.peerlink.cli.command.peer.StatusCommand;
 import io.peerlink.cli.command.peer.TokenCommand;
 import io.peerlink.cli.command.peer.TraceCommand;
 import io.peerlink.cli.demo.DemoCommand;
+import io.peerlink.cli.mcp.McpCommand;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
@@ -101,6 +102,7 @@ public final class PeerLinkCli {
             PresenceCommand.class,
             ProfileCommand.class,
             KeysCommand.class,
+            McpCommand.class,
             ClusterCommand.class,
             AdminCommand.class,
             OperatorCommand.class,

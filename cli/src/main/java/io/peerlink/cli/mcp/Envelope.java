@@ -1,0 +1,84 @@
+package io.peerlink.cli.mcp;
+
+import io.peerlink.client.Encryption;
+import io.peerlink.client.HistoryMessage;
+import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.Job;
+import io.peerlink.client.MessageId;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What received messages, stored messages and jobs have in common.
+ *
+ * @param size the body's size in bytes
+ * @param text the body; empty unless it is readable and valid UTF-8 without NUL characters
+ */
+record Envelope(
+        MessageId id,
+        String from,
+        Optional<String> group,
+        Instant sentAt,
+        Optional<MessageId> inReplyTo,
+        String contentType,
+        Map<String, String> headers,
+        Encryption encryption,
+        int size,
+        Optional<String> text) {
+
+    static Envelope of(IncomingMessage message) {
+        byte[] body = message.body();
+        return new Envelope(
+                message.id(),
+                message.from(),
+                message.group(),
+                message.sentAt(),
+                message.inReplyTo(),
+                message.contentType(),
+                message.headers(),
+                message.encryption(),
+                body.length,
+                text(body, message.encryption()));
+    }
+
+    static Envelope of(HistoryMessage message) {
+        byte[] body = message.body();
+        return new Envelope(
+                message.id(),
+                message.from(),
+                message.group(),
+                message.sentAt(),
+                message.inReplyTo(),
+                message.contentType(),
+                message.headers(),
+                message.encryption(),
+                body.length,
+                text(body, message.encryption()));
+    }
+
+    static Envelope of(Job job) {
+        byte[] body = job.body();
+        return new Envelope(
+                job.id(),
+                job.from(),
+                Optional.empty(),
+                job.sentAt(),
+                job.inReplyTo(),
+                job.contentType(),
+                job.headers(),
+                Encryption.NONE,
+                body.length,
+                text(body, Encryption.NONE));
+    }
+
+    private static Optional<String> text(byte[] body, Encryption encryption) {
+        String text = new String(body, StandardCharsets.UTF_8);
+        boolean isText = encryption.isReadable()
+                && text.indexOf(0) < 0
+                && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), body);
+        return isText ? Optional.of(text) : Optional.empty();
+    }
+}

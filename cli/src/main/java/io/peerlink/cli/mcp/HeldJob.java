@@ -1,0 +1,75 @@
+package io.peerlink.cli.mcp;
+
+import io.peerlink.client.Job;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * A job that the agent works on. The worker's handler blocks in {@link #hold}, and the SDK extends the lease for that long.
+ * Thread-safe.
+ */
+final class HeldJob {
+    /** Runs in the handler as its last step. An exception fails the attempt, with the message as the reason. */
+    interface Outcome {
+        void apply(Job job) throws AttemptFailedException;
+    }
+
+    static final class AttemptFailedException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        AttemptFailedException(String reason) {
+            super(reason);
+        }
+    }
+
+    private final Job job;
+    private final Instant finishBy;
+    private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private final AtomicBoolean shown = new AtomicBoolean();
+
+    HeldJob(Job job, Duration limit) {
+        this.job = job;
+        this.finishBy = Instant.now().plus(limit).truncatedTo(ChronoUnit.SECONDS);
+        outcome.completeOnTimeout(
+                retry("the agent did not finish the job within " + limit.toSeconds() + " s"),
+                limit.toMillis(),
+                TimeUnit.MILLISECONDS);
+    }
+
+    static Outcome retry(String reason) {
+        return job -> {
+            throw new AttemptFailedException(reason);
+        };
+    }
+
+    Job job() {
+        return job;
+    }
+
+    Instant finishBy() {
+        return finishBy;
+    }
+
+    /** Returns true if the job was shown before. */
+    boolean show() {
+        return shown.getAndSet(true);
+    }
+
+    boolean isOpen() {
+        return !outcome.isDone();
+    }
+
+    /** Returns false if the job already has an outcome. */
+    boolean finish(Outcome chosen) {
+        return outcome.complete(chosen);
+    }
+
+    /** Blocks until the job has an outcome, and applies it. */
+    void hold() throws AttemptFailedException {
+        outcome.join().apply(job);
+    }
+}

@@ -1,0 +1,90 @@
+package io.peerlink.cli.mcp;
+
+import io.peerlink.client.Conversation;
+import io.peerlink.client.HistoryPage;
+import io.peerlink.client.Page;
+import io.peerlink.client.PeerLinkClient;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** The tools that look at messages without receiving them. */
+record HistoryTools(PeerLinkClient client, MessageLookup lookup, MessageViews views) {
+    List<Tool> tools() {
+        Parameter id = Parameter.word("id", "A message id, such as alice~bob/17.");
+        Parameter limit = Parameter.integer("limit", "Maximum number of entries. Default: 20.", 1, 50);
+        return List.of(
+                Tool.query(
+                        "status",
+                        "Show a message's state for each recipient: SENT (waiting), DELIVERED (confirmed), READ, FAILED, EXPIRED"
+                                + " or LEFT. For a job, also show its attempts.",
+                        call -> StatusView.of(call.await(client.status(call.id("id")))),
+                        id),
+                Tool.query(
+                        "history",
+                        "Return the latest messages of a conversation, oldest first. Confirms nothing.",
+                        this::history,
+                        Parameter.word("with", "The name of a peer or a group."),
+                        limit,
+                        Parameter.integer(
+                                "before", "next_before from the previous page, for older messages.", 1, 1L << 53)),
+                Tool.query(
+                        "conversations",
+                        "List your conversations with unread counts and last messages, most recently active first.",
+                        this::conversations,
+                        limit,
+                        Parameter.word("cursor", "next_cursor from the previous page.")
+                                .optional()),
+                Tool.query(
+                        "read_more",
+                        "Return more of a message or job whose text was truncated.",
+                        this::readMore,
+                        id,
+                        Parameter.integer(
+                                "offset",
+                                "next_offset from the truncated message. Default: 0.",
+                                0,
+                                Integer.MAX_VALUE)));
+    }
+
+    private Fields history(ToolCall call) throws InterruptedException {
+        HistoryPage page =
+                call.await(client.history(call.text("with"), call.number("before", 0), call.integer("limit", 20)));
+        List<Envelope> all = page.messages().stream().map(Envelope::of).toList();
+        List<Envelope> newestFirst = new ArrayList<>(all);
+        Collections.reverse(newestFirst);
+        List<Envelope> shown = all.subList(all.size() - views.fitting(newestFirst), all.size());
+        Fields result = MessageViews.untrustedResult()
+                .put("messages", shown.stream().map(views::view).toList());
+        if (!shown.isEmpty() && (page.more() || shown.size() < all.size())) {
+            result.put("next_before", shown.get(0).id().sequence());
+        }
+        return result;
+    }
+
+    private Fields conversations(ToolCall call) throws InterruptedException {
+        Page<Conversation> page =
+                call.await(client.chat().conversations(call.text("cursor"), call.integer("limit", 20)));
+        return MessageViews.untrustedResult()
+                .put(
+                        "conversations",
+                        page.items().stream().map(this::conversation).toList())
+                .putIf(page.more(), "next_cursor", page.cursor());
+    }
+
+    private Fields conversation(Conversation conversation) {
+        return new Fields()
+                .put("with", conversation.name())
+                .put("kind", conversation.group() ? "group" : "peer")
+                .put("unread", conversation.unread())
+                .putIf(conversation.unreadIsMinimum(), "unread_is_minimum", true)
+                .put(
+                        "last_message",
+                        conversation.lastMessage().map(Envelope::of).map(views::preview));
+    }
+
+    private Fields readMore(ToolCall call) throws InterruptedException {
+        return MessageViews.untrustedResult()
+                .put("message", views.view(lookup.find(call, call.id("id")), call.integer("offset", 0)));
+    }
+}

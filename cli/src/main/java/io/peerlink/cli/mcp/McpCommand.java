@@ -1,0 +1,125 @@
+package io.peerlink.cli.mcp;
+
+import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.ExitCode;
+import io.peerlink.client.ClientBuilder;
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.PeerLinkException;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code peerlink mcp}. It must not refer to the MCP SDK, whose jars are on the class path of this command only. */
+@Command(
+        name = "mcp",
+        header = "Give an AI agent a mailbox: an MCP server on standard input and output.",
+        description = {
+            "An MCP client starts this command. The agent acts as the peer of --id, which is registered on first use.",
+            "A received message stays in the inbox until a later tool call confirms it. The command exits when its",
+            "standard input closes.%n",
+            "  peerlink mcp --id reviewer"
+        })
+public final class McpCommand implements Callable<Integer> {
+    private static final Duration REQUEST_TIMEOUT_MAX = Duration.ofSeconds(20);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Option(
+            names = "--max-text",
+            paramLabel = "N",
+            description = "show up to N characters of a body per call (default: 8000)")
+    private int maxText = 8_000;
+
+    @Option(names = "--max-sends", paramLabel = "N", description = "allow up to N messages per minute (default: 120)")
+    private int maxSends = 120;
+
+    @Option(
+            names = "--job-time",
+            paramLabel = "TIME",
+            description = "release a job that is not finished in this time (default: 30m)")
+    private Duration jobTime = Duration.ofMinutes(30);
+
+    @Override
+    public Integer call() throws IOException {
+        validate();
+        CommandSpec command = Objects.requireNonNull(spec);
+        // Stray output from a library must not corrupt the protocol.
+        System.setOut(System.err);
+        try (PeerLinkClient client = client(CommonOptions.of(command))) {
+            awaitFirstAttach(client, CommonOptions.of(command).timeout());
+            try (HeldJobs jobs = new HeldJobs(jobTime)) {
+                String version = String.join(" ", command.root().version());
+                new ToolServer(client.name(), version.substring(version.indexOf(' ') + 1), tools(client, jobs))
+                        .serve(System.in, new FileOutputStream(FileDescriptor.out));
+            }
+            client.drain(EXIT_TIMEOUT);
+        }
+        return ExitCode.OK.number();
+    }
+
+    private void validate() {
+        if (maxText < 100 || maxText > 1_000_000) {
+            throw new IllegalArgumentException("--max-text must be 100 to 1000000");
+        }
+        if (maxSends < 1 || maxSends > 100_000) {
+            throw new IllegalArgumentException("--max-sends must be 1 to 100000");
+        }
+        if (jobTime.compareTo(Duration.ofSeconds(1)) < 0 || jobTime.compareTo(Duration.ofHours(24)) > 0) {
+            throw new IllegalArgumentException("--job-time must be 1s to 24h");
+        }
+    }
+
+    private static PeerLinkClient client(CommonOptions options) {
+        ClientBuilder peer = options.tokenHolder()
+                .orElseGet(() -> CommonOptions.opening(options.newPeer(options.requireId()), false));
+        return peer.requestTimeout(capped(options.timeout()))
+                .credit(Mailbox.CAPACITY)
+                .agent("peerlink-mcp")
+                .build();
+    }
+
+    /** A rejected identity ends the command. An outage does not, because few MCP clients restart a server. */
+    private static void awaitFirstAttach(PeerLinkClient client, Duration timeout) {
+        try {
+            client.awaitAttached(capped(timeout));
+        } catch (PeerLinkException e) {
+            if (e.code() != ErrorCode.UNAVAILABLE) {
+                throw e;
+            }
+            System.err.println("note: no router is reachable; tools fail with UNAVAILABLE until one is");
+        }
+    }
+
+    private static Duration capped(Duration timeout) {
+        return timeout.compareTo(REQUEST_TIMEOUT_MAX) < 0 ? timeout : REQUEST_TIMEOUT_MAX;
+    }
+
+    private List<Tool> tools(PeerLinkClient client, HeldJobs jobs) {
+        Mailbox mailbox = new Mailbox(client);
+        MessageViews views = new MessageViews(maxText);
+        MessageLookup lookup = new MessageLookup(client, mailbox, jobs);
+        SendLimit sends = new SendLimit(maxSends);
+        return Stream.of(
+                        new DirectoryTools(client).tools(),
+                        new SendTools(client, mailbox, lookup, views, sends).tools(),
+                        new ReceiveTools(client, mailbox, views).tools(),
+                        new HistoryTools(client, lookup, views).tools(),
+                        new GroupTools(client).tools(),
+                        new JobTools(client, jobs, views, sends).tools())
+                .flatMap(List::stream)
+                .toList();
+    }
+}

@@ -1,0 +1,109 @@
+package io.peerlink.cli.mcp;
+
+import io.peerlink.client.Encryption;
+import io.peerlink.client.IncomingMessage;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.SendReceipt;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The tools that send messages, requests and replies. They ask for no receipts, which would fill an inbox that nobody reads. */
+record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, MessageViews views, SendLimit sends) {
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
+
+    List<Tool> tools() {
+        Parameter to = Parameter.word("to", "The name of a peer, or of a group or queue that you have joined.");
+        Parameter text = Parameter.text("text", "The message.");
+        Parameter ttl = Parameter.integer(
+                "ttl_seconds",
+                "Discard the message if it is not confirmed in this time. Default: the cluster's maximum.",
+                1,
+                Integer.MAX_VALUE);
+        return List.of(
+                Tool.command(
+                        "send",
+                        "Send a message, or add a job to a queue. SENT means that it is stored durably and waits for its"
+                                + " recipients. Use status to see whether they have handled it.",
+                        this::send,
+                        to,
+                        text,
+                        Parameter.word("in_reply_to", "The id of a message that this one answers.")
+                                .optional(),
+                        ttl),
+                Tool.command(
+                        "request",
+                        "Send a message and wait for the first reply, which you then confirm like any message. After"
+                                + " REQUEST_TIMED_OUT, do not resend: the request stays valid, and receive returns a late reply.",
+                        this::request,
+                        to,
+                        text,
+                        Parameter.waitSeconds(),
+                        ttl),
+                Tool.command(
+                        "reply",
+                        "Answer a message directly to its sender, and confirm it. To answer in a group, use send with in_reply_to.",
+                        this::reply,
+                        Parameter.word("id", "The id of the message to answer."),
+                        text));
+    }
+
+    private Fields send(ToolCall call) throws InterruptedException {
+        return sent(submit(call));
+    }
+
+    private SendReceipt submit(ToolCall call) throws InterruptedException {
+        OutgoingMessage message =
+                OutgoingMessage.text(call.text("to"), call.text("text")).withoutReceipts();
+        if (call.has("in_reply_to")) {
+            message = message.inReplyTo(call.id("in_reply_to"));
+        }
+        if (call.has("ttl_seconds")) {
+            message = message.withTtl(Duration.ofSeconds(call.number("ttl_seconds", 0)));
+        }
+        sends.acquire();
+        return call.await(client.sendAsync(message));
+    }
+
+    private Fields request(ToolCall call) throws InterruptedException {
+        MessageId id = submit(call).id();
+        IncomingMessage reply = new ReplyWait(client, mailbox, call, id).await();
+        return MessageViews.untrustedResult()
+                .put("request_id", id)
+                .put("reply", ReceiveTools.view(views, mailbox.show(reply)))
+                .put("next", "Pass the reply's id to confirm after you have handled it.");
+    }
+
+    private Fields reply(ToolCall call) throws InterruptedException {
+        MessageId id = call.id("id");
+        Optional<IncomingMessage> received = mailbox.find(id);
+        sends.acquire();
+        SendReceipt receipt = received.isPresent() ? received.get().reply(call.text("text")) : replyToStored(call, id);
+        Fields result = sent(receipt);
+        if (mailbox.awaitsConfirmation(id)) {
+            mailbox.confirm(List.of(id), false);
+            // The reply is sent, so a late acknowledgement must not fail the call. The client keeps resending it.
+            client.drain(CONFIRM_TIMEOUT);
+            ReceiveTools.withBlocking(mailbox, result.put("confirmed", List.of(id)));
+        }
+        return result;
+    }
+
+    private SendReceipt replyToStored(ToolCall call, MessageId id) throws InterruptedException {
+        Envelope original = lookup.find(call, id);
+        OutgoingMessage reply = OutgoingMessage.text(original.from(), call.text("text"))
+                .inReplyTo(original.id())
+                .withoutReceipts();
+        return call.await(client.sendAsync(original.encryption() == Encryption.NONE ? reply : reply.sealed()));
+    }
+
+    private static Fields sent(SendReceipt receipt) {
+        return new Fields()
+                .put("id", receipt.id())
+                .put("state", MessageStatus.State.SENT)
+                .put("recipients", receipt.recipients());
+    }
+}

@@ -1,0 +1,49 @@
+package io.peerlink.integration.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.NodeTests;
+import io.peerlink.integration.support.TestCluster;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The official TypeScript MCP client drives {@code peerlink mcp} processes. The tests are in {@code js/mcp}. */
+@Tag("parallel")
+final class McpIT {
+    @RegisterExtension
+    static final TestCluster CLUSTER = TestCluster.ofOne();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void agentsExchangeMessages() throws Exception {
+        assertThat(run("messages.test.js")).contains("a request gets its reply", "survives killing the receiver");
+    }
+
+    @Test
+    void agentsWorkOnJobs() throws Exception {
+        assertThat(run("jobs.test.js")).contains("the lease is extended");
+    }
+
+    @Test
+    void theProcessFollowsTheStdioTransport() throws Exception {
+        assertThat(run("process.test.js")).contains("exits when its input closes");
+    }
+
+    private String run(String file) throws Exception {
+        CLUSTER.leader();
+        return NodeTests.run(
+                "mcp/" + file,
+                directory,
+                Map.of(
+                        "PEERLINK", Distribution.home().resolve("bin/peerlink").toString(),
+                        "PEERLINK_SERVERS", String.join(",", CLUSTER.servers()),
+                        "XDG_DATA_HOME", directory.resolve("data").toString()));
+    }
+}
