@@ -1,7 +1,5 @@
 package io.peerlink.server.edge.web;
 
-import static org.awaitility.Awaitility.await;
-
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.api.ClientApi;
