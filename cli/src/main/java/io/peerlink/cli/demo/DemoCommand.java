@@ -2,13 +2,14 @@ package io.peerlink.cli.demo;
 
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.output.Theme;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Starts three routers in a temporary directory, exchanges messages between peers, and kills the leader",
             "with SIGKILL in the middle of a message stream. Then counts what arrived and cleans up. Exits with 1 if",
-            "an acknowledged message was lost, duplicated or reordered."
+            "an acknowledged message was lost, duplicated or reordered.%n",
+            "With --web, keeps the cluster running with scripted peers for the web console until Ctrl-C."
         })
 public final class DemoCommand implements Callable<Integer> {
     @Spec
@@ -31,12 +33,18 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--keep", description = "keep the temporary directory with data and logs")
     private boolean keep;
 
+    @Option(names = "--web", description = "run until Ctrl-C, and print the address of the web console")
+    private boolean web;
+
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws Exception {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         Theme theme = options.theme();
         Path directory = Files.createTempDirectory("peerlink-demo-");
         LocalCluster cluster = LocalCluster.prepare(LocalCluster.home(), directory, 3, "");
+        if (web) {
+            return StopSignal.run(stop -> runWeb(cluster, new Narrator(theme, System.out), stop));
+        }
         // Ctrl-C must not leave routers behind.
         Thread cleanUp = new Thread(cluster::close, "demo-clean-up");
         Runtime.getRuntime().addShutdownHook(cleanUp);
@@ -45,12 +53,31 @@ public final class DemoCommand implements Callable<Integer> {
             good = new Demo(cluster, new Narrator(theme, System.out)).run();
         } finally {
             Runtime.getRuntime().removeShutdownHook(cleanUp);
-            if (keep || !good) {
-                System.out.println("data and logs are in " + directory);
-            } else {
-                cluster.delete();
-            }
+            deleteOrKeep(cluster, good);
         }
         return good ? ExitCode.OK.number() : ExitCode.FAILED.number();
+    }
+
+    private int runWeb(LocalCluster cluster, Narrator narrator, CompletableFuture<Void> stop)
+            throws InterruptedException {
+        try (cluster) {
+            new WebDemo(cluster, narrator).run(stop);
+        } catch (RuntimeException e) {
+            // Ctrl-C also stops the routers, which fails a start that is in progress.
+            if (!stop.isDone()) {
+                throw e;
+            }
+        } finally {
+            deleteOrKeep(cluster, stop.isDone());
+        }
+        return ExitCode.OK.number();
+    }
+
+    private void deleteOrKeep(LocalCluster cluster, boolean succeeded) {
+        if (keep || !succeeded) {
+            System.out.println("data and logs are in " + cluster.directory());
+        } else {
+            cluster.delete();
+        }
     }
 }

@@ -1,0 +1,151 @@
+package io.peerlink.integration.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.client.HistoryMessage;
+import io.peerlink.client.MessageId;
+import io.peerlink.client.MessageStatus;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.Profile;
+import io.peerlink.client.QueueInfo;
+import io.peerlink.client.WorkQueue;
+import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.Distribution;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code peerlink demo --web}, as a visitor sees it. */
+final class WebDemoIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String LEADER = "kill -9 (\\d+)";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void scriptedPeersSurviveALeaderKillAndTheDemoCleansUp() throws Exception {
+        Path temporary = Files.createDirectory(directory.resolve("tmp"));
+        ProcessBuilder command =
+                new ProcessBuilder(Distribution.home().resolve("bin/peerlink").toString(), "demo", "--web");
+        command.environment()
+                .merge("PEERLINK_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary, (old, added) -> old + " " + added);
+        Process demo = command.redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output").toFile())
+                .start();
+        try {
+            List<String> servers =
+                    List.of(awaitPrinted("PEERLINK_SERVERS=(\\S+)\\n").split(",", -1));
+            try (PeerLinkClient visitor = PeerLinkClient.builder()
+                    .servers(servers)
+                    .identity(Identity.generate("visitor"))
+                    .build()) {
+                visitor.connect();
+                assertPopulated(visitor);
+                assertHelpdeskAnswers(visitor);
+
+                String leader = awaitPrinted("(?s).*" + LEADER + "\\n");
+                demo.children()
+                        .filter(child -> child.pid() == Long.parseLong(leader))
+                        .findFirst()
+                        .orElseThrow()
+                        .destroyForcibly();
+                String killed = awaitPrinted("Router (\\w+) is down");
+
+                assertHelpdeskAnswers(visitor);
+                long confirmed = thumbnails(visitor).totals().confirmed();
+                await().atMost(PATIENCE)
+                        .until(() -> thumbnails(visitor).totals().confirmed() > confirmed + 5);
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(
+                                        visitor.history("lobby", 0, 0).join().messages())
+                                .extracting(HistoryMessage::text)
+                                .contains("Router " + killed + " is down."));
+                assertThat(awaitPrinted("Router (\\w+) is restarting")).isEqualTo(killed);
+                awaitEveryWebPort();
+            }
+
+            List<ProcessHandle> routers = demo.children().toList();
+            demo.destroy();
+            assertThat(demo.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(demo.exitValue()).as(output()).isZero();
+            assertThat(routers).hasSize(3).noneMatch(ProcessHandle::isAlive);
+            assertThat(temporary).isDirectoryNotContaining("glob:**/peerlink-demo-*");
+        } finally {
+            demo.descendants().forEach(ProcessHandle::destroyForcibly);
+            demo.destroyForcibly();
+        }
+    }
+
+    private static void assertPopulated(PeerLinkClient visitor) {
+        assertThat(visitor.chat().search("", "", "", 0).join().items())
+                .extracting(Profile::peer)
+                .contains("helpdesk", "build-bot", "monitor", "archiver", "resizer-3");
+        visitor.joinGroup("lobby").join();
+        WorkQueue queue = visitor.queue("thumbnails");
+        queue.join().join();
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(queue.deadLetters("", 0).join().items())
+                        .extracting(letter -> letter.failure().reason())
+                        .contains("unsupported image format: image/heic"));
+    }
+
+    private static void assertHelpdeskAnswers(PeerLinkClient visitor) {
+        HistoryMessage reply = visitor.request(OutgoingMessage.text("helpdesk", "hello"), PATIENCE);
+        MessageId question = reply.inReplyTo().orElseThrow();
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(visitor.status(question).join().recipients())
+                        .extracting(MessageStatus.RecipientStatus::state)
+                        .containsExactly(MessageStatus.State.READ));
+    }
+
+    private static QueueInfo thumbnails(PeerLinkClient visitor) {
+        return visitor.queue("thumbnails").info().join();
+    }
+
+    private void awaitEveryWebPort() throws IOException {
+        List<String> urls = Pattern.compile("http://\\S+")
+                .matcher(output())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        assertThat(urls).hasSize(3);
+        HttpClient http = HttpClient.newHttpClient();
+        for (String url : urls) {
+            HttpRequest request =
+                    HttpRequest.newBuilder(URI.create(url + "v1/openapi.json")).build();
+            await(url)
+                    .atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> http.send(request, HttpResponse.BodyHandlers.discarding())
+                                    .statusCode()
+                            == 200);
+        }
+    }
+
+    /** Returns the first group of the expression once the demo has printed a match. */
+    private String awaitPrinted(String expression) throws IOException {
+        Pattern pattern = Pattern.compile(expression);
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(output()).containsPattern(pattern));
+        return Objects.requireNonNull(
+                pattern.matcher(output()).results().findFirst().orElseThrow().group(1));
+    }
+
+    private String output() throws IOException {
+        return Files.readString(directory.resolve("output"));
+    }
+}
