@@ -108,8 +108,13 @@ final class ChatIT extends SdkFixture {
 
         CLUSTER.restartOrderly(CLUSTER.leader());
         events.expect("catch up", "ben ONLINE");
-        send(phone, ben, "back");
-        events.expect("sent back");
+        // A signal is lost if the leader changes again, and then the listener must be asked to catch up.
+        await().until(() -> {
+            events.lines.clear();
+            send(phone, ben, "back");
+            await().untilAsserted(() -> assertThat(events.lines).containsAnyOf("sent back", "catch up"));
+            return events.lines.contains("sent back");
+        });
 
         ben.chat().hidePresence(true).join();
         assertThat(ben.chat().isPresenceHidden().join()).isTrue();
