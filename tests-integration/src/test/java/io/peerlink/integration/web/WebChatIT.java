@@ -41,6 +41,18 @@ final class WebChatIT {
     }
 
     @Test
+    void theHistoryWithAPeerIsEmptyBeforeTheFirstMessage() {
+        WebClient erin = web.register("erin");
+        WebClient fred = web.register("fred");
+
+        assertThat(erin.get("/v1/conversations/fred/messages").expect(200).objects("messages"))
+                .isEmpty();
+        erin.get("/v1/conversations/nobody/messages").expect(404, "UNKNOWN_CONVERSATION");
+        fred.put("/v1/blocked/erin", "").expect(204);
+        erin.get("/v1/conversations/fred/messages").expect(404, "UNKNOWN_CONVERSATION");
+    }
+
+    @Test
     void theDirectoryListsOnlyPublishedProfiles() {
         WebClient dora = web.register("dora");
         WebClient dave = web.register("dave");

@@ -139,17 +139,25 @@ public final class PeerQueries {
 
     public static GetHistoryResponse getHistory(Principal principal, StateView view, GetHistoryRequest request) {
         String caller = Permissions.require(principal, Scope.RECEIVE);
+        String conversation = request.getByName()
+                ? conversation(caller, view, request.getConversation())
+                : conversation(request.getConversation());
         HistoryPage page = view.history(
-                        caller,
-                        request.getByName()
-                                ? conversation(caller, view, request.getConversation())
-                                : conversation(request.getConversation()),
-                        request.getBeforeSequence(),
-                        Pages.size(request.getPageSize()))
+                        caller, conversation, request.getBeforeSequence(), Pages.size(request.getPageSize()))
+                .or(() -> request.getByName() && canStart(caller, view, conversation)
+                        ? Optional.of(new HistoryPage(List.of(), false))
+                        : Optional.empty())
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_CONVERSATION, "you have no conversation with this id"));
         GetHistoryResponse.Builder answer = GetHistoryResponse.newBuilder().setMore(page.more());
         page.messages().forEach(messages -> answer.addMessages(FrameMapper.messages(messages)));
         return answer.build();
+    }
+
+    /** Whether this is a direct conversation to which the caller could send a first message. */
+    private static boolean canStart(String caller, StateView view, String conversation) {
+        return Conversations.otherSide(conversation, caller)
+                .filter(other -> view.inboxState(other).isPresent() && !view.isBlocked(other, caller))
+                .isPresent();
     }
 
     public static ListGroupsResponse listGroups(Principal principal, StateView view, ListGroupsRequest request) {
