@@ -1,0 +1,77 @@
+import { html, useEffect, useMemo } from "htm/preact";
+import { Accounts } from "./chat/accounts.js";
+import { ChatView } from "./chat/chat-view.js";
+import { ClusterView } from "./cluster/cluster-view.js";
+import { ClusterMonitor } from "./cluster/monitor.js";
+import { ClusterPulse } from "./cluster/pulse.js";
+import { useStore } from "./lib/hooks.js";
+import { useRoute } from "./lib/route.js";
+import { toggleTheme } from "./lib/theme.js";
+import { Operator, OperatorOnly } from "./operator.js";
+import { PeersView } from "./peers/peers-view.js";
+import { QueuesView } from "./queues/queues-view.js";
+import { TraceView } from "./trace/trace-view.js";
+import { Icon } from "./ui/icon.js";
+import { Toasts } from "./ui/toasts.js";
+
+/** @import { Site } from "./main.js" */
+
+const VIEWS = { chat: "Chat", cluster: "Cluster", trace: "Trace", queues: "Queues", peers: "Peers" };
+
+/**
+ * The navigation and the current view. The chat session and the cluster monitor keep running when the view changes.
+ * @param {{site: Site}} props
+ */
+export function App({ site }) {
+  const accounts = useStore(useMemo(() => new Accounts(site), [site]));
+  const operator = useStore(useMemo(() => new Operator(site), [site]));
+  const monitor = useMemo(() => (operator.admitted ? new ClusterMonitor(operator) : undefined), [operator.admitted]);
+  useEffect(() => monitor?.start(), [monitor]);
+
+  const [first, ...path] = useRoute();
+  const view = /** @type {keyof VIEWS} */ (Object.hasOwn(VIEWS, first) ? first : "chat");
+  const restricted = (/** @type {unknown} */ content) => html`<${OperatorOnly} operator=${operator}>${content}<//>`;
+  const content = {
+    chat: () => html`<${ChatView} accounts=${accounts} name=${path[0]} />`,
+    cluster: () => restricted(html`<${ClusterView} operator=${operator} monitor=${monitor} />`),
+    trace: () => html`<${TraceView} operator=${operator} session=${accounts.session} id=${path.join("/")} />`,
+    queues: () => restricted(html`<${QueuesView} operator=${operator} name=${path[0]} />`),
+    peers: () => restricted(html`<${PeersView} operator=${operator} />`),
+  }[view]();
+
+  return html`
+    <div class="shell">
+      <nav class="nav" aria-label="Views">
+        <a class="brand" href="#/chat"><img src="console/logo.svg" alt="" width="28" height="28" />PeerLink</a>
+        ${Object.entries(VIEWS).map(
+          ([name, label]) => html`
+            <a class="nav-item" href=${`#/${name}`} aria-current=${name === view ? "page" : undefined}>
+              <${Icon} name=${name} /><span>${label}</span>
+              ${name === "chat" && html`<${UnreadTotal} session=${accounts.session} view=${VIEWS[view]} />`}
+            </a>
+          `,
+        )}
+        <div class="nav-end">
+          ${monitor && html`<${ClusterPulse} monitor=${monitor} />`}
+          ${operator.hasToken &&
+          html`<button class="nav-item" onClick=${() => operator.signOut()}><${Icon} name="leave" /><span>Sign out</span></button>`}
+          <button class="nav-item" onClick=${toggleTheme}><${Icon} name="theme" /><span>Theme</span></button>
+        </div>
+      </nav>
+      <main>${content}</main>
+      <${Toasts} />
+    </div>
+  `;
+}
+
+/**
+ * Shows the number of unread conversations in the navigation and in the page's title.
+ * @param {{session: import("./chat/session.js").ChatSession | undefined, view: string}} props
+ */
+function UnreadTotal({ session, view }) {
+  const unread = useStore(session?.conversations)?.items.filter((each) => each.unread > 0).length ?? 0;
+  useEffect(() => {
+    document.title = [unread > 0 ? `(${unread}) ${view}` : view, session?.name, "PeerLink"].filter(Boolean).join(" · ");
+  }, [unread, view, session]);
+  return unread > 0 && html`<span class="badge" title="Conversations with unread messages">${unread}</span>`;
+}

@@ -1,0 +1,87 @@
+import { HttpApi, PeerLinkError } from "peerlink";
+import { Saved } from "../lib/saved.js";
+import { Store } from "../lib/store.js";
+import { ChatSession } from "./session.js";
+
+/** @typedef {{name: string, token: string}} Account */
+
+/** The peers whose tokens this browser keeps. Each tab chooses one, so two tabs can chat with each other. */
+export class Accounts extends Store {
+  /** @type {ChatSession | undefined} */
+  session;
+  /** @type {unknown} why the last session ended or did not start */
+  error;
+  /** True while the tab's previous session is being restored. */
+  restoring = false;
+  #remembered;
+  #active;
+
+  /** @param {import("../main.js").Site} site */
+  constructor(site) {
+    super();
+    this.site = site;
+    this.#remembered = new Saved("localStorage", `accounts.${site.cluster}`, /** @type {Account[]} */ ([]));
+    this.#active = new Saved("sessionStorage", `account.${site.cluster}`, "");
+    const account = this.remembered.find(({ name }) => name === this.#active.value);
+    if (account) void this.#restore(account);
+  }
+
+  get remembered() {
+    return this.#remembered.value;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} [invite]
+   */
+  async register(name, invite) {
+    const account = await new HttpApi({ url: this.site.urls }).register(name, { invite });
+    // The token is the name's only credential, so it is saved before anything else can fail.
+    this.#remember(account);
+    await this.signIn(account.token);
+  }
+
+  /** @param {string} token */
+  async signIn(token) {
+    if (!/^[\w.-]+$/.test(token)) throw new PeerLinkError("BAD_TOKEN", "this is not a token", { hint: "an API token starts with plk_" });
+    const session = await ChatSession.open(this.site.urls, token, (error) => this.#leave(error));
+    this.#remember({ name: session.name, token });
+    this.#active.value = session.name;
+    this.session = session;
+    this.error = undefined;
+    this.changed();
+  }
+
+  /** Ends the session and keeps its token. */
+  switchPeer() {
+    this.#leave();
+  }
+
+  /** @param {string} name */
+  forget(name) {
+    this.#remembered.value = this.remembered.filter((account) => account.name !== name);
+    this.#leave();
+  }
+
+  /** @param {Account} account */
+  async #restore({ token }) {
+    this.restoring = true;
+    await this.signIn(token).catch((error) => (this.error = error));
+    this.restoring = false;
+    this.changed();
+  }
+
+  /** @param {Account} account */
+  #remember({ name, token }) {
+    this.#remembered.value = [{ name, token }, ...this.remembered.filter((account) => account.name !== name)];
+  }
+
+  /** @param {unknown} [error] */
+  #leave(error) {
+    this.session?.close();
+    this.session = undefined;
+    this.#active.value = "";
+    this.error = error;
+    this.changed();
+  }
+}

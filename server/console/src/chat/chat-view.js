@@ -1,0 +1,51 @@
+import { html, useState } from "htm/preact";
+import { useStore } from "../lib/hooks.js";
+import { isName } from "../lib/route.js";
+import { Avatar } from "../ui/avatar.js";
+import { IconButton } from "../ui/icon.js";
+import { Empty, Loading, Reconnecting } from "../ui/states.js";
+import { AccountDialog } from "./account-dialog.js";
+import { ConversationList } from "./conversation-list.js";
+import { Invitations } from "./invitations.js";
+import { NewChatDialog } from "./new-chat-dialog.js";
+import { SignIn } from "./sign-in.js";
+import { ThreadView } from "./thread-view.js";
+
+/** @param {{accounts: import("./accounts.js").Accounts, name?: string}} props `name` selects the open conversation */
+export function ChatView({ accounts, name = "" }) {
+  const session = useStore(accounts.session);
+  const [dialog, setDialog] = useState("");
+  if (accounts.restoring) return html`<${Loading} />`;
+  if (!session) return html`<${SignIn} accounts=${accounts} />`;
+
+  const open = isName(name.toLowerCase()) ? name.toLowerCase() : "";
+  const close = () => setDialog("");
+  return html`
+    <div class=${open ? "chat has-thread" : "chat"}>
+      ${!session.connected && html`<div class="banner"><${Reconnecting}>Reconnecting. Your messages wait and are sent once.<//></div>`}
+      <aside class="chat-side">
+        <header class="bar">
+          <button class="identity" aria-label=${`Account of ${session.name}`} onClick=${() => setDialog("account")}>
+            <${Avatar} name=${session.name} online=${session.connected} />
+            <span class="two-lines"><b>${session.name}</b><span>${session.connected ? "Connected" : "Reconnecting"}</span></span>
+          </button>
+          <${IconButton} icon="plus" label="New conversation" onClick=${() => setDialog("new")} />
+        </header>
+        <${Invitations} session=${session} />
+        <${ConversationList} session=${session} open=${open} />
+      </aside>
+      ${open
+        ? html`<${ThreadView} key=${open} session=${session} name=${open} />`
+        : html`
+            <section class="thread">
+              <${Empty} icon="chat" title="Choose a conversation">
+                <p>Messages wait for peers that are offline, and you see when each one is delivered and read.</p>
+                <button class="button primary" onClick=${() => setDialog("new")}>Find a peer or a group</button>
+              <//>
+            </section>
+          `}
+      ${dialog === "new" && html`<${NewChatDialog} session=${session} onClose=${close} />`}
+      ${dialog === "account" && html`<${AccountDialog} accounts=${accounts} session=${session} onClose=${close} />`}
+    </div>
+  `;
+}

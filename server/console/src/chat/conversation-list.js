@@ -1,0 +1,73 @@
+import { html, useEffect, useLayoutEffect, useRef, useState } from "htm/preact";
+import { clockOrDate } from "../lib/format.js";
+import { useStore } from "../lib/hooks.js";
+import { Avatar } from "../ui/avatar.js";
+import { Empty, Failure, Loading } from "../ui/states.js";
+
+/** @import { ChatSession } from "./session.js" */
+
+const ROW_HEIGHT = 64;
+/** Rows beyond each edge of the screen. They also let the Tab key reach the next row. */
+const OVERSCAN = 8;
+
+/**
+ * Renders only the rows on the screen, and loads the next page near the end.
+ * @param {{session: ChatSession, open: string}} props
+ */
+export function ConversationList({ session, open }) {
+  const conversations = useStore(session.conversations);
+  useStore(session.activity);
+  const scroller = useRef(/** @type {HTMLElement | null} */ (null));
+  const [top, setTop] = useState(0);
+  const [screenRows, setScreenRows] = useState(0);
+  useLayoutEffect(() => {
+    const element = /** @type {HTMLElement} */ (scroller.current);
+    const resizing = new ResizeObserver(() => setScreenRows(Math.ceil(element.clientHeight / ROW_HEIGHT)));
+    resizing.observe(element);
+    return () => resizing.disconnect();
+  }, []);
+
+  const { items, loaded, error } = conversations;
+  const first = Math.max(0, top - OVERSCAN);
+  const end = top + screenRows + OVERSCAN;
+  useEffect(() => {
+    if (end + 2 * OVERSCAN >= items.length) void conversations.loadMore();
+  }, [end, items.length, loaded]);
+
+  const onScroll = () => setTop(Math.floor((scroller.current?.scrollTop ?? 0) / ROW_HEIGHT));
+  const extent = { paddingTop: `${first * ROW_HEIGHT}px`, height: `${items.length * ROW_HEIGHT}px` };
+  return html`
+    <div ref=${scroller} class="conversations" onScroll=${onScroll}>
+      <ul aria-label="Conversations" style=${extent}>
+        ${items.slice(first, end).map((conversation) => row(session, conversation, conversation.name === open))}
+      </ul>
+      ${error ? html`<${Failure} error=${error} retry=${() => (loaded && conversations.hasMore ? conversations.loadMore() : conversations.refresh())} />` : null}
+      ${!loaded && !error && html`<${Loading} />`}
+      ${loaded && items.length === 0 && html`<${Empty} icon="peers" title="No conversations yet"><p>Select + to start one.</p><//>`}
+    </div>
+  `;
+}
+
+/**
+ * @param {ChatSession} session
+ * @param {import("./conversations.js").Conversation} conversation
+ * @param {boolean} selected
+ */
+function row({ activity, name: self }, { name, group, activeAt, lastSender, preview, unread, unreadIsMinimum }, selected) {
+  const [typist] = activity.typingIn(name);
+  const author = lastSender === self ? "You: " : group && lastSender ? `${lastSender}: ` : "";
+  const count = unread > 999 ? "999+" : `${unread}${unreadIsMinimum ? "+" : ""}`;
+  return html`
+    <li key=${name}>
+      <a class=${unread > 0 ? "conversation unread" : "conversation"} href=${`#/chat/${name}`} aria-current=${selected ? "true" : undefined}>
+        <${Avatar} name=${name} group=${group} online=${!group && activity.isOnline(name)} />
+        <b>${name}</b>
+        <time>${activeAt > 0 && clockOrDate(activeAt)}</time>
+        ${typist
+          ? html`<span class="preview typing">${group ? `${typist} is typing…` : "typing…"}</span>`
+          : html`<span class="preview">${author}<bdi>${preview || "No messages yet"}</bdi></span>`}
+        ${unread > 0 && html`<span class="badge" aria-label=${`${count} unread`}>${count}</span>`}
+      </a>
+    </li>
+  `;
+}

@@ -1,0 +1,176 @@
+import { isTemporary, Refresher } from "../lib/refresher.js";
+import { Store } from "../lib/store.js";
+import { excerpt, fromJson } from "./message.js";
+
+/** @import { ChatMessage } from "./message.js" */
+
+/**
+ * @typedef {object} Conversation
+ * @property {string} name
+ * @property {boolean} group
+ * @property {number} activeAt
+ * @property {number} lastSequence
+ * @property {string} lastSender
+ * @property {string} preview
+ * @property {number} unread
+ * @property {boolean} unreadIsMinimum
+ * @property {number} readUpTo
+ */
+
+const PAGE = 100;
+
+/** The loaded part of a peer's conversation list. Live messages update it, and the routers' list corrects it. */
+export class Conversations extends Store {
+  loaded = false;
+  /** @type {unknown} */
+  error;
+  #http;
+  /** @type {Map<string, Conversation>} */
+  #byName = new Map();
+  /** @type {Conversation[] | undefined} */
+  #sorted;
+  /** @type {string | undefined} where the list continues */
+  #cursor;
+  #loadingMore = false;
+  /** When the newest conversation of the last refresh was active. The next refresh reads back to that time. */
+  #refreshedTo = Infinity;
+  #refresher = new Refresher(() => this.#loadNewest());
+
+  /** @param {import("peerlink").HttpApi} http */
+  constructor(http) {
+    super();
+    this.#http = http;
+  }
+
+  /** Most recently active first. */
+  get items() {
+    return (this.#sorted ??= [...this.#byName.values()].sort((a, b) => b.activeAt - a.activeAt));
+  }
+
+  get hasMore() {
+    return this.#cursor !== undefined;
+  }
+
+  /** @param {string} name */
+  get(name) {
+    return this.#byName.get(name);
+  }
+
+  refresh() {
+    void this.#refresher.request();
+  }
+
+  close() {
+    this.#refresher.stop();
+  }
+
+  async loadMore() {
+    if (this.#loadingMore || !this.hasMore) return;
+    this.#loadingMore = true;
+    try {
+      this.#cursor = (await this.#loadPage(this.#cursor)).cursor;
+    } catch (error) {
+      this.error = error;
+    }
+    this.#loadingMore = false;
+    this.changed();
+  }
+
+  /**
+   * @param {string} name
+   * @param {ChatMessage} message
+   * @param {boolean} own
+   */
+  record(name, message, own) {
+    const known = this.#byName.get(name);
+    if (!known) return this.refresh();
+    if (message.sequence <= known.lastSequence) return;
+    if (message.sequence !== known.lastSequence + 1) this.refresh();
+    const unread = own || message.sequence <= known.readUpTo ? known.unread : known.unread + 1;
+    this.#put({ ...known, ...lastOf(message), activeAt: message.sentAt.getTime(), unread });
+  }
+
+  /**
+   * @param {string} name
+   * @param {number} sequence
+   */
+  markRead(name, sequence) {
+    const known = this.#byName.get(name);
+    if (!known || known.readUpTo >= sequence) return;
+    if (sequence >= known.lastSequence) return this.#put({ ...known, readUpTo: sequence, unread: 0, unreadIsMinimum: false });
+    this.#put({ ...known, readUpTo: sequence });
+    this.#refreshedTo = Math.min(this.#refreshedTo, known.activeAt);
+    this.refresh();
+  }
+
+  /** @param {string} name */
+  remove(name) {
+    this.#byName.delete(name);
+    this.#sorted = undefined;
+    this.changed();
+  }
+
+  async #loadNewest() {
+    try {
+      const first = await this.#loadPage(undefined);
+      let page = first;
+      while (page.cursor && page.oldest > this.#refreshedTo) page = await this.#loadPage(page.cursor);
+      if (!this.loaded || !page.cursor) this.#cursor = page.cursor;
+      this.#refreshedTo = first.newest;
+      this.loaded = true;
+      return true;
+    } catch (error) {
+      this.error = error;
+      return !isTemporary(error);
+    } finally {
+      this.changed();
+    }
+  }
+
+  /** @param {string | undefined} after */
+  async #loadPage(after) {
+    const page = await this.#http.conversations({ after, limit: PAGE });
+    /** @type {Conversation[]} */
+    const items = page.conversations.map(conversationOf);
+    items.forEach((item) => this.#merge(item));
+    this.error = undefined;
+    return { cursor: /** @type {string | undefined} */ (page.cursor), newest: items[0]?.activeAt ?? 0, oldest: items.at(-1)?.activeAt ?? 0 };
+  }
+
+  /** @param {Conversation} listed */
+  #merge(listed) {
+    const known = this.#byName.get(listed.name);
+    // A live message or a read mark can overtake the response.
+    if (known && listed.lastSequence > 0 && known.lastSequence > listed.lastSequence) return this.refresh();
+    const readUpTo = Math.max(listed.readUpTo, known?.readUpTo ?? 0);
+    this.#put({ ...listed, readUpTo, unread: Math.max(0, Math.min(listed.unread, listed.lastSequence - readUpTo)) });
+  }
+
+  /** @param {Conversation} conversation */
+  #put(conversation) {
+    this.#byName.set(conversation.name, conversation);
+    this.#sorted = undefined;
+    this.changed();
+  }
+}
+
+/** @param {ChatMessage | undefined} message */
+function lastOf(message) {
+  return { lastSequence: message?.sequence ?? 0, lastSender: message?.sender ?? "", preview: message ? excerpt(message) : "" };
+}
+
+/**
+ * @param {Record<string, any>} json
+ * @returns {Conversation}
+ */
+function conversationOf(json) {
+  return {
+    name: json.name,
+    group: json.group,
+    activeAt: Date.parse(json.active_at) || 0,
+    ...lastOf(json.last_message ? fromJson(json.last_message) : undefined),
+    unread: json.unread,
+    unreadIsMinimum: json.unread_is_minimum,
+    readUpTo: json.read_up_to,
+  };
+}

@@ -1,0 +1,69 @@
+import { bytes } from "../lib/format.js";
+
+/**
+ * What the console keeps of a message.
+ * @typedef {object} ChatMessage
+ * @property {string} id
+ * @property {number} sequence
+ * @property {string} sender
+ * @property {Date} sentAt
+ * @property {string} text the start of a text body
+ * @property {string} note describes what `text` leaves out; empty if it is the whole body
+ * @property {boolean} code whether the body is structured text, such as JSON
+ * @property {[string, string][]} headers
+ * @property {string | undefined} inReplyTo
+ */
+
+/** Bounds the memory and the layout time of one message. */
+const TEXT_CHARACTERS_MAX = 16_000;
+const strictUtf8 = new TextDecoder("utf-8", { fatal: true });
+
+export const sequenceOf = (/** @type {string} */ id) => Number(id.slice(id.lastIndexOf("/") + 1));
+
+/**
+ * The name under which a peer sees a conversation: the other peer's or the group's.
+ * @param {string} conversation
+ * @param {string} self
+ */
+export function nameOf(conversation, self) {
+  const [first, second = first] = conversation.split("~");
+  return first === self ? second : first;
+}
+
+/** @param {import("peerlink").Content} content from the session */
+export function fromContent(content) {
+  let text;
+  try {
+    text = strictUtf8.decode(content.body);
+  } catch {
+    text = undefined;
+  }
+  return chatMessage({ ...content, text, size: content.body.length });
+}
+
+/** @param {Record<string, any>} json from the HTTP API */
+export function fromJson({ id, sender, sent_at, content_type, headers, in_reply_to, text, body_base64 = "" }) {
+  const size = atob(body_base64).length;
+  return chatMessage({ id, sender, sentAt: new Date(sent_at), contentType: content_type, headers, inReplyTo: in_reply_to, text, size });
+}
+
+/**
+ * @param {{id: string, sender: string, sentAt: Date, contentType?: string, headers?: Record<string, string>, inReplyTo?: string,
+ *     text?: string, size?: number}} parts `text` is absent if the body is not UTF-8, and only then is `size` needed
+ * @returns {ChatMessage}
+ */
+export function chatMessage({ id, sender, sentAt, contentType = "text/plain", headers = {}, inReplyTo, text, size = 0 }) {
+  const common = { id, sequence: sequenceOf(id), sender, sentAt, headers: Object.entries(headers), inReplyTo };
+  if (contentType === "application/peerlink-e2ee") return { ...common, text: "", note: "End-to-end encrypted message", code: false };
+  if (text === undefined) return { ...common, text: "", note: `${bytes(size)} of ${contentType}`, code: false };
+  const omitted = text.length - TEXT_CHARACTERS_MAX;
+  return {
+    ...common,
+    text: text.slice(0, TEXT_CHARACTERS_MAX),
+    note: omitted > 0 ? `${omitted.toLocaleString()} more characters are not shown` : text ? "" : "Empty message",
+    code: /json|xml|yaml/.test(contentType),
+  };
+}
+
+/** One line for lists and quotations. */
+export const excerpt = (/** @type {ChatMessage} */ message) => message.text.slice(0, 200) || message.note;

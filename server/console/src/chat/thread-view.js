@@ -1,0 +1,73 @@
+import { html, useEffect, useMemo, useState } from "htm/preact";
+import { ago } from "../lib/format.js";
+import { useAction, useStore } from "../lib/hooks.js";
+import { Avatar } from "../ui/avatar.js";
+import { Icon, IconButton } from "../ui/icon.js";
+import { Empty, ErrorNote, Failure, Loading } from "../ui/states.js";
+import { Composer } from "./composer.js";
+import { GroupDialog } from "./group-dialog.js";
+import { MessageList } from "./message-list.js";
+
+/** @import { ChatSession } from "./session.js" */
+
+/** @param {{session: ChatSession, name: string}} props */
+export function ThreadView({ session, name }) {
+  const open = useMemo(() => session.openThread(name), [session, name]);
+  useEffect(() => open.close, [open]);
+  const thread = useStore(open.thread);
+  const group = useStore(session.conversations).get(name)?.group ?? thread.isGroup;
+  const [replyTo, setReplyTo] = useState(/** @type {import("./message.js").ChatMessage | undefined} */ (undefined));
+  const [showsMembers, setShowsMembers] = useState(false);
+
+  return html`
+    <section class="thread" aria-label=${`Conversation with ${name}`}>
+      <header class="bar">
+        <a class="icon-button back" href="#/chat" aria-label="Back to the conversations"><${Icon} name="back" /></a>
+        <${Heading} session=${session} name=${name} group=${group} />
+        ${group && html`<${IconButton} icon="peers" label="Members" onClick=${() => setShowsMembers(true)} />`}
+      </header>
+      ${thread.loaded
+        ? html`<${MessageList} session=${session} thread=${thread} statuses=${open.statuses} group=${group} onReply=${setReplyTo} />`
+        : html`<${Unavailable} session=${session} thread=${thread} />`}
+      ${(thread.loaded || !thread.error) &&
+      html`<${Composer} session=${session} thread=${thread} replyTo=${replyTo} endReply=${() => setReplyTo(undefined)} />`}
+      ${showsMembers && html`<${GroupDialog} session=${session} group=${name} onClose=${() => setShowsMembers(false)} />`}
+    </section>
+  `;
+}
+
+/** @param {{session: ChatSession, name: string, group: boolean}} props */
+function Heading({ session, name, group }) {
+  const activity = useStore(session.activity);
+  const typists = activity.typingIn(name);
+  const presence = activity.presenceOf(name);
+  let detail = group ? "Group" : "";
+  if (typists.length > 2) detail = `${typists.length} peers are typing…`;
+  else if (typists.length > 0) detail = `${typists.join(" and ")} ${typists.length > 1 ? "are" : "is"} typing…`;
+  else if (!group && presence?.state === "ONLINE") detail = "Online";
+  else if (!group && presence?.state === "OFFLINE") detail = presence.lastSeen ? `Last seen ${ago(presence.lastSeen)}` : "Offline";
+  return html`
+    <${Avatar} name=${name} group=${group} online=${!group && activity.isOnline(name)} />
+    <div class="two-lines"><h1>${name}</h1><span class=${typists.length > 0 ? "typing" : undefined}>${detail}</span></div>
+  `;
+}
+
+/** @param {{session: ChatSession, thread: import("./thread.js").Thread}} props */
+function Unavailable({ session, thread }) {
+  const join = useAction(async () => {
+    await session.http.joinGroup(thread.name);
+    session.conversations.refresh();
+    thread.refresh();
+  });
+  const code = /** @type {{code?: string} | undefined} */ (thread.error)?.code;
+  if (code === "UNKNOWN_CONVERSATION") {
+    return html`
+      <${Empty} icon="search" title=${`You cannot write to ${thread.name}`}>
+        <p>No peer has this name. If it is a group, join it first.</p>
+        <button class="button primary" disabled=${join.busy} onClick=${join.run}>Join the group</button>
+        <${ErrorNote} error=${join.error} />
+      <//>
+    `;
+  }
+  return thread.error ? html`<${Failure} error=${thread.error} retry=${() => thread.refresh()} />` : html`<${Loading} />`;
+}

@@ -1,0 +1,89 @@
+import { html } from "htm/preact";
+import { bytes, capitalized, counted, duration, number } from "../lib/format.js";
+import { Icon } from "../ui/icon.js";
+import { ActionButton } from "../ui/toasts.js";
+
+/** @import { Router } from "./monitor.js" */
+/** @import { Operator } from "../operator.js" */
+
+const MIB = 1 << 20;
+const DISK_LOW = 0.9;
+
+/**
+ * The routers in a row. Clients connect to the leader from above, and replication runs from the leader below.
+ * @param {{routers: Router[], leader?: Router, operator: Operator}} props
+ */
+export function Diagram({ routers, leader, operator }) {
+  const x = (/** @type {Router} */ router) => ((routers.indexOf(router) + 0.5) * 100) / routers.length;
+  const replication = (/** @type {Router} */ from, /** @type {Router} */ to) => {
+    const depth = 24 + (Math.abs(x(to) - x(from)) * 40) / 100;
+    return html`<path class=${to.reachable ? "wire" : "wire broken"} d=${`M${x(from)} 0C${x(from)} ${depth} ${x(to)} ${depth} ${x(to)} 0`} />`;
+  };
+  const wires = (/** @type {unknown} */ paths) => html`<svg class="wires" viewBox="0 0 100 44" preserveAspectRatio="none" aria-hidden="true">${paths}</svg>`;
+  return html`
+    <section class="diagram" aria-label="Routers">
+      <div class="diagram-content" style=${{ "--routers": String(routers.length) }}>
+        <p class="clients"><${Icon} name="peers" />${leader ? counted(leader.sessions, "session") : "Clients wait for a leader"}</p>
+        ${wires(leader && html`<path class="wire" d=${`M50 0C50 34 ${x(leader)} 10 ${x(leader)} 44`} />`)}
+        <div class="routers">${routers.map((router) => card(router, leader, operator))}</div>
+        ${routers.length > 1 && wires(leader && routers.filter((router) => router !== leader).map((router) => replication(leader, router)))}
+      </div>
+    </section>
+  `;
+}
+
+/**
+ * @param {Router} router
+ * @param {Router | undefined} leader
+ * @param {Operator} operator
+ */
+function card(router, leader, operator) {
+  const id = router.router;
+  const tone = router === leader ? "accent" : !router.reachable ? "bad" : router.role === "follower" ? "good" : "warn";
+  const transfer = async () => `${(await operator.change("POST", "/v1/cluster/transfer", { router: id })).leader} is the leader.`;
+  const checkpoint = async () => {
+    const { checkpoint: index } = await operator.change("POST", "/v1/cluster/checkpoint", { router: id });
+    return `${id} has a checkpoint at index ${number(index)}.`;
+  };
+  return html`
+    <article class=${`card router ${tone}`} key=${id} aria-label=${id}>
+      <header>
+        <div class="two-lines"><h2>${id}</h2><span>${router.client}</span></div>
+        <span class=${`pill ${tone}`}>${router.reachable ? capitalized(router.role) : "Unreachable"}</span>
+      </header>
+      ${router.reachable
+        ? html`
+            ${facts(router, leader)}
+            <div class="row wrap">
+              <${ActionButton} action=${checkpoint}>Take checkpoint<//>
+              ${leader && router.role === "follower" && html`<${ActionButton} action=${transfer}>Make leader<//>`}
+            </div>
+          `
+        : html`<p class="unreachable" title=${router.error}><${Icon} name="alert" />${id} does not respond</p>`}
+    </article>
+  `;
+}
+
+/**
+ * @param {Router} router
+ * @param {Router | undefined} leader
+ */
+function facts(router, leader) {
+  const used = router.disk_total_mb > 0 ? 1 - router.disk_free_mb / router.disk_total_mb : 0;
+  const values = {
+    Term: number(router.term),
+    Applied: number(router.applied),
+    Lag: leader ? number(Math.max(0, leader.committed - router.applied)) : "–",
+    Checkpoint: router.checkpoint ? number(router.checkpoint) : "None",
+    Memory: router.memory_mb ? bytes(router.memory_mb * MIB) : "–",
+    Uptime: duration(router.uptime_ms),
+  };
+  return html`
+    <dl class="facts">${Object.entries(values).map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
+    <div class="disk">
+      <span>Disk</span>
+      <span class=${used > DISK_LOW ? "gauge bad" : "gauge"}><span style=${{ width: `${used * 100}%` }} /></span>
+      <span>${bytes(router.disk_free_mb * MIB)} free</span>
+    </div>
+  `;
+}

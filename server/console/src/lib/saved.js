@@ -1,0 +1,37 @@
+/**
+ * A JSON value in web storage. If the browser denies storage, the value lasts until the page is reloaded.
+ * @template T
+ */
+export class Saved {
+  #area;
+  #key;
+  #fallback;
+
+  /**
+   * @param {"localStorage" | "sessionStorage"} area
+   * @param {string} key
+   * @param {T} initial
+   */
+  constructor(area, key, initial) {
+    this.#area = area;
+    this.#key = `peerlink.${key}`;
+    this.#fallback = initial;
+  }
+
+  /** @returns {T} */
+  get value() {
+    try {
+      return JSON.parse(window[this.#area].getItem(this.#key) ?? "null") ?? this.#fallback;
+    } catch {
+      return this.#fallback;
+    }
+  }
+
+  set value(value) {
+    try {
+      window[this.#area].setItem(this.#key, JSON.stringify(value));
+    } catch {
+      this.#fallback = value;
+    }
+  }
+}

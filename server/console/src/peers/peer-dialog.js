@@ -1,0 +1,50 @@
+import { html, useState } from "htm/preact";
+import { counted } from "../lib/format.js";
+import { usePoll } from "../lib/hooks.js";
+import { ConfirmButton, Dialog } from "../ui/dialog.js";
+import { Secret } from "../ui/forms.js";
+import { polled } from "../ui/states.js";
+import { TokenList } from "../ui/token-list.js";
+
+const PENDING_SHOWN = 5;
+
+/** @param {{operator: import("../operator.js").Operator, name: string, onLocked: () => void, onClose: () => void}} props */
+export function PeerDialog({ operator, name, onLocked, onClose }) {
+  const [code, setCode] = useState("");
+  const path = `/v1/cluster/peers/${name}`;
+  const pending = usePoll(() => operator.get(`${path}/pending`, { limit: PENDING_SHOWN }), []);
+  const tokens = usePoll(() => operator.get(`${path}/tokens`), [code]);
+  const revoke = (/** @type {string} */ id) => operator.change("DELETE", `${path}/tokens/${id}`).then(tokens.reload);
+  const lock = async () => {
+    setCode((await operator.change("POST", `/v1/peers/${name}/lock`)).code);
+    onLocked();
+  };
+  const message = (/** @type {{id: string, sender: string}} */ { id, sender }) =>
+    html`<li><a class="mono" href=${`#/trace/${id}`} title="Trace">${id}</a><span class="muted">from ${sender}</span></li>`;
+
+  return html`
+    <${Dialog} title=${name} onClose=${onClose}>
+      <h3>Backlog</h3>
+      ${polled(pending, ({ messages, waiting, more }) =>
+        waiting === 0
+          ? html`<p class="muted">No messages are waiting.</p>`
+          : html`
+              <p class="muted">${more && "At least "}${counted(waiting, "unconfirmed message")}, oldest first.</p>
+              <ul class="entries">${messages.map(message)}</ul>
+            `,
+      )}
+      <h3 class="divided">API tokens</h3>
+      ${polled(tokens, (page) => html`<${TokenList} tokens=${page.tokens} revoke=${revoke} />`)}
+      <h3 class="divided">Lost or stolen credentials</h3>
+      ${code
+        ? html`<${Secret} label=${`${name} is locked. This code recovers the name.`} value=${code} />`
+        : html`
+            <div class="row spread">
+              <p class="muted">Locking revokes all credentials. The peer keeps its inbox, groups and history.</p>
+              <${ConfirmButton} title=${`Lock ${name}?`} action=${lock}
+                warning="The peer's sessions end at once. You get a code with which its owner can recover the name.">Lock name<//>
+            </div>
+          `}
+    <//>
+  `;
+}

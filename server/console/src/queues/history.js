@@ -1,0 +1,38 @@
+/**
+ * An entry of `GET /v1/cluster/queues`.
+ * @typedef {{queue: string, max_attempts: number, lease_ms: number, members: number, workers: number, ready: number, delayed: number,
+ *     leased: number, dead: number, sent_total: number, confirmed_total: number, failed_total: number,
+ *     oldest_ready_at: string | null}} Queue
+ */
+
+/** @typedef {{time: number, queue: Queue, added: number | null, done: number | null, failed: number | null, waiting: number, leased: number}} Sample */
+
+const HISTORY_MS = 180_000;
+/** A rate spans this many polls, so that a slow queue does not alternate between 0 and 1. */
+const RATE_SAMPLES = 5;
+
+/** Three minutes of samples for the queues on the screen. */
+export class QueueHistory {
+  /** @type {Map<string, Sample[]>} */
+  #samples = new Map();
+
+  /** @param {string} queue */
+  of(queue) {
+    return this.#samples.get(queue) ?? [];
+  }
+
+  /** @param {Queue[]} queues */
+  record(queues) {
+    const time = Date.now();
+    this.#samples = new Map(
+      queues.map((queue) => {
+        const earlier = this.of(queue.queue).filter((sample) => sample.time > time - HISTORY_MS);
+        const base = earlier.slice(-RATE_SAMPLES).at(0);
+        const rate = (/** @type {"sent_total" | "confirmed_total" | "failed_total"} */ total) =>
+          base && time > base.time ? (Math.max(0, queue[total] - base.queue[total]) * 1000) / (time - base.time) : null;
+        const rates = { added: rate("sent_total"), done: rate("confirmed_total"), failed: rate("failed_total") };
+        return [queue.queue, [...earlier, { time, queue, ...rates, waiting: queue.ready + queue.delayed, leased: queue.leased }]];
+      }),
+    );
+  }
+}

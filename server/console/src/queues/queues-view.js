@@ -1,0 +1,89 @@
+import { html, useRef } from "htm/preact";
+import { counted, duration, number } from "../lib/format.js";
+import { usePages, usePoll } from "../lib/hooks.js";
+import { Chart } from "../ui/chart.js";
+import { Pager } from "../ui/forms.js";
+import { Empty, polled } from "../ui/states.js";
+import { table } from "../ui/table.js";
+import { DeadLetters } from "./dead-letters.js";
+import { QueueHistory } from "./history.js";
+
+/** @import { Queue } from "./history.js" */
+
+const POLL_MS = 1_000;
+const PAGE = 50;
+
+/** @param {{operator: import("../operator.js").Operator, name?: string}} props `name` selects the queue whose details are shown */
+export function QueuesView({ operator, name }) {
+  const pages = usePages();
+  const history = useRef(new QueueHistory()).current;
+  const load = async () => {
+    const page = await operator.get("/v1/cluster/queues", { after: pages.after, limit: PAGE });
+    history.record(page.queues);
+    return /** @type {{queues: Queue[], more: boolean}} */ (page);
+  };
+  const content = polled(usePoll(load, [pages.after], POLL_MS), ({ queues, more }) => {
+    const selected = queues.find(({ queue }) => queue === name) ?? queues[0];
+    if (!selected) {
+      return html`
+        <${Empty} icon="queues" title="No queues yet">
+          <p>A queue leases each job to one worker, retries failures and keeps dead letters.</p>
+          <pre class="command">peerlink --id NAME queue create thumbnails</pre>
+        <//>
+      `;
+    }
+    return html`
+      <section class="card flush">
+        ${table({ label: "Queues", columns: columns(history, selected), rows: queues, keyOf: ({ queue }) => queue })}
+        <${Pager} pages=${pages} next=${more ? queues.at(-1)?.queue : undefined} />
+      </section>
+      ${details(selected, history)}
+      <${DeadLetters} key=${selected.queue} operator=${operator} queue=${selected.queue} count=${selected.dead} />
+    `;
+  });
+  return html`<div class="page"><header class="page-head"><h1>Queues</h1></header>${content}</div>`;
+}
+
+/**
+ * @param {QueueHistory} history
+ * @param {Queue} selected
+ * @returns {import("../ui/table.js").Column<Queue>[]}
+ */
+function columns(history, selected) {
+  const rate = (/** @type {"added" | "done"} */ key) => (/** @type {Queue} */ { queue }) => {
+    const value = history.of(queue).at(-1)?.[key] ?? null;
+    return value === null ? "–" : number(value);
+  };
+  const link = (/** @type {Queue} */ { queue }) =>
+    html`<a class="strong" href=${`#/queues/${queue}`} aria-current=${queue === selected.queue ? "true" : undefined}>${queue}</a>`;
+  return [
+    { title: "Queue", cell: link },
+    { title: "Ready", kind: "number", cell: ({ ready }) => number(ready) },
+    { title: "Leased", kind: "number", cell: ({ leased }) => number(leased) },
+    { title: "Retrying", kind: "number", cell: ({ delayed }) => number(delayed) },
+    { title: "Dead", kind: "number", cell: ({ dead }) => (dead > 0 ? html`<span class="pill bad">${number(dead)}</span>` : "0") },
+    { title: "Oldest job", kind: "number", cell: ({ oldest_ready_at: at }) => (at ? duration(Date.now() - Date.parse(at)) : "–") },
+    { title: "Workers", kind: "number", cell: ({ workers }) => number(workers) },
+    { title: "Added/s", kind: "number", cell: rate("added") },
+    { title: "Done/s", kind: "number", cell: rate("done") },
+  ];
+}
+
+/**
+ * @param {Queue} selected
+ * @param {QueueHistory} history
+ */
+function details({ queue, max_attempts, lease_ms, members, confirmed_total }, history) {
+  const samples = history.of(queue);
+  const times = samples.map(({ time }) => time);
+  const series = (/** @type {("added" | "done" | "failed" | "waiting" | "leased")[]} */ ...keys) =>
+    keys.map((label) => ({ label, values: samples.map((sample) => sample[label]) }));
+  const summary = [counted(max_attempts, "attempt"), `${duration(lease_ms)} lease`, counted(members, "member"), `${number(confirmed_total)} done`];
+  return html`
+    <header class="page-head"><h2>${queue}</h2><span class="muted">${summary.join(" · ")}</span></header>
+    <div class="charts">
+      <${Chart} title="Rate" unit="jobs per second" times=${times} series=${series("added", "done", "failed")} />
+      <${Chart} title="Depth" unit="jobs" times=${times} series=${series("waiting", "leased")} />
+    </div>
+  `;
+}

@@ -1,0 +1,78 @@
+import { counted, number } from "../lib/format.js";
+
+/**
+ * A step in a message's life. A step that has not happened yet has no time.
+ * @typedef {{at?: string, tone: string, icon: string, title: string, detail?: string}} Step
+ */
+
+/** @typedef {Record<string, any>} Json */
+
+/**
+ * The steps of a message in the order of their times, followed by those that it waits for.
+ * @param {Json} status the response of a status query
+ * @returns {Step[]}
+ */
+export function stepsOf(status) {
+  const position = status.log_index ? `Committed at log index ${number(status.log_index)} in term ${number(status.log_term)}` : "Committed";
+  const sent = { at: status.sent_at, tone: "accent", icon: "check", title: `Sent by ${status.sender}`, detail: position };
+  /** @type {Step[]} */
+  const later = status.job ? jobSteps(status) : status.recipients.flatMap(recipientSteps);
+  const timeOf = (/** @type {Step} */ { at }) => (at ? Date.parse(at) : Number.MAX_SAFE_INTEGER);
+  return [sent, ...later.sort((a, b) => timeOf(a) - timeOf(b))];
+}
+
+/**
+ * @param {Json} recipient
+ * @returns {Step[]}
+ */
+function recipientSteps({ peer, state, at, delivered_at, reason, attempts }) {
+  const delivered = { at: delivered_at ?? at, tone: "good", icon: "checks", title: `Delivered to ${peer}` };
+  switch (state) {
+    case "SENT":
+      return [{ tone: "", icon: "clock", title: `Waiting for ${peer}` }];
+    case "DELIVERED":
+      return [delivered];
+    case "READ":
+      return [delivered, { at, tone: "info", icon: "checks", title: `Read by ${peer}` }];
+    case "FAILED":
+      return [{ at, tone: "bad", icon: "alert", title: `${peer} gave up after ${counted(attempts, "attempt")}`, detail: reason }];
+    case "LEFT":
+      return [{ at, tone: "warn", icon: "leave", title: `${peer} left the group before the delivery` }];
+    default:
+      return [{ at, tone: "warn", icon: "clock", title: `Expired before ${peer} confirmed it` }];
+  }
+}
+
+/**
+ * @param {Json} status
+ * @returns {Step[]}
+ */
+function jobSteps({ job, recipients: [end] }) {
+  /** @type {Record<string, Step | undefined>} */
+  const last = {
+    READY: { tone: "", icon: "clock", title: "Waiting for a worker" },
+    DELAYED: { tone: "", icon: "clock", title: "Waiting for the next attempt" },
+    LEASED: { tone: "", icon: "clock", title: "Waiting for the worker's result" },
+    DEAD: { at: end?.at, tone: "bad", icon: "alert", title: `Dead letter after ${counted(job.attempts, "attempt")}` },
+    FAILED: { at: end?.at, tone: "bad", icon: "alert", title: "Failed, and no longer kept as a dead letter" },
+    EXPIRED: { at: end?.at, tone: "warn", icon: "clock", title: "Expired before a worker confirmed it" },
+  };
+  return [...job.history.flatMap(attemptSteps), last[job.state] ?? []].flat();
+}
+
+/**
+ * @param {Json} attempt
+ * @returns {Step[]}
+ */
+function attemptSteps({ worker, started_at, ended_at, result, reason }) {
+  /** @type {Record<string, Step | undefined>} */
+  const ends = {
+    CONFIRMED: { tone: "good", icon: "checks", title: `Confirmed by ${worker}` },
+    RELEASED: { tone: "warn", icon: "alert", title: `Attempt by ${worker} failed` },
+    REJECTED: { tone: "bad", icon: "alert", title: `Rejected by ${worker}` },
+    TIMED_OUT: { tone: "warn", icon: "clock", title: `The lease of ${worker} timed out` },
+  };
+  const started = { at: started_at, tone: "info", icon: "work", title: `Leased to ${worker}` };
+  const end = ends[result];
+  return end ? [started, { ...end, at: ended_at, detail: reason }] : [started];
+}

@@ -1,0 +1,39 @@
+import { html } from "htm/preact";
+
+const circle = (/** @type {number} */ x, /** @type {number} */ y, /** @type {number} */ r) =>
+  `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
+
+/** @type {Record<string, string>} strokes on a grid of 24 by 24 */
+const PATHS = {
+  chat: "M6 4h12a3 3 0 0 1 3 3v7a3 3 0 0 1-3 3h-7l-5 4v-4a3 3 0 0 1-3-3V7a3 3 0 0 1 3-3",
+  cluster: `${circle(12, 5.5, 2.5)}${circle(5, 18, 2.5)}${circle(19, 18, 2.5)}M10.7 7.8 6.3 15.7M13.3 7.8l4.4 7.9M7.5 18h9`,
+  trace: `${circle(6, 6, 2)}${circle(6, 18, 2)}M6 8v8M12 6h8M12 12h5M12 18h8`,
+  queues: "M4 14h16v6H4zM6 10h12M8 6h8",
+  peers: `${circle(9, 8, 3.5)}M2.5 20a6.5 6 0 0 1 13 0M16 4.8a3.5 3.5 0 0 1 0 6.4M18 14.6a6 6 0 0 1 3.5 5.4`,
+  theme: `${circle(12, 12, 8.5)}M12 3.5v17M12 9h8M12 15h8`,
+  lock: "M6 11h12v9H6zM8.5 11V7.5a3.5 3.5 0 0 1 7 0V11",
+  leave: "M10 4H5v16h5M10 12h10M16 8l4 4-4 4",
+  plus: "M12 5v14M5 12h14",
+  close: "M6 6l12 12M18 6 6 18",
+  back: "M15 5l-7 7 7 7",
+  down: "M5 9l7 7 7-7",
+  send: "M12 19V5M6 11l6-6 6 6",
+  reply: "M9 6 4 11l5 5M4 11h10a6 6 0 0 1 6 6v1",
+  search: `${circle(10.5, 10.5, 6.5)}M15.5 15.5 20 20`,
+  alert: `${circle(12, 12, 9)}M12 7.5v5.5M12 16.5v.01`,
+  clock: `${circle(12, 12, 8)}M12 8v4l3 2`,
+  check: "M5 12.5 10 17.5 19.5 7",
+  checks: "M1.5 12.5 6.5 17.5 16 7M12 16.5l1 1L22.5 7",
+  hash: "M10 4 8 20M16 4l-2 16M5 9h15M4 15h15",
+  work: "M8 5v14l11-7z",
+};
+
+/** @param {{name: string}} props */
+export function Icon({ name }) {
+  return html`<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d=${PATHS[name]} /></svg>`;
+}
+
+/** @param {{icon: string, label: string, onClick: () => void}} props */
+export function IconButton({ icon, label, onClick }) {
+  return html`<button type="button" class="icon-button" title=${label} aria-label=${label} onClick=${onClick}><${Icon} name=${icon} /></button>`;
+}

@@ -1,0 +1,144 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  button, click, composer, conversation, dialog, eventually, message, newToken, open, program, register, say, signIn, startChat, texts, ticks, urls,
+} from "./support.js";
+
+test("two users chat and see the ticks change, and one goes offline and catches up", async (t) => {
+  const alice = await register(t, "alice");
+  let bob = await register(t, "bob", { url: urls[1] });
+
+  await startChat(alice, "bob");
+  await alice.getByText("Online", { exact: true }).waitFor();
+  await say(alice, "build 117 is green");
+  await ticks(alice, "build 117 is green", "Delivered");
+  await conversation(bob, "alice").getByLabel("1 unread").waitFor();
+  await conversation(bob, "alice").click();
+  await ticks(alice, "build 117 is green", "Read");
+
+  await click(message(bob, "build 117 is green"), "Reply");
+  await composer(bob).pressSequentially("ship it");
+  await alice.getByText("bob is typing…").waitFor();
+  await click(bob, "Send");
+  assert.equal(await message(alice, "ship it").locator("blockquote").textContent(), "alice build 117 is green");
+  await ticks(bob, "ship it", "Read");
+
+  const profile = bob.context();
+  await bob.close();
+  await alice.getByText(/^Last seen/).waitFor();
+  for (const text of ["one", "two", "three"]) await say(alice, text);
+  await ticks(alice, "three", "Sent");
+
+  bob = await profile.newPage();
+  await bob.goto(urls[1]);
+  await click(bob, "Continue as bob");
+  await conversation(bob, "alice").getByLabel("3 unread").waitFor();
+  await ticks(alice, "one", "Delivered");
+  await conversation(bob, "alice").click();
+  await ticks(alice, "three", "Read");
+  await bob.reload();
+  await eventually(() => texts(bob), ["build 117 is green", "ship it", "one", "two", "three"]);
+  await conversation(bob, "alice").waitFor();
+  assert.equal(await bob.locator(".badge").count(), 0);
+});
+
+test("a group shows each recipient's state, and its owner manages it", async (t) => {
+  const owner = await register(t, "owner");
+  const guest = await register(t, "guest", { expected: /status of 403/ });
+  const absent = await program(t, "absent");
+
+  await click(owner, "New conversation");
+  await click(owner, "Create a group");
+  await owner.getByLabel("Group name").fill("Team");
+  await click(owner, "Create");
+  await click(owner, "Members");
+  await absent.http.joinGroup("team");
+  await owner.getByLabel("Peer to invite").fill("guest");
+  await click(owner, "Invite");
+  await click(guest, "Join");
+  await composer(guest).waitFor();
+  await owner.keyboard.press("Escape");
+
+  await say(owner, "stand-up in five");
+  await message(owner, "stand-up in five").getByText("Read by guest · Waiting for absent").waitFor();
+  await ticks(owner, "stand-up in five", "Sent");
+  absent.subscribe(() => {});
+  await message(owner, "stand-up in five").getByText("Read by guest · Delivered to absent").waitFor();
+  await ticks(owner, "stand-up in five", "Delivered");
+
+  await click(owner, "Members");
+  await owner.getByLabel("Role of guest").selectOption("reader");
+  await click(owner, "Ban absent");
+  await click(dialog(owner), "Ban");
+  const roles = async () => (await owner.locator("dialog li").count()) + " " + (await owner.getByLabel("Role of guest").inputValue());
+  await eventually(roles, "2 reader");
+  await assert.rejects(absent.http.joinGroup("team"));
+  await say(guest, "may I?");
+  await guest.getByRole("img", { name: "Not sent" }).waitFor();
+  await click(guest, "Discard");
+
+  await click(guest, "Members");
+  await click(guest, "Leave group");
+  await click(dialog(guest), "Leave group");
+  await conversation(guest, "team").waitFor({ state: "detached" });
+});
+
+test("a second device signs in with a token and follows the first, until the token is revoked", async (t) => {
+  const laptop = await register(t, "carol");
+  await newToken("dave");
+  await click(laptop, "Account of carol");
+  await laptop.getByLabel("Label of the new token").fill("phone");
+  await click(laptop, "Create token");
+  const token = await laptop.getByLabel("This is the new token.").inputValue();
+  await laptop.keyboard.press("Escape");
+
+  const phone = await open(t, { viewport: { width: 375, height: 700 }, hasTouch: true, isMobile: true, expected: /status of 401/ });
+  await signIn(phone, token);
+  await phone.getByText("No conversations yet").waitFor();
+  await startChat(laptop, "dave");
+  await say(laptop, "from the laptop");
+  await conversation(phone, "dave").click();
+  await say(phone, "from the phone");
+  await eventually(() => texts(laptop), ["from the laptop", "from the phone"]);
+  assert.equal(await phone.evaluate(() => document.documentElement.scrollWidth), 375);
+
+  await click(laptop, "Account of carol");
+  await click(laptop.getByRole("listitem").filter({ hasText: "phone" }), "Revoke");
+  await click(dialog(laptop), "Revoke");
+  await phone.getByRole("alert").waitFor();
+  await button(phone, "Register").waitFor();
+});
+
+test("the keyboard alone finds a peer in the directory and sends a message", async (t) => {
+  const listed = await program(t, "zoe");
+  await listed.http.setProfile({ display_name: "Zoë Ångström" });
+  const received = new Promise((resolve) => listed.subscribe(resolve));
+  const page = await register(t, "typist");
+
+  const focused = () => page.evaluate(() => document.activeElement.getAttribute("aria-label"));
+  for (let tabs = 0; tabs < 20 && (await focused()) !== "New conversation"; tabs++) await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await eventually(focused, "Search peers");
+  await page.keyboard.type("angs");
+  await page.getByText("Message angs").waitFor();
+  await page.getByText("Zoë Ångström").waitFor();
+  await page.keyboard.press("Enter");
+  await eventually(focused, "Message");
+  await page.keyboard.type("first");
+  await page.keyboard.press("Shift+Enter");
+  await page.keyboard.type("second");
+  await page.keyboard.press("Enter");
+
+  assert.equal((await received).text, "first\nsecond");
+});
+
+test("errors name their cause", async (t) => {
+  await newToken("taken");
+  const page = await open(t, { expected: /status of 40[149]/ });
+  await page.getByLabel("Name", { exact: true }).fill("taken");
+  await click(page, "Register");
+  assert.match(await page.getByRole("alert").textContent(), /taken|another/);
+  await signIn(page, await newToken("lost"));
+  await startChat(page, "nobody");
+  await page.getByText("You cannot write to nobody").waitFor();
+});

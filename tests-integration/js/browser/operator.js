@@ -1,0 +1,169 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  button, click, conversation, dialog, eventually, message, newToken, open, openAsOperator, operatorToken, program, register, signIn, texts, view,
+} from "./support.js";
+
+const MARKUP = `<img src=x onerror=alert(1)><script>alert(2)</script><b id="injected">&amp;</b>`;
+
+test("a dead letter is traced and retried, and the operator never receives its body", async (t) => {
+  const producer = await program(t, "producer");
+  const painter = await program(t, "painter");
+  await producer.http.request("POST", "/v1/queues", { json: { name: "thumbnails", max_attempts: 1 } });
+  await painter.http.joinGroup("thumbnails");
+  let broken = true;
+  painter.queue("thumbnails").work(() => {
+    if (broken) throw new Error("unsupported image format");
+  });
+  const retried = await producer.send("thumbnails", "secret-body", { headers: { "secret-header": "1" } });
+  const purged = await producer.send("thumbnails", "secret-body");
+
+  const page = await openAsOperator(t);
+  const responses = [];
+  page.on("response", (response) => response.text().then((text) => responses.push(text), () => {}));
+  await view(page, "Queues");
+  await page.getByRole("link", { name: "thumbnails", exact: true }).click();
+  await page.getByRole("row", { name: retried.id }).getByText("unsupported image format").waitFor();
+  await click(page, `Purge ${purged.id}`);
+  await click(dialog(page), "Purge");
+  broken = false;
+  await click(page, `Retry ${retried.id}`);
+  await page.getByText("No dead letters").waitFor();
+
+  await view(page, "Trace");
+  await page.getByLabel("Message id").fill(retried.id);
+  await click(page, "Trace");
+  await page.getByText("Confirmed by painter").waitFor();
+  await page.getByText(/^Committed at log index [\d,]+ in term \d+$/).waitFor();
+  assert.equal((await producer.http.status(purged.id)).job.state, "FAILED");
+  assert.ok(responses.some((text) => text.includes("unsupported image format")));
+  assert.deepEqual(responses.filter((text) => text.includes("secret-")), []);
+});
+
+test("markup in bodies, headers, profiles, labels and reasons stays text", async (t) => {
+  const mallory = await program(t, "mallory");
+  await mallory.http.setProfile({ display_name: "<b id=injected>M</b>", description: MARKUP });
+  await mallory.http.request("POST", "/v1/tokens", { json: { label: "<b id=injected>L</b>" } });
+  await mallory.http.request("POST", "/v1/queues", { json: { name: "markup" } });
+  mallory.queue("markup").work((job) => job.reject(MARKUP));
+  const job = await mallory.send("markup", "x");
+  const page = await register(t, "victim");
+  const shows = async (scope, text) => {
+    await scope.getByText(text).first().waitFor();
+    assert.equal(await page.locator("#injected, img[src=x], body script").count(), 0);
+  };
+
+  await mallory.send("victim", MARKUP, { contentType: "text/html", headers: { note: MARKUP } });
+  await shows(conversation(page, "mallory"), MARKUP);
+  await conversation(page, "mallory").click();
+  await eventually(() => texts(page), [MARKUP]);
+  await shows(message(page, MARKUP).locator(".headers"), MARKUP);
+  await click(page, "New conversation");
+  await shows(dialog(page), MARKUP);
+  await shows(dialog(page), "<b id=injected>M</b>");
+  await page.keyboard.press("Escape");
+
+  await page.evaluate((token) => (location.hash = `#operator=${token}`), operatorToken);
+  await view(page, "Queues");
+  await page.getByRole("link", { name: "markup", exact: true }).click();
+  await shows(page.getByRole("table", { name: "Dead letters" }), MARKUP);
+  await page.getByRole("link", { name: job.id }).click();
+  await shows(page.getByRole("list", { name: "Timeline" }), MARKUP);
+  await view(page, "Peers");
+  await page.getByLabel("Filter by name").fill("mall");
+  await click(page, "Manage mallory");
+  await shows(dialog(page), "<b id=injected>L</b>");
+});
+
+test("the page has a strict content security policy", async (t) => {
+  const response = await (await open(t)).reload();
+  const policy = response.headers()["content-security-policy"];
+  assert.match(policy, /default-src 'none'/);
+  assert.doesNotMatch(policy, /unsafe|\*/);
+});
+
+test("a peer cannot open the operator views, but traces its own message", async (t) => {
+  const token = await newToken("curious");
+  const other = await program(t, "other");
+  const own = await other.send("curious", "hello");
+  await newToken("third");
+  const foreign = await other.send("third", "private");
+  const page = await open(t, { expected: /status of 40[13]/ });
+  await signIn(page, token);
+  await conversation(page, "other").waitFor();
+
+  for (const name of ["Cluster", "Queues", "Peers"]) {
+    await view(page, name);
+    await page.getByText("This view is for operators").waitFor();
+  }
+  await page.getByLabel("Sign-in link or operator token").fill(token);
+  await click(page, "Sign in");
+  await page.getByRole("alert").getByText(/not an operator's/).waitFor();
+  const statuses = await page.evaluate(async (bearer) => {
+    const paths = ["routers", "queues", "peers", "messages/other~third/1"];
+    const get = (path) => fetch(`/v1/cluster/${path}`, { headers: { Authorization: `Bearer ${bearer}` } });
+    return (await Promise.all(paths.map(get))).map((response) => response.status);
+  }, token);
+  assert.ok(statuses.every((status) => status === 401 || status === 403), String(statuses));
+
+  await page.evaluate((forged) => (location.hash = `#operator=${forged}`), `${operatorToken.slice(0, -8)}AAAAAAAA`);
+  await page.getByRole("alert").getByText(/signature/).waitFor();
+  await page.getByText("This view is for operators").waitFor();
+
+  await page.evaluate((id) => (location.hash = `#/trace/${id}`), own.id);
+  await page.getByText("Delivered to curious").waitFor();
+  await page.evaluate((id) => (location.hash = `#/trace/${id}`), foreign.id);
+  await page.getByRole("alert").getByText(/not a participant/).waitFor();
+});
+
+test("an operator sees backlogs, invites a peer, and locks and recovers a name", async (t) => {
+  const sender = await program(t, "sender");
+  await newToken("sleeper");
+  const waiting = await sender.send("sleeper", "wake up");
+  const page = await openAsOperator(t);
+  await page.getByText("Healthy").first().waitFor();
+  assert.equal(new URL(page.url()).hash, "#/cluster");
+
+  await view(page, "Peers");
+  await click(page, "Create invite");
+  await dialog(page).getByLabel("Name").fill("newcomer");
+  await click(page, "Create");
+  assert.match(await page.getByLabel("This is the invite code.").inputValue(), /^plinv_/);
+  await page.keyboard.press("Escape");
+  await click(page.getByRole("row", { name: "newcomer" }), "Revoke");
+  await page.getByText("No unused invites").waitFor();
+
+  await click(page, "With a backlog");
+  await button(page, "Manage sender").waitFor({ state: "detached" });
+  await click(page, "Manage sleeper");
+  await dialog(page).getByRole("link", { name: waiting.id }).waitFor();
+  await click(page, "Lock name");
+  await click(dialog(page), "Lock name");
+  const code = await page.getByLabel(/This code recovers the name/).inputValue();
+  await page.keyboard.press("Escape");
+  await page.getByRole("row", { name: "sleeper" }).getByText("Locked").waitFor();
+
+  await view(page, "Chat");
+  await click(page, "With a code");
+  await page.getByLabel("Name", { exact: true }).fill("sleeper");
+  await page.getByLabel("Invite or unlock code").fill(code);
+  await click(page, "Register");
+  await conversation(page, "sender").getByText("wake up").waitFor();
+
+  await click(page, "Sign out");
+  await view(page, "Cluster");
+  await page.getByText("This view is for operators").waitFor();
+});
+
+test("an operator takes a checkpoint and transfers the leadership", async (t) => {
+  const page = await openAsOperator(t);
+  const follower = page.getByRole("article").filter({ has: button(page, "Make leader") }).first();
+  const id = await follower.getAttribute("aria-label");
+  const card = page.getByRole("article", { name: id });
+
+  await click(card, "Take checkpoint");
+  await page.getByText(`${id} has a checkpoint at index`).waitFor();
+  await click(card, "Make leader");
+  await card.getByText("Leader", { exact: true }).waitFor();
+  await page.getByRole("list", { name: "Changes" }).getByText(`${id} took over`).waitFor();
+});

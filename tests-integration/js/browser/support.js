@@ -1,0 +1,102 @@
+// Chromium and real routers. ConsoleIT passes the routers' URLs, the leader's first, and an operator token in the environment.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { after } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { chromium } from "playwright-core";
+import { connect, HttpApi } from "../../../client/js/src/index.js";
+
+export const urls = process.env.ROUTER_URLS.split(" ");
+export const operatorToken = process.env.OPERATOR_TOKEN;
+const PATIENCE_MS = 60_000;
+
+const executablePath = execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim();
+const browser = await chromium.launch({ executablePath });
+after(() => browser.close());
+
+/**
+ * Opens the console in a new browser profile. The test fails if the browser's console shows an error, other than a failed request that
+ * matches `expected`.
+ */
+export async function open(t, { url = urls[0], path = "", expected = /$^/, ...profile } = {}) {
+  const context = await browser.newContext({ locale: "en-US", viewport: { width: 1280, height: 800 }, ...profile });
+  context.setDefaultTimeout(PATIENCE_MS);
+  const errors = [];
+  context.on("weberror", (failure) => errors.push(failure.error().stack));
+  context.on("dialog", (dialog) => errors.push(`a script opened a dialog: ${dialog.message()}`));
+  context.on("console", (message) => {
+    const line = `${message.text()} ${message.location().url}`;
+    const network = /^(Failed to load resource|WebSocket connection to)/.test(line);
+    // Any router answers with 503 during an election, which a busy machine can cause at any time.
+    if (message.type() === "error" && !(network && (expected.test(line) || line.includes("status of 503")))) errors.push(line);
+  });
+  t.after(async () => {
+    await context.close();
+    assert.deepEqual(errors, []);
+  });
+  const page = await context.newPage();
+  await page.goto(`${url}/${path}`);
+  return page;
+}
+
+export const openAsOperator = (t, options) => open(t, { path: `#operator=${operatorToken}`, ...options });
+
+/** Registers a name in the browser. */
+export async function register(t, name, options) {
+  const page = await open(t, options);
+  await page.getByLabel("Name", { exact: true }).fill(name);
+  await click(page, "Register");
+  await button(page, `Account of ${name}`).waitFor();
+  return page;
+}
+
+export async function signIn(page, token) {
+  await click(page, "With a token");
+  await page.getByLabel("API token or JWT").fill(token);
+  await click(page, "Sign in");
+}
+
+export async function newToken(name) {
+  return (await new HttpApi({ url: urls }).register(name)).token;
+}
+
+/** A peer outside the browser. */
+export async function program(t, name, token) {
+  const client = await connect({ url: urls, token: token ?? (await newToken(name)), onError: () => {} });
+  t.after(() => client.close());
+  return client;
+}
+
+export const button = (scope, name) => scope.getByRole("button", { name, exact: true });
+export const click = (scope, name) => button(scope, name).click();
+export const dialog = (page) => page.getByRole("dialog").last();
+export const view = (page, name) => page.getByRole("navigation").getByRole("link", { name: new RegExp(`^${name}`) }).click();
+export const conversation = (page, name) => page.locator(`.conversation[href="#/chat/${name}"]`);
+export const message = (page, text) => page.locator(".message[data-id]", { has: page.locator(".text").getByText(text, { exact: true }) });
+export const ticks = (page, text, state) => message(page, text).getByRole("img", { name: state, exact: true }).waitFor();
+export const texts = (page) => page.locator(".message .text").allTextContents();
+export const composer = (page) => page.getByRole("textbox", { name: "Message", exact: true });
+
+export async function startChat(page, name) {
+  await click(page, "New conversation");
+  await page.getByLabel("Search peers").fill(name);
+  await page.locator(".result", { hasText: name }).last().click();
+}
+
+export async function say(page, text) {
+  await composer(page).fill(text);
+  await composer(page).press("Enter");
+}
+
+/** Waits until `read` returns the expected value. */
+export async function eventually(read, expected) {
+  const deadline = performance.now() + PATIENCE_MS;
+  for (;;) {
+    try {
+      return assert.deepEqual(await read(), expected);
+    } catch (error) {
+      if (performance.now() > deadline) throw error;
+      await sleep(100);
+    }
+  }
+}

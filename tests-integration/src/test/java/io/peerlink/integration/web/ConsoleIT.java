@@ -1,0 +1,84 @@
+package io.peerlink.integration.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.admin.OperatorToken;
+import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.NodeTests;
+import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.Tools;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The web console in Chromium. The tests are in {@code tests-integration/js/browser}. */
+final class ConsoleIT {
+    private static final Identity OPERATOR = Identity.generate("olive");
+
+    @RegisterExtension
+    static final TestCluster CLUSTER =
+            TestCluster.ofThree().withWeb().operatedBy(OPERATOR).with("limits.registrations-per-second = 10000");
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void requireTools() {
+        NodeTests.require();
+        Tools.require("chromium");
+    }
+
+    @Test
+    void peersChat() throws Exception {
+        run("chat.js", CLUSTER.leader());
+    }
+
+    @Test
+    void operatorsManageTheCluster() throws Exception {
+        run("operator.js", CLUSTER.leader());
+    }
+
+    @Test
+    void longListsStayResponsive() throws Exception {
+        run("scale.js", CLUSTER.leader())
+                .lines()
+                .filter(line -> line.contains("frame times"))
+                .forEach(System.out::println);
+    }
+
+    @Test
+    void theChatSurvivesALeaderKill() throws Exception {
+        LocalRouter leader = CLUSTER.leader();
+
+        run("failover.js", leader);
+
+        assertThat(leader.isRunning()).isFalse();
+    }
+
+    private String run(String file, LocalRouter leader) throws IOException, InterruptedException {
+        String urls = CLUSTER.routers().stream()
+                .sorted(Comparator.comparing(router -> !router.id().equals(leader.id())))
+                .map(router -> "http://" + router.webAddress())
+                .collect(Collectors.joining(" "));
+        OperatorToken token =
+                OperatorToken.create(OPERATOR, CLUSTER.info(leader).clusterId(), Duration.ofHours(1));
+        return NodeTests.run(
+                "browser/" + file,
+                directory,
+                Map.of(
+                        "ROUTER_URLS",
+                        urls,
+                        "OPERATOR_TOKEN",
+                        token.secret(),
+                        "LEADER_PID",
+                        String.valueOf(leader.pid())));
+    }
+}
