@@ -118,6 +118,14 @@ public record Checkpoint(Path directory, LogPosition position) {
                 .toList();
     }
 
+    /** The table files as the manifest describes them. Unlike {@link #contents}, this does not read them. */
+    public List<Content> tables() {
+        return manifest().getFilesList().stream()
+                .filter(file -> CheckpointFiles.isTable(Path.of(file.getName())))
+                .map(file -> new Content(file.getName(), file.getSizeBytes(), file.getCrc32C()))
+                .toList();
+    }
+
     /** Layout of the tables. */
     public int format() {
         return manifest().getFormat();

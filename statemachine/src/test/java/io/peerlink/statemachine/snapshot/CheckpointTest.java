@@ -67,6 +67,21 @@ final class CheckpointTest {
         checkpoint.verify();
     }
 
+    /** An idle router lists the tables every two seconds, so the cost must not grow with their size. */
+    @Test
+    void listsItsTablesWithoutReadingThem() throws IOException {
+        register("alice");
+        Checkpoint checkpoint = machine.checkpoint(parent, position());
+        List<Checkpoint.Content> tables = checkpoint.contents().stream()
+                .filter(file -> file.name().endsWith(".sst"))
+                .toList();
+        for (Checkpoint.Content table : tables) {
+            Files.delete(checkpoint.directory().resolve(table.name()));
+        }
+
+        assertThat(checkpoint.tables()).isNotEmpty().containsExactlyInAnyOrderElementsOf(tables);
+    }
+
     @Test
     void isNotChangedByLifeAfterIt() {
         register("alice");

@@ -275,8 +275,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     /** The size of the table files that these checkpoints hold and the open database no longer uses. */
     long obsoleteTableBytes(List<Checkpoint> checkpoints) {
         return checkpoints.stream()
-                .flatMap(checkpoint -> checkpoint.contents().stream())
-                .filter(file -> file.name().endsWith(".sst") && !Files.exists(liveDirectory.resolve(file.name())))
+                .flatMap(checkpoint -> checkpoint.tables().stream())
+                .filter(file -> !Files.exists(liveDirectory.resolve(file.name())))
                 .distinct()
                 .mapToLong(Checkpoint.Content::sizeBytes)
                 .sum();
