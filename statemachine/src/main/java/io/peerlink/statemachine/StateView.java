@@ -48,6 +48,10 @@ public interface StateView {
      */
     InboxPage continueInbox(String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax);
 
+    /** As {@link #continueInbox}, but empty if the page would need the tables. It never waits for the disk. */
+    Optional<InboxPage> continueInboxFromMemory(
+            String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax);
+
     /** The stored messages with inbox sequences in {@code first..last} that are EXPIRED or LEFT, ascending. Keep the range short. */
     List<InboxRange> endedInInbox(String peer, long first, long last);
 

@@ -15,6 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Dispatcher implements AutoCloseable {
     private static final int PUMP_THREADS = 2;
 
+    /** The apply thread wakes the pumps of so many effects itself. A larger fan-out would delay the next entry. */
+    private static final int DIRECT_EFFECTS_MAX = 256;
+
     private final LinearizableReads reads;
     private final ConcurrentHashMap<String, Set<InboxPump>> online = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Set<Runnable>> watchers = new ConcurrentHashMap<>();
@@ -87,8 +90,19 @@ public final class Dispatcher implements AutoCloseable {
 
     /** Takes note of what an entry changed. Called on the apply thread: only hands off. */
     public void onApplied(List<Effect> effects) {
-        if (!effects.isEmpty() && !(online.isEmpty() && watchers.isEmpty() && workers.isEmpty())) {
-            execute(() -> effects.forEach(this::wake));
+        if (effects.isEmpty() || (online.isEmpty() && watchers.isEmpty() && workers.isEmpty())) {
+            return;
+        }
+        if (effects.size() > DIRECT_EFFECTS_MAX) {
+            execute(() -> {
+                effects.forEach(this::wakePumps);
+                effects.forEach(this::wakeWaiters);
+            });
+            return;
+        }
+        effects.forEach(this::wakePumps);
+        if (!watchers.isEmpty() || !workers.isEmpty()) {
+            execute(() -> effects.forEach(this::wakeWaiters));
         }
     }
 
@@ -97,12 +111,17 @@ public final class Dispatcher implements AutoCloseable {
         return stalledPumps.get();
     }
 
-    private void wake(Effect effect) {
+    private void wakePumps(Effect effect) {
         if (effect instanceof Effect.InboxAppended appended) {
             online.getOrDefault(appended.peer(), Set.of()).forEach(pump -> pump.headMoved(appended.head()));
-            watchers.getOrDefault(appended.peer(), Set.of()).forEach(Runnable::run);
         } else if (effect instanceof Effect.MessagesEnded ended) {
             online.getOrDefault(ended.peer(), Set.of()).forEach(InboxPump::messagesEnded);
+        }
+    }
+
+    private void wakeWaiters(Effect effect) {
+        if (effect instanceof Effect.InboxAppended appended) {
+            watchers.getOrDefault(appended.peer(), Set.of()).forEach(Runnable::run);
         } else if (effect instanceof Effect.JobsAvailable jobs) {
             workers.available(jobs.queue(), jobs.count());
         } else if (effect instanceof Effect.RequestsAnswered answered && !watchers.isEmpty()) {

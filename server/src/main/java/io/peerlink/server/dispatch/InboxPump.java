@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * ready. What is not pushed stays in the tables, so a slow or absent reader costs a number, not memory.
  *
  * <p>An actor: {@link #wake}, {@link #addCredit} and {@link #headMoved} come from any thread; the work runs on the pump
- * executor, never on two threads at once (the counter of wake-ups is the guard). {@link #position} and
+ * executor or, for a page that is in memory, on the sink's event loop. It never runs on two threads at once (the counter of
+ * wake-ups is the guard). {@link #position} and
  * {@link #reachedEnd} belong to that run.
  */
 public final class InboxPump {
@@ -145,10 +148,17 @@ public final class InboxPump {
         }
     }
 
-    /** The inbox grew up to this sequence. */
+    /** The inbox grew up to this sequence. Does not block, so the apply thread may call it. */
     void headMoved(long newHead) {
         lastAppended.accumulateAndGet(newHead, Math::max);
-        wake();
+        if (!closed && wakeUps.getAndIncrement() == 0) {
+            try {
+                sink.eventLoop().execute(() -> turn(this::pumpFromMemory));
+            } catch (RejectedExecutionException e) {
+                // The event loop has stopped, so the session cannot be written to.
+                close();
+            }
+        }
     }
 
     /** Looks whether there is something to push. */
@@ -159,11 +169,18 @@ public final class InboxPump {
     }
 
     private void turn() {
+        turn(() -> {
+            verifyOnce();
+            return pump();
+        });
+    }
+
+    /** @param work returns whether it left some of the work undone */
+    private void turn(BooleanSupplier work) {
         int seen = wakeUps.get();
         boolean more;
         try {
-            verifyOnce();
-            more = pump();
+            more = work.getAsBoolean();
         } catch (RuntimeException e) {
             close();
             LOGGER.warn("failed to push the inbox of {}: {}", subscription.peer(), e.toString());
@@ -193,9 +210,8 @@ public final class InboxPump {
     /** Returns true if the turn ended only because it took its share. */
     private boolean pump() {
         for (int pages = 0; pages < PAGES_PER_TURN; pages++) {
-            boolean reportDue = ended != null && ended.isDue();
-            boolean news = !reachedEnd || position < lastAppended.get();
-            if (closed || !(reportDue || (news && credit.get() > 0 && creditBytes.get() > 0))) {
+            boolean reportDue = isReportDue();
+            if (closed || !(reportDue || (hasNews() && hasCredit()))) {
                 return false;
             }
             boolean ready = sink.isReady();
@@ -217,6 +233,35 @@ public final class InboxPump {
         return true;
     }
 
+    /** Pushes one page without blocking. Returns true if anything is left for the pump executor. */
+    private boolean pumpFromMemory() {
+        if (closed || !hasNews() || !hasCredit()) {
+            return unverified != null || isReportDue();
+        }
+        if (!started || unverified != null || isReportDue() || !sink.isReady()) {
+            return true;
+        }
+        Optional<InboxPage> page = reads.read(view ->
+                view.continueInboxFromMemory(peer(), position, subscription.filter(), deliveriesMax(), bytesMax()));
+        if (page.isEmpty() || push(page.get())) {
+            return true;
+        }
+        reachedEnd = true;
+        return false;
+    }
+
+    private boolean isReportDue() {
+        return ended != null && ended.isDue();
+    }
+
+    private boolean hasNews() {
+        return !reachedEnd || position < lastAppended.get();
+    }
+
+    private boolean hasCredit() {
+        return credit.get() > 0 && creditBytes.get() > 0;
+    }
+
     private void reportEnded(InboxRange portion) {
         List<InboxRange> ranges = reads.read(view -> view.endedInInbox(peer(), portion.first(), portion.last()));
         if (!ranges.isEmpty()) {
@@ -226,12 +271,15 @@ public final class InboxPump {
 
     /** Returns whether the inbox has more. */
     private boolean pushPage() {
-        int deliveriesMax = (int) Math.min(credit.get(), PAGE_DELIVERIES_MAX);
-        long bytesMax = Math.min(creditBytes.get(), pageBytesMax());
         InboxPage page = reads.read(view -> started
-                ? view.continueInbox(peer(), position, subscription.filter(), deliveriesMax, bytesMax)
-                : view.readInbox(peer(), position, subscription.filter(), deliveriesMax, bytesMax));
+                ? view.continueInbox(peer(), position, subscription.filter(), deliveriesMax(), bytesMax())
+                : view.readInbox(peer(), position, subscription.filter(), deliveriesMax(), bytesMax()));
         started = true;
+        return push(page);
+    }
+
+    /** Returns whether the inbox has more. */
+    private boolean push(InboxPage page) {
         if (page.upToSequence() <= position) {
             return false;
         }
@@ -243,8 +291,12 @@ public final class InboxPump {
         return pushed.more();
     }
 
-    private long pageBytesMax() {
-        return stalledPumps.get() <= STALLED_FEW ? PAGE_BYTES_MAX : CROWDED_PAGE_BYTES_MAX;
+    private int deliveriesMax() {
+        return (int) Math.min(credit.get(), PAGE_DELIVERIES_MAX);
+    }
+
+    private long bytesMax() {
+        return Math.min(creditBytes.get(), stalledPumps.get() <= STALLED_FEW ? PAGE_BYTES_MAX : CROWDED_PAGE_BYTES_MAX);
     }
 
     private void setStalled(boolean now) {

@@ -15,7 +15,10 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -123,6 +126,86 @@ final class InboxPumpTest {
     }
 
     @Test
+    void pushesAPageThatIsInMemoryWithoutThePumpExecutor() {
+        pump.addCredit(10);
+        runTasks();
+        inbox.inMemory = true;
+        inbox.head = 2;
+
+        pump.headMoved(2);
+
+        assertThat(screen.sequences).containsExactly(1L, 2L);
+        assertThat(tasks).isEmpty();
+    }
+
+    @Test
+    void neverReadsTheTablesOnTheEventLoop() {
+        pump.addCredit(10);
+        runTasks();
+        int tableReads = inbox.tableReads;
+        inbox.head = 2;
+
+        pump.headMoved(2);
+        assertThat(inbox.tableReads).isEqualTo(tableReads);
+        runTasks();
+
+        assertThat(screen.sequences).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aPushFromMemoryKeepsToCreditAndReadiness() {
+        pump.addCredit(2);
+        runTasks();
+        inbox.inMemory = true;
+        inbox.head = 3;
+        screen.ready = false;
+
+        pump.headMoved(3);
+        runTasks();
+        assertThat(screen.sequences).isEmpty();
+        screen.ready = true;
+        pump.headMoved(3);
+        runTasks();
+        assertThat(screen.sequences).containsExactly(1L, 2L);
+        pump.addCredit(1);
+        runTasks();
+
+        assertThat(screen.sequences).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void anAppendDuringAPushFromMemoryIsNotMissed() {
+        pump.addCredit(10);
+        runTasks();
+        inbox.inMemory = true;
+        inbox.head = 1;
+        inbox.afterRead = () -> {
+            inbox.afterRead = () -> {};
+            inbox.head = 2;
+            pump.headMoved(2);
+        };
+
+        pump.headMoved(1);
+        runTasks();
+
+        assertThat(screen.sequences).containsExactly(1L, 2L);
+    }
+
+    /** The caller is the apply thread, where an exception halts the router. */
+    @Test
+    void aStoppedEventLoopClosesThePump() {
+        screen.eventLoop = task -> {
+            throw new RejectedExecutionException();
+        };
+        inbox.head = 1;
+
+        pump.headMoved(1);
+        pump.addCredit(10);
+
+        assertThat(tasks).isEmpty();
+    }
+
+    @Test
     void appendBetweenReadAndEndIsNotMissed() {
         inbox.head = 2;
         inbox.afterRead = () -> {
@@ -185,6 +268,8 @@ final class InboxPumpTest {
     private static final class Inbox implements LinearizableReads {
         private long head;
         private int reads;
+        private int tableReads;
+        private boolean inMemory;
         private long bytesMax;
         private Runnable afterRead = () -> {};
 
@@ -198,9 +283,14 @@ final class InboxPumpTest {
             reads++;
             StateView view = (StateView) Proxy.newProxyInstance(
                     StateView.class.getClassLoader(), new Class<?>[] {StateView.class}, (proxy, method, arguments) -> {
-                        assertThat(method.getName()).isIn("readInbox", "continueInbox");
                         bytesMax = (long) arguments[4];
-                        return page((long) arguments[1], (int) arguments[3]);
+                        InboxPage page = page((long) arguments[1], (int) arguments[3]);
+                        if (method.getName().equals("continueInboxFromMemory")) {
+                            return inMemory ? Optional.of(page) : Optional.empty();
+                        }
+                        assertThat(method.getName()).isIn("readInbox", "continueInbox");
+                        tableReads++;
+                        return page;
                     });
             T answer = query.apply(view);
             afterRead.run();
@@ -222,6 +312,12 @@ final class InboxPumpTest {
         private final List<Long> sequences = new ArrayList<>();
         private boolean ready = true;
         private int failures;
+        private Executor eventLoop = Runnable::run;
+
+        @Override
+        public Executor eventLoop() {
+            return eventLoop;
+        }
 
         @Override
         public boolean isReady() {

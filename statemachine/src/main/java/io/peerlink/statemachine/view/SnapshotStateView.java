@@ -114,12 +114,26 @@ public final class SnapshotStateView implements StateView {
         return readInbox(peer, new InboxReader.Start(afterSequence, false), filter, deliveriesMax, bytesMax);
     }
 
+    @Override
+    public Optional<InboxPage> continueInboxFromMemory(
+            String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax) {
+        InboxReader.Start start = new InboxReader.Start(afterSequence, false);
+        return newestWithInbox(peer, start).map(rows -> inbox(rows, peer).read(start, filter, deliveriesMax, bytesMax));
+    }
+
     private InboxPage readInbox(
             String peer, InboxReader.Start start, InboxFilter filter, int deliveriesMax, long bytesMax) {
-        Function<Rows, InboxPage> page = rows ->
-                new InboxReader(rows, new MessageReader(rows, runs), peer).read(start, filter, deliveriesMax, bytesMax);
-        Rows changed = newest;
-        return changed != null && InboxReader.isAllIn(changed, peer, start) ? page.apply(changed) : ask(page::apply);
+        Function<Rows, InboxPage> page = rows -> inbox(rows, peer).read(start, filter, deliveriesMax, bytesMax);
+        return newestWithInbox(peer, start).map(page).orElseGet(() -> ask(page::apply));
+    }
+
+    /** The last entry's changes, if they hold all of the inbox from the start on. */
+    private Optional<Rows> newestWithInbox(String peer, InboxReader.Start start) {
+        return Optional.ofNullable(newest).filter(changed -> InboxReader.isAllIn(changed, peer, start));
+    }
+
+    private InboxReader inbox(Rows rows, String peer) {
+        return new InboxReader(rows, new MessageReader(rows, runs), peer);
     }
 
     @Override

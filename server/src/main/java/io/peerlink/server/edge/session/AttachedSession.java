@@ -456,6 +456,11 @@ final class AttachedSession implements DeliverySink {
     }
 
     @Override
+    public Executor eventLoop() {
+        return writer.eventLoop();
+    }
+
+    @Override
     public void pushEnded(List<InboxRange> ranges) {
         writer.write(mapper.ended(ranges, pushedUpTo));
     }
