@@ -207,7 +207,9 @@ public final class Transaction implements Rows {
         for (Map.Entry<ColumnFamily, Change[]> rows : changes.entrySet()) {
             for (Change change : rows.getValue()) {
                 MessageLite value = change.value();
-                if (value == null) {
+                // A peer's keys can share the array of a whole log entry, which the cache must not keep alive.
+                // No other cached table has bytes from a command.
+                if (value == null || rows.getKey() == ColumnFamily.PEERS) {
                     cache.remove(rows.getKey(), change.key());
                 } else {
                     cache.put(rows.getKey(), change.key(), value);
