@@ -18,12 +18,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * regular write, without which a follower that lost its log is never found to be behind (a fault of Ratis 3.3.0).
  */
 public final class Ticker implements AutoCloseable {
-    private static final int ROWS_PER_TICK = 3_000;
+    /** Sends wait while a tick is applied, so work is normally done in small ticks with other entries in between. */
+    static final int ROWS_PER_TICK = 300;
+
+    /** The budget once small ticks have not finished the work within a period. It lasts until a period ends without work left. */
+    static final int ROWS_PER_TICK_WHEN_BEHIND = 3_000;
 
     private final CommandBatcher batcher;
-    private final Command tick;
+    private final Tick tick;
     private final AtomicBoolean leading = new AtomicBoolean();
-    private final AtomicBoolean underWay = new AtomicBoolean();
+    private final AtomicBoolean inFlight = new AtomicBoolean();
+    private volatile boolean behind;
     private final ScheduledExecutorService timer;
     private final ScheduledFuture<?> schedule;
 
@@ -36,16 +41,13 @@ public final class Ticker implements AutoCloseable {
     public Ticker(CommandBatcher batcher, ServerConfig config, ScheduledExecutorService timer) {
         this.batcher = batcher;
         this.timer = timer;
-        this.tick = Command.newBuilder()
-                .setTick(Tick.newBuilder()
-                        .setHistoryRetentionMs(config.retention().history().toMillis())
-                        .setIncarnationRetentionMs(
-                                config.retention().incarnations().toMillis())
-                        .setReceiptRetentionMs(config.retention().receipts().toMillis())
-                        .setRowsMax(ROWS_PER_TICK))
+        this.tick = Tick.newBuilder()
+                .setHistoryRetentionMs(config.retention().history().toMillis())
+                .setIncarnationRetentionMs(config.retention().incarnations().toMillis())
+                .setReceiptRetentionMs(config.retention().receipts().toMillis())
                 .build();
         long periodMs = config.tick().toMillis();
-        this.schedule = timer.scheduleAtFixedRate(this::propose, periodMs, periodMs, TimeUnit.MILLISECONDS);
+        this.schedule = timer.scheduleAtFixedRate(this::onPeriod, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     /** Only the leader ticks. */
@@ -53,17 +55,24 @@ public final class Ticker implements AutoCloseable {
         leading.set(leads);
     }
 
+    private void onPeriod() {
+        behind = inFlight.get();
+        propose();
+    }
+
     private void propose() {
         // One at a time: a log without a majority must not pile up ticks.
-        if (leading.get() && underWay.compareAndSet(false, true)) {
-            batcher.submit(CommandBatcher.ROUTER, tick, new TickOutcome());
+        if (leading.get() && inFlight.compareAndSet(false, true)) {
+            Tick.Builder next = tick.toBuilder().setRowsMax(behind ? ROWS_PER_TICK_WHEN_BEHIND : ROWS_PER_TICK);
+            batcher.submit(
+                    CommandBatcher.ROUTER, Command.newBuilder().setTick(next).build(), new TickOutcome());
         }
     }
 
     private final class TickOutcome implements OutcomeListener {
         @Override
         public void onOutcome(Outcome outcome) {
-            underWay.set(false);
+            inFlight.set(false);
             if (outcome instanceof Outcome.Ticked ticked && ticked.workLeft()) {
                 propose();
             }
@@ -71,7 +80,7 @@ public final class Ticker implements AutoCloseable {
 
         @Override
         public void onUnknown(String reason, Optional<String> leaderAddress) {
-            underWay.set(false);
+            inFlight.set(false);
         }
     }
 

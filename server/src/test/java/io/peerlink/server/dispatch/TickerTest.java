@@ -1,0 +1,89 @@
+package io.peerlink.server.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.peerlink.log.v1.Batch;
+import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.raft.CommandLog.AppendResult;
+import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.Outcome;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class TickerTest {
+    private final ServerConfig config = ConfigLoader.load(Optional.empty(), Map.of());
+    private final List<Integer> budgets = new ArrayList<>();
+    private final ManualTimer timer = new ManualTimer();
+    private final CommandBatcher batcher = new CommandBatcher(this::apply, config.raft(), InstantSource.system());
+    private final Ticker ticker = new Ticker(batcher, config, timer);
+    private boolean workLeft = true;
+
+    @AfterEach
+    void close() {
+        ticker.close();
+        batcher.close();
+    }
+
+    @Test
+    void ticksAreSmallUnlessWorkOutlastsAPeriod() {
+        ticker.setLeading(true);
+
+        timer.period.run();
+        applyNext();
+        applyNext();
+        assertThat(budgets).containsExactly(Ticker.ROWS_PER_TICK, Ticker.ROWS_PER_TICK);
+
+        awaitProposal();
+        timer.period.run();
+        applyNext();
+        workLeft = false;
+        applyNext();
+        assertThat(budgets).last().isEqualTo(Ticker.ROWS_PER_TICK_WHEN_BEHIND);
+
+        await().until(() -> batcher.load().unsettledBytes() == 0);
+        timer.period.run();
+        applyNext();
+        assertThat(budgets).last().isEqualTo(Ticker.ROWS_PER_TICK);
+    }
+
+    private void awaitProposal() {
+        await().until(() -> batcher.load().commands() == 1);
+    }
+
+    private void applyNext() {
+        awaitProposal();
+        assertThat(batcher.appendNext()).isTrue();
+    }
+
+    private CompletableFuture<AppendResult> apply(Batch batch) {
+        budgets.add(batch.getCommands(0).getTick().getRowsMax());
+        return CompletableFuture.completedFuture(new AppendResult.Applied(
+                List.of(new Outcome.Ticked(workLeft)), CompletableFuture.completedFuture(null)));
+    }
+
+    /** Lets the test end each period. */
+    private static final class ManualTimer extends ScheduledThreadPoolExecutor {
+        private Runnable period = () -> {};
+
+        ManualTimer() {
+            super(1);
+        }
+
+        @Override
+        public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long interval, TimeUnit unit) {
+            period = task;
+            return schedule(() -> {}, 1, TimeUnit.DAYS);
+        }
+    }
+}
