@@ -2,180 +2,196 @@ package io.peerlink.benchmarks.nats;
 
 import com.google.gson.JsonObject;
 import io.peerlink.benchmarks.contention.Bench;
-import io.peerlink.cli.local.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.ObjDoubleConsumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The rows of {@code peerlink bench} on three routers and on three NATS servers, in turns, so that what the machine does at the time
- * falls on both. A machine is twice as fast at one time as at another; ratios stay. NATS acknowledges before its disks have a message, unless
- * it is made to wait.
+ * Runs the same loads on PeerLink and on its rivals. In each round every contender gets a new cluster and has the machine to itself. The
+ * order reverses between rounds, so that a drift in the machine's speed affects all contenders alike.
  */
 @Command(
         name = "beside-nats",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "PeerLink and NATS JetStream (three replicas) on this machine, row by row in turns. Needs nats-server on the PATH",
-            "(Debian: apt-get install nats-server). Run nothing beside it."
+            "Compares this checkout with NATS JetStream and with other PeerLink distributions, three servers each.",
+            "Needs nats-server 2.15 or newer on the PATH. Run nothing else on the machine."
         })
 public final class BesideNats implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    /** After a load both write for a while. */
-    private static final int TIDYING_SECONDS = 10;
+    private static final int COLD_SECONDS = 15;
+    private static final int SENDS_AROUND_KILL = 200;
 
-    private static final List<Row> ROWS = List.of(
-            new Row("1,000 in flight, 100 B", "send", List.of()),
-            new Row("1,000 in flight, 1 KiB", "send", List.of("--size", "1024")),
-            new Row("64 senders, 1 in flight", "send", List.of("--senders", "64", "--in-flight", "1")),
-            new Row("one sender, 1 in flight", "latency", List.of("--in-flight", "1")),
-            new Row("delivered, 2,000/s", "deliver", List.of("--rate", "2000")),
-            new Row("delivered, most", "deliver", List.of()),
-            new Row("delivered, most, 1 KiB", "deliver", List.of("--size", "1024")));
+    enum Nats {
+        SYNCED,
+        UNSYNCED,
+        NONE
+    }
 
-    @Option(names = "--seconds", description = "that each row is measured", defaultValue = "10")
+    @Option(
+            names = "--nats",
+            split = ",",
+            description = "${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}",
+            defaultValue = "SYNCED,UNSYNCED")
+    private List<Nats> nats = List.of();
+
+    @Option(
+            names = "--peerlink",
+            paramLabel = "NAME=DIR",
+            description = "another distribution, such as a release; repeatable")
+    private Map<String, Path> distributions = new LinkedHashMap<>();
+
+    @Option(names = "--rows", split = ",", description = "${COMPLETION-CANDIDATES}; default: all")
+    private Set<Row> rows = EnumSet.allOf(Row.class);
+
+    @Option(names = "--rounds", description = "default: ${DEFAULT-VALUE}", defaultValue = "3")
+    private int rounds;
+
+    @Option(
+            names = "--seconds",
+            description = "for which a row is measured; default: ${DEFAULT-VALUE}",
+            defaultValue = "8")
     private int seconds;
 
-    @Option(names = "--warmup", description = "seconds of the row's load before that", defaultValue = "8")
+    @Option(
+            names = "--warmup",
+            description = "seconds of a row's load before that; default: ${DEFAULT-VALUE}",
+            defaultValue = "4")
     private int warmUp;
 
     @Option(
             names = "--before",
             description =
-                    "seconds of load on the routers before the first row, half of it by 64 senders: a JVM needs minutes",
-            defaultValue = "120")
+                    "seconds of load for the routers' JIT compiler before the first warm row; default: ${DEFAULT-VALUE}",
+            defaultValue = "30")
     private int before;
 
-    @Option(
-            names = "--synced",
-            description =
-                    "NATS has each message on the disks of a majority, too, before it acknowledges (ext4, as root)")
-    private boolean synced;
-
-    private final Path checkout;
-
-    private BesideNats(Path checkout) {
-        this.checkout = checkout;
-    }
-
-    /** A workload of {@code peerlink bench}; NATS is given the same options. */
-    private record Row(String name, String workload, List<String> options) {
-        List<String> forNats() {
-            List<String> same = new ArrayList<>(options);
-            if (workload.equals("deliver")) {
-                same.add("--deliver");
-            }
-            return same;
-        }
-
-        /** The command {@code latency} has no such option: it always has one in flight. */
-        List<String> forPeerLink() {
-            return workload.equals("latency") ? List.of() : options;
-        }
-    }
+    @Option(names = "--chart", paramLabel = "FILE", description = "writes a bar chart as SVG")
+    private @Nullable Path chart;
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new BesideNats(Path.of("").toAbsolutePath()))
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly),
+                        "kill-servers"));
+        System.exit(new CommandLine(new BesideNats())
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true)
                 .execute(arguments));
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Path directory = Files.createTempDirectory("peerlink-beside-");
-        LocalCluster routers = LocalCluster.prepare(checkout.resolve("bin/target/dist"), directory, 3, "");
-        NatsCluster rival = NatsCluster.start(directory, synced);
-        Thread hook = new Thread(
-                () -> {
-                    routers.close();
-                    rival.close();
-                    routers.delete();
-                },
-                "clean-up");
-        Runtime.getRuntime().addShutdownHook(hook);
-        try (routers;
-                NatsCluster nats = rival) {
-            routers.start();
-            routers.awaitLeader(PATIENCE);
-            compare(new Bench(checkout, routers.servers(), Optional.empty()), nats);
+        Map<String, Function<Path, Contender>> contenders = contenders();
+        List<String> order = new ArrayList<>(contenders.keySet());
+        Results results = new Results(order);
+        for (int round = 1; round <= rounds; round++) {
+            for (String name : order) {
+                Path directory = Files.createTempDirectory("peerlink-beside-");
+                try (Contender contender =
+                        Objects.requireNonNull(contenders.get(name)).apply(directory)) {
+                    System.err.printf("round %d, %s%n", round, name);
+                    StealTime steal = new StealTime();
+                    measure(contender, (row, figure) -> {
+                        System.err.printf(
+                                "  %-42s %12s   steal time %d%%%n", row.title, row.format(figure), steal.percent());
+                        results.add(row, name, figure);
+                    });
+                }
+            }
+            Collections.reverse(order);
         }
-        Runtime.getRuntime().removeShutdownHook(hook);
-        routers.delete();
+        System.out.print(results.table());
+        if (chart != null) {
+            Files.writeString(chart, BarChart.of(results));
+        }
         return 0;
     }
 
-    private void compare(Bench bench, NatsCluster nats) throws IOException, InterruptedException {
-        Bench.figures(bench.process("deliver", before / 2, 0, List.of()));
-        Bench.figures(bench.process("send", before / 2, 0, List.of("--senders", "64", "--in-flight", "1")));
-        System.out.printf(
-                "%-26s%-34s%-34s%s%n", "", "PEERLINK /s, p50, p99 ms", "NATS /s, p50, p99 ms", "RATIO /s, p50, p99");
-        for (Row row : ROWS) {
-            // Who comes second meets what the other left for the disk to do: each does in every other row.
-            boolean first = ROWS.indexOf(row) % 2 == 0;
-            JsonObject early = Bench.figures(first ? load(bench, row) : natsLoad(nats, row.forNats()));
-            TimeUnit.SECONDS.sleep(TIDYING_SECONDS);
-            JsonObject late = Bench.figures(first ? natsLoad(nats, row.forNats()) : load(bench, row));
-            TimeUnit.SECONDS.sleep(TIDYING_SECONDS);
-            JsonObject ours = first ? early : late;
-            JsonObject theirs = first ? late : early;
-            System.out.printf(
-                    Locale.ROOT, "%-26s%-34s%-34s%s%n", row.name(), text(ours), text(theirs), ratios(ours, theirs));
+    private Map<String, Function<Path, Contender>> contenders() {
+        Map<String, Function<Path, Contender>> all = new LinkedHashMap<>();
+        all.put(
+                "PeerLink",
+                directory -> new PeerLinkCluster(Path.of("bin/target/dist").toAbsolutePath(), directory));
+        if (nats.contains(Nats.SYNCED)) {
+            all.put("NATS, synced", directory -> new NatsCluster(directory, true));
+        }
+        if (nats.contains(Nats.UNSYNCED)) {
+            all.put("NATS, not synced", directory -> new NatsCluster(directory, false));
+        }
+        distributions.forEach(
+                (name, home) -> all.put(name, directory -> new PeerLinkCluster(home.toAbsolutePath(), directory)));
+        return all;
+    }
+
+    private void measure(Contender contender, ObjDoubleConsumer<Row> result) throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        contender.start();
+        contender.send();
+        double startSeconds = (System.nanoTime() - begun) / 1e9;
+        boolean warm = !(contender instanceof PeerLinkCluster);
+        for (Row row : EnumSet.copyOf(rows)) {
+            if (row.compareTo(Row.COLD) > 0 && !warm) {
+                warmUp(contender);
+                warm = true;
+            }
+            switch (row) {
+                case START -> result.accept(row, startSeconds);
+                case COLD -> result.accept(row, run(contender, row.load(), 0, COLD_SECONDS));
+                case FAILOVER -> result.accept(row, failoverGapSeconds(contender));
+                default -> {
+                    if (contender.supports(row.load())) {
+                        result.accept(row, run(contender, row.load(), warmUp, seconds));
+                    }
+                }
+            }
         }
     }
 
-    private ProcessBuilder load(Bench bench, Row row) {
-        return bench.process(row.workload(), seconds, warmUp, row.forPeerLink());
+    /** Many small entries and few large ones take different paths. */
+    private void warmUp(Contender contender) throws IOException, InterruptedException {
+        if (before >= 2) {
+            run(contender, Row.DELIVERED.load(), 0, before / 2);
+            run(contender, Row.CONNECTIONS.load(), 0, before / 2);
+        }
     }
 
-    private ProcessBuilder natsLoad(NatsCluster nats, List<String> options) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-Xmx1g",
-                "-cp",
-                System.getProperty("java.class.path"),
-                NatsLoad.class.getName()));
-        command.addAll(List.of("--servers", nats.clients()));
-        command.addAll(List.of("--duration", String.valueOf(seconds), "--warmup", String.valueOf(warmUp)));
-        command.addAll(options);
-        return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+    private static double run(Contender contender, Load load, int warmUpSeconds, int seconds)
+            throws IOException, InterruptedException {
+        JsonObject report = Bench.figures(contender.generator(load, warmUpSeconds, seconds));
+        if (report.get("errors").getAsLong() > 0) {
+            System.err.printf("  %s sends of the next row failed and are not counted%n", report.get("errors"));
+        }
+        return load.resultOf(report);
     }
 
-    private static String text(JsonObject figures) {
-        long failed = figures.get("errors").getAsLong();
-        return String.format(
-                Locale.ROOT,
-                "%,d  %.2f  %.1f%s",
-                figures.get("rate").getAsLong(),
-                figures.get("p50_us").getAsLong() / 1_000.0,
-                figures.get("p99_us").getAsLong() / 1_000.0,
-                failed == 0 ? "" : String.format(Locale.ROOT, ", %,d failed", failed));
-    }
-
-    /** Who lost some did not do the same work. */
-    private static String ratios(JsonObject ours, JsonObject theirs) {
-        return theirs.get("errors").getAsLong() > 0
-                ? "-"
-                : String.format(
-                        Locale.ROOT,
-                        "%.2f %.2f %.2f",
-                        ratio(ours, theirs, "rate"),
-                        ratio(ours, theirs, "p50_us"),
-                        ratio(ours, theirs, "p99_us"));
-    }
-
-    private static double ratio(JsonObject ours, JsonObject theirs, String figure) {
-        return ours.get(figure).getAsDouble() / theirs.get(figure).getAsDouble();
+    /** The longest wait for an acknowledgement, with one send at a time. */
+    private static double failoverGapSeconds(Contender contender) throws InterruptedException {
+        for (int i = 0; i < SENDS_AROUND_KILL; i++) {
+            contender.send();
+        }
+        contender.leader().destroyForcibly();
+        long longest = 0;
+        for (int i = 0; i < SENDS_AROUND_KILL; i++) {
+            long begun = System.nanoTime();
+            contender.send();
+            longest = Math.max(longest, System.nanoTime() - begun);
+        }
+        return longest / 1e9;
     }
 }

@@ -1,125 +1,184 @@
 package io.peerlink.benchmarks.nats;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.nats.client.Connection;
+import io.nats.client.ErrorListener;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamOptions;
+import io.nats.client.Nats;
+import io.nats.client.Options;
+import io.nats.client.PublishOptions;
+import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Three NATS servers with JetStream on loopback, as {@code nats-server} comes: it syncs its files every two minutes. Or synced, which
- * version 2.9 has no setting for: their directories have the file system's attribute S, so that each write is on disk before it returns.
- */
-final class NatsCluster implements AutoCloseable {
+/** Three NATS servers with JetStream. */
+final class NatsCluster implements Contender {
     private static final int SERVERS = 3;
-    private static final int END_SECONDS = 10;
     private static final String HOST = "127.0.0.1";
+    private static final String PROBE = "probe";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    /** A request to a dead leader gets no response, so a short time-out keeps the client from lengthening the gap. */
+    private static final Duration ATTEMPT = Duration.ofMillis(100);
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
+
+    private final Path directory;
+    private final boolean synced;
+    private final List<Integer> ports = freePorts(2 * SERVERS);
     private final List<Process> processes = new ArrayList<>();
-    private final String clients;
+    private @Nullable Connection connection;
+    private boolean hasStream;
+    private long sent;
 
-    private NatsCluster(String clients) {
-        this.clients = clients;
+    /** @param synced whether a majority syncs each message before it is acknowledged; by default NATS syncs every two minutes */
+    NatsCluster(Path directory, boolean synced) {
+        this.directory = directory;
+        this.synced = synced;
     }
 
-    /**
-     * Starts them; they find each other while a client's first requests wait.
-     *
-     * @param directory for their data and logs
-     * @param synced whether a message is on the disks of a majority before it is acknowledged, as with PeerLink
-     */
-    static NatsCluster start(Path directory, boolean synced) throws IOException, InterruptedException {
-        List<Integer> ports = freePorts(2 * SERVERS);
-        List<Integer> own = ports.subList(SERVERS, 2 * SERVERS);
-        NatsCluster cluster = new NatsCluster(urls(ports.subList(0, SERVERS)));
+    @Override
+    public void start() throws IOException {
         for (int i = 0; i < SERVERS; i++) {
-            Path data = Files.createDirectory(directory.resolve("nats" + i));
-            if (synced) {
-                syncEachWrite(data);
-            }
-            List<String> command = List.of(
-                    "nats-server",
-                    "--jetstream",
-                    "--name=n" + i,
-                    "--addr=" + HOST,
-                    "--port=" + ports.get(i),
-                    "--store_dir=" + data,
-                    "--cluster_name=rival",
-                    "--cluster=nats://" + HOST + ':' + own.get(i),
-                    "--routes=" + urls(own),
-                    "--log=" + directory.resolve("nats" + i + ".log"));
+            Path config = Files.writeString(directory.resolve("n" + i + ".conf"), configuration(i));
             try {
-                cluster.processes.add(new ProcessBuilder(command).start());
+                processes.add(new ProcessBuilder("nats-server", "--config", config.toString())
+                        .redirectErrorStream(true)
+                        .redirectOutput(directory.resolve("n" + i + ".log").toFile())
+                        .start());
             } catch (IOException e) {
-                cluster.close();
-                throw new CliException(
-                        ExitCode.USAGE,
-                        "NO_NATS",
-                        "nats-server cannot be started",
-                        "Debian: apt-get install nats-server");
+                throw new IOException("cannot start nats-server; put version 2.15 or newer on the PATH", e);
             }
         }
-        return cluster;
     }
 
-    /** What is made in the directory inherits it. */
-    private static void syncEachWrite(Path directory) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder("chattr", "+S", directory.toString())
-                .redirectErrorStream(true)
-                .start();
-        String words = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "NO_SYNC",
-                    "writes to " + directory + " cannot be made to wait for the disk: " + words.strip(),
-                    "needs root, and ext4 where temporary files are (JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIRECTORY)");
+    private String configuration(int server) {
+        return """
+                server_name: n%d
+                listen: "%s:%d"
+                jetstream { store_dir: "%s", sync_interval: "%s" }
+                cluster { name: comparison, listen: "%s:%d", routes: [%s] }
+                """.formatted(
+                        server,
+                        HOST,
+                        ports.get(server),
+                        directory.resolve("n" + server),
+                        synced ? "always" : "2m",
+                        HOST,
+                        ports.get(SERVERS + server),
+                        urls(SERVERS).stream().collect(Collectors.joining("\", \"", "\"", "\"")));
+    }
+
+    @Override
+    public void send() throws InterruptedException {
+        PublishOptions once =
+                PublishOptions.builder().messageId(String.valueOf(++sent)).build();
+        JetStreamOptions impatient =
+                JetStreamOptions.builder().requestTimeout(ATTEMPT).build();
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                if (!hasStream) {
+                    connection()
+                            .jetStreamManagement(impatient)
+                            .addStream(NatsLoad.stream(PROBE).build());
+                    hasStream = true;
+                }
+                connection().jetStream(impatient).publish(PROBE + ".0", new byte[1], once);
+                return;
+            } catch (IOException | JetStreamApiException e) {
+                if (System.nanoTime() > deadline) {
+                    throw new IllegalStateException("NATS acknowledged nothing within " + PATIENCE, e);
+                }
+                Thread.sleep(RETRY_PAUSE.toMillis());
+            }
         }
     }
 
-    /** Where clients connect, with commas. */
-    String clients() {
-        return clients;
+    private Connection connection() throws IOException, InterruptedException {
+        if (connection == null) {
+            connection = Nats.connect(Options.builder()
+                    .servers(urls(0).toArray(String[]::new))
+                    .reconnectWait(RETRY_PAUSE)
+                    .reconnectJitter(Duration.ZERO)
+                    .maxReconnects(-1)
+                    .errorListener(new ErrorListener() {})
+                    .build());
+        }
+        return connection;
     }
 
-    private static String urls(List<Integer> ports) {
-        return ports.stream().map(port -> "nats://" + HOST + ':' + port).collect(Collectors.joining(","));
+    @Override
+    public ProcessBuilder generator(Load load, int warmUpSeconds, int seconds) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-Xmx1g",
+                "-cp",
+                System.getProperty("java.class.path"),
+                NatsLoad.class.getName(),
+                load.workload()));
+        command.addAll(List.of("--servers", String.join(",", urls(0))));
+        command.addAll(List.of("--duration", String.valueOf(seconds), "--warmup", String.valueOf(warmUpSeconds)));
+        command.addAll(load.options());
+        return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     }
 
-    /** Held together, so that they differ. */
-    private static List<Integer> freePorts(int count) throws IOException {
+    @Override
+    public ProcessHandle leader() {
+        try {
+            return processes
+                    .get(NatsLoad.leaderOf(PROBE, Objects.requireNonNull(connection)))
+                    .toHandle();
+        } catch (IOException | JetStreamApiException e) {
+            throw new IllegalStateException("the stream has no leader", e);
+        }
+    }
+
+    /** The client ports start at 0, and the cluster ports at {@link #SERVERS}. */
+    private List<String> urls(int firstPort) {
+        return ports.subList(firstPort, firstPort + SERVERS).stream()
+                .map(port -> "nats://" + HOST + ':' + port)
+                .toList();
+    }
+
+    /** Holds the ports until it has all of them, so that they differ. */
+    private static List<Integer> freePorts(int count) {
         List<ServerSocket> held = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {
                 held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
+            List<Integer> free = held.stream().map(ServerSocket::getLocalPort).toList();
             for (ServerSocket socket : held) {
                 socket.close();
             }
+            return free;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     @Override
     public void close() {
-        processes.forEach(Process::destroy);
-        for (Process process : processes) {
-            try {
-                if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
-                    process.destroyForcibly();
-                }
-            } catch (InterruptedException e) {
-                process.destroyForcibly();
-                Thread.currentThread().interrupt();
+        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        try {
+            if (connection != null) {
+                connection.close();
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+        CheckpointFiles.delete(directory);
     }
 }

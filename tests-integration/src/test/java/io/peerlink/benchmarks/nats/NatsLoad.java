@@ -2,48 +2,63 @@ package io.peerlink.benchmarks.nats;
 
 import com.google.gson.JsonObject;
 import io.nats.client.Connection;
+import io.nats.client.ConsumeOptions;
+import io.nats.client.Dispatcher;
 import io.nats.client.ErrorListener;
 import io.nats.client.JetStream;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
-import io.nats.client.Message;
+import io.nats.client.MessageHandler;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.PushSubscribeOptions;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.RetentionPolicy;
 import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
+import io.nats.client.api.StreamState;
 import io.peerlink.cli.local.Polling;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
- * The load of {@code peerlink bench send} and {@code deliver} on NATS JetStream: a stream of three replicas, a connection for each
- * sender, each publication acknowledged, each delivery confirmed. Its last line has the figures under the same names; failed
- * publications are one of them.
+ * The workloads of {@code peerlink bench} on a JetStream stream with three replicas. Every client has its own connection to the
+ * stream's leader, and every publication is acknowledged. The last line of output has the figures under the same names.
  */
 @Command(name = "nats-load", sortOptions = false)
 public final class NatsLoad implements Callable<Integer> {
     private static final String STREAM = "load";
     private static final long STREAM_BYTES_MAX = 4L << 30;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    /** More than are ever on their way here. */
     private static final int UNCONFIRMED_MAX = 20_000;
 
-    @Option(names = "--servers", required = true)
-    private String servers = "";
+    /** A receiver confirms cumulatively, as PeerLink's does: when it has caught up, and at least this often. */
+    private static final int CONFIRM_EVERY = 500;
+
+    /** As in {@code peerlink bench queue}. */
+    private static final int WORKERS = 8;
+
+    private static final int PREFETCH = 500;
+
+    @Parameters(description = "send, latency, deliver or queue")
+    private String workload = "";
+
+    @Option(names = "--servers", required = true, split = ",")
+    private List<String> servers = List.of();
 
     @Option(names = "--senders", defaultValue = "1")
     private int senders;
@@ -51,17 +66,18 @@ public final class NatsLoad implements Callable<Integer> {
     @Option(names = "--in-flight", defaultValue = "1000")
     private int inFlight;
 
+    @Option(names = "--own-connections", description = "always in force")
+    @SuppressWarnings("unused")
+    private boolean ownConnections;
+
     @Option(names = "--size", defaultValue = "100")
     private int size;
 
     @Option(
             names = "--rate",
-            description = "of one sender, a second; 0: as --in-flight lets through",
+            description = "messages per second; 0 means as many as --in-flight allows",
             defaultValue = "0")
     private int rate;
-
-    @Option(names = "--deliver", description = "times deliveries, not acknowledgements")
-    private boolean deliver;
 
     @Option(names = "--duration", description = "seconds", defaultValue = "10")
     private int duration;
@@ -71,104 +87,167 @@ public final class NatsLoad implements Callable<Integer> {
 
     private final Histogram micros = new ConcurrentHistogram(3);
     private final AtomicLong failures = new AtomicLong();
+
+    /** How many more jobs the producer may add before the workers take one. */
+    private final Semaphore lead = new Semaphore(2 * WORKERS * PREFETCH + 1_000);
+
     private volatile boolean measuring;
     private volatile boolean stopped;
 
     public static void main(String[] arguments) {
-        System.exit(new picocli.CommandLine(new NatsLoad()).execute(arguments));
+        System.exit(new CommandLine(new NatsLoad()).execute(arguments));
+    }
+
+    static StreamConfiguration.Builder stream(String name) {
+        return StreamConfiguration.builder()
+                .name(name)
+                .subjects(name + ".>")
+                .replicas(3)
+                .storageType(StorageType.File)
+                .maxBytes(STREAM_BYTES_MAX);
+    }
+
+    /** The index of the stream's leader among the servers, which are named n0, n1 and n2. */
+    static int leaderOf(String stream, Connection connection) throws IOException, JetStreamApiException {
+        String leader = connection
+                .jetStreamManagement()
+                .getStreamInfo(stream)
+                .getClusterInfo()
+                .getLeader();
+        return Integer.parseInt(leader.substring(1));
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException, JetStreamApiException {
         Connection first = connect();
-        makeStream(first.jetStreamManagement());
-        toLeader(first.jetStreamManagement());
-        if (deliver) {
-            receive(connect());
+        JetStreamManagement management = first.jetStreamManagement();
+        createStream(management);
+        servers = List.of(servers.get(leaderOf(STREAM, first)));
+        switch (workload) {
+            case "latency" -> inFlight = 1;
+            case "deliver" -> receive();
+            case "queue" -> work(management);
+            default -> {}
         }
         for (int i = 0; i < senders; i++) {
-            JetStream stream = connect().jetStream();
-            String subject = STREAM + '.' + i;
-            if (rate > 0) {
-                Thread pacer = new Thread(() -> pace(stream, subject), "pacer");
-                pacer.setDaemon(true);
-                pacer.start();
-            } else {
-                for (int j = 0; j < inFlight; j++) {
-                    keepSending(stream, subject);
-                }
-            }
+            startSender(connect().jetStream(), STREAM + '.' + i);
         }
         TimeUnit.SECONDS.sleep(warmUp);
+        long confirmedBefore = confirmedJobs(management);
         long start = System.nanoTime();
         measuring = true;
         TimeUnit.SECONDS.sleep(duration);
         measuring = false;
-        double seconds = (System.nanoTime() - start) / (double) TimeUnit.SECONDS.toNanos(1);
+        long count = isQueue() ? confirmedJobs(management) - confirmedBefore : micros.getTotalCount();
+        double seconds = (System.nanoTime() - start) / 1e9;
         stopped = true;
-        report(seconds);
-        return micros.getTotalCount() == 0 ? 1 : 0;
+        report(count / seconds);
+        return count == 0 ? 1 : 0;
+    }
+
+    private boolean isQueue() {
+        return workload.equals("queue");
     }
 
     private Connection connect() throws IOException, InterruptedException {
         return Nats.connect(Options.builder()
-                .servers(servers.split(","))
+                .servers(servers.toArray(String[]::new))
                 .maxMessagesInOutgoingQueue(0)
                 .errorListener(new ErrorListener() {})
                 .build());
     }
 
-    /** As PeerLink's clients go to their leader. The servers are called n0, n1 and n2, in the order of the list. */
-    private void toLeader(JetStreamManagement management) throws IOException, JetStreamApiException {
-        String leader = management.getStreamInfo(STREAM).getClusterInfo().getLeader();
-        servers = List.of(servers.split(",", -1)).get(Integer.parseInt(leader.substring(1)));
-    }
-
-    /** A new one; the servers may still be looking for each other. */
-    private static void makeStream(JetStreamManagement management) throws InterruptedException {
-        AtomicBoolean made = new AtomicBoolean();
+    /** Replaces the stream of the previous workload. The servers may still be electing their leaders. */
+    private void createStream(JetStreamManagement management) throws InterruptedException {
         Polling.until("the stream", PATIENCE, () -> {
             try {
                 if (management.getStreamNames().contains(STREAM)) {
                     management.deleteStream(STREAM);
                 }
-                management.addStream(StreamConfiguration.builder()
-                        .name(STREAM)
-                        .subjects(STREAM + ".>")
-                        .replicas(3)
-                        .storageType(StorageType.File)
-                        .maxBytes(STREAM_BYTES_MAX)
+                management.addStream(stream(STREAM)
+                        .retentionPolicy(isQueue() ? RetentionPolicy.WorkQueue : RetentionPolicy.Limits)
                         .build());
-                made.set(true);
+                return true;
             } catch (IOException | JetStreamApiException e) {
-                System.err.println("not yet: " + e.getMessage());
+                System.err.println("retrying to create the stream: " + e.getMessage());
+                return false;
             }
-            return made.get();
         });
     }
 
-    private void receive(Connection connection) throws IOException, JetStreamApiException {
-        // Only one with a name has replicas: a confirmation that is lost with a server is worth less than PeerLink's.
+    /** The consumer is durable, so its confirmations are replicated as PeerLink's are. */
+    private void receive() throws IOException, InterruptedException, JetStreamApiException {
         PushSubscribeOptions options = PushSubscribeOptions.builder()
-                .durable("load")
+                .durable(STREAM)
                 .configuration(ConsumerConfiguration.builder()
-                        .ackPolicy(AckPolicy.Explicit)
+                        .ackPolicy(AckPolicy.All)
                         .maxAckPending(UNCONFIRMED_MAX)
                         .build())
                 .build();
-        connection
-                .jetStream()
-                .subscribe(STREAM + ".>", connection.createDispatcher(), this::onDelivery, false, options);
+        Connection connection = connect();
+        Dispatcher dispatcher = connection.createDispatcher();
+        AtomicLong received = new AtomicLong();
+        MessageHandler handler = message -> {
+            if (received.incrementAndGet() % CONFIRM_EVERY == 0 || dispatcher.getPendingMessageCount() == 0) {
+                message.ack();
+            }
+            record(ByteBuffer.wrap(message.getData()).getLong());
+        };
+        connection.jetStream().subscribe(STREAM + ".>", dispatcher, handler, false, options);
     }
 
-    private void onDelivery(Message message) {
-        message.ack();
-        note(ByteBuffer.wrap(message.getData()).getLong());
+    /** A work-queue stream requires an acknowledgement for each message. */
+    private void work(JetStreamManagement management) throws IOException, InterruptedException, JetStreamApiException {
+        management.addOrUpdateConsumer(
+                STREAM,
+                ConsumerConfiguration.builder()
+                        .durable(STREAM)
+                        .ackPolicy(AckPolicy.Explicit)
+                        .maxAckPending(UNCONFIRMED_MAX)
+                        .build());
+        for (int i = 0; i < WORKERS; i++) {
+            connect()
+                    .getConsumerContext(STREAM, STREAM)
+                    .consume(ConsumeOptions.builder().batchSize(PREFETCH).build(), job -> {
+                        job.ack();
+                        lead.release();
+                    });
+        }
+    }
+
+    /** A work-queue stream deletes a job once its acknowledgement is committed. */
+    private long confirmedJobs(JetStreamManagement management) throws IOException, JetStreamApiException {
+        if (!isQueue()) {
+            return 0;
+        }
+        StreamState state = management.getStreamInfo(STREAM).getStreamState();
+        return state.getLastSequence() - state.getMsgCount();
+    }
+
+    private void startSender(JetStream stream, String subject) {
+        if (rate == 0 && !isQueue()) {
+            for (int i = 0; i < inFlight; i++) {
+                keepSending(stream, subject);
+            }
+            return;
+        }
+        Thread sender = new Thread(isQueue() ? () -> produce(stream, subject) : () -> pace(stream, subject), "sender");
+        sender.setDaemon(true);
+        sender.start();
     }
 
     private void keepSending(JetStream stream, String subject) {
         if (!stopped) {
             send(stream, subject, System.nanoTime(), () -> keepSending(stream, subject));
+        }
+    }
+
+    private void produce(JetStream stream, String subject) {
+        Semaphore window = new Semaphore(inFlight);
+        while (!stopped) {
+            lead.acquireUninterruptibly();
+            window.acquireUninterruptibly();
+            send(stream, subject, System.nanoTime(), window::release);
         }
     }
 
@@ -187,22 +266,22 @@ public final class NatsLoad implements Callable<Integer> {
         stream.publishAsync(subject, body).whenComplete((acknowledged, failure) -> {
             if (failure != null && !stopped) {
                 failures.incrementAndGet();
-            } else if (!deliver) {
-                note(dueNanos);
+            } else if (!workload.equals("deliver")) {
+                record(dueNanos);
             }
             then.run();
         });
     }
 
-    private void note(long dueNanos) {
+    private void record(long dueNanos) {
         if (measuring) {
             micros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - dueNanos));
         }
     }
 
-    private void report(double seconds) {
+    private void report(double perSecond) {
         JsonObject figures = new JsonObject();
-        figures.addProperty("rate", Math.round(micros.getTotalCount() / seconds));
+        figures.addProperty("rate", Math.round(perSecond));
         figures.addProperty("p50_us", micros.getValueAtPercentile(50));
         figures.addProperty("p99_us", micros.getValueAtPercentile(99));
         figures.addProperty("errors", failures.get());

@@ -1,0 +1,27 @@
+package io.peerlink.benchmarks.nats;
+
+import java.io.IOException;
+
+/** A cluster of three servers on loopback that the comparison measures. Not thread-safe. */
+interface Contender extends AutoCloseable {
+    /** Starts the servers, and returns without waiting for them. */
+    void start() throws IOException;
+
+    /** Sends one message and returns when it is acknowledged. It retries through a start or a failover. */
+    void send() throws InterruptedException;
+
+    /** Whether this version has the workload. */
+    default boolean supports(Load load) throws IOException, InterruptedException {
+        return true;
+    }
+
+    /** A load generator that prints its figures as JSON on its last line, under the names of {@code peerlink bench}. */
+    ProcessBuilder generator(Load load, int warmUpSeconds, int seconds);
+
+    /** The process of the server that commits the messages of {@link #send}. */
+    ProcessHandle leader();
+
+    /** Kills the servers and deletes their data. */
+    @Override
+    void close();
+}

@@ -1,0 +1,93 @@
+package io.peerlink.benchmarks.nats;
+
+import io.peerlink.benchmarks.contention.Bench;
+import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.local.Polling;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.identity.Identity;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Three routers of a distribution, loaded by that distribution's own {@code peerlink bench}. */
+final class PeerLinkCluster implements Contender {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final Path distribution;
+    private final LocalCluster routers;
+    private @Nullable PeerLinkClient client;
+
+    PeerLinkCluster(Path distribution, Path directory) {
+        this.distribution = distribution;
+        this.routers = LocalCluster.prepare(distribution, directory, 3, "");
+    }
+
+    @Override
+    public void start() {
+        routers.start();
+    }
+
+    @Override
+    public void send() throws InterruptedException {
+        if (client == null) {
+            // The SDK backs off for seconds from a closed port. The NATS probe polls, so this one does too.
+            Polling.until(
+                    "a router's port",
+                    PATIENCE,
+                    () -> routers.servers().stream().anyMatch(PeerLinkCluster::isListening));
+
+            client = PeerLinkClient.builder()
+                    .servers(routers.servers())
+                    .identity(Identity.generate("probe"))
+                    .build();
+        }
+        client.send(OutgoingMessage.text("probe", "probe"));
+    }
+
+    private static boolean isListening(String address) {
+        URI server = URI.create("tcp://" + address);
+        try (Socket socket = new Socket(server.getHost(), server.getPort())) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Release 0.1.0 has no queues. */
+    @Override
+    public boolean supports(Load load) throws IOException {
+        if (!load.workload().equals("queue")) {
+            return true;
+        }
+        Process help = new ProcessBuilder(distribution.resolve("bin/peerlink").toString(), "bench", "--help")
+                .redirectErrorStream(true)
+                .start();
+        return new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains(" queue ");
+    }
+
+    @Override
+    public ProcessBuilder generator(Load load, int warmUpSeconds, int seconds) {
+        return new Bench(distribution, routers.servers(), Optional.empty())
+                .process(load.workload(), seconds, warmUpSeconds, load.options());
+    }
+
+    @Override
+    public ProcessHandle leader() {
+        return ProcessHandle.of(routers.awaitLeader(PATIENCE).pid()).orElseThrow();
+    }
+
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+        }
+        routers.close();
+        routers.delete();
+    }
+}

@@ -1,0 +1,50 @@
+package io.peerlink.benchmarks.nats;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of the comparison, in the order in which one cluster runs them. */
+enum Row {
+    START("Start to first acknowledged send", "s", null),
+    COLD("Sends in the first 15 s after a start", "/s", Load.rate("send")),
+    PACED("Send to receive at 2,000/s, p99", "ms", new Load("deliver", List.of("--rate", "2000"), "p99_us")),
+    LONE("One send at a time, p50", "ms", new Load("latency", List.of(), "p50_us")),
+    CONNECTIONS(
+            "64 connections, one send in flight each",
+            "/s",
+            Load.rate("send", "--senders", "64", "--in-flight", "1", "--own-connections")),
+    WARM("Sends, 1,000 in flight", "/s", Load.rate("send")),
+    DELIVERED("Delivered and confirmed", "/s", Load.rate("deliver", "--own-connections")),
+    JOBS("Jobs confirmed by 8 workers", "/s", Load.rate("queue")),
+    LARGE("Sends of 1 KiB, 1,000 in flight", "/s", Load.rate("send", "--size", "1024")),
+    FAILOVER("Gap when the leader is killed", "s", null);
+
+    final String title;
+    final String unit;
+
+    @SuppressWarnings("ImmutableEnumChecker") // A Load holds an immutable list.
+    private final @Nullable Load load;
+
+    Row(String title, String unit, @Nullable Load load) {
+        this.title = title;
+        this.unit = unit;
+        this.load = load;
+    }
+
+    /** Every row but {@link #START} and {@link #FAILOVER} has one. */
+    Load load() {
+        return Objects.requireNonNull(load, title);
+    }
+
+    boolean higherIsBetter() {
+        return unit.equals("/s");
+    }
+
+    String format(double value) {
+        return higherIsBetter()
+                ? String.format(Locale.ROOT, "%,.0f/s", value)
+                : String.format(Locale.ROOT, value < 10 ? "%.2f %s" : "%.0f %s", value, unit);
+    }
+}
