@@ -42,14 +42,14 @@ final class WebChatIT {
 
     @Test
     void theHistoryWithAPeerIsEmptyBeforeTheFirstMessage() {
-        WebClient erin = web.register("erin");
-        WebClient fred = web.register("fred");
+        WebClient nina = web.register("nina");
+        WebClient omar = web.register("omar");
 
-        assertThat(erin.get("/v1/conversations/fred/messages").expect(200).objects("messages"))
+        assertThat(nina.get("/v1/conversations/omar/messages").expect(200).objects("messages"))
                 .isEmpty();
-        erin.get("/v1/conversations/nobody/messages").expect(404, "UNKNOWN_CONVERSATION");
-        fred.put("/v1/blocked/erin", "").expect(204);
-        erin.get("/v1/conversations/fred/messages").expect(404, "UNKNOWN_CONVERSATION");
+        nina.get("/v1/conversations/nobody/messages").expect(404, "UNKNOWN_CONVERSATION");
+        omar.put("/v1/blocked/nina", "").expect(204);
+        nina.get("/v1/conversations/omar/messages").expect(404, "UNKNOWN_CONVERSATION");
     }
 
     @Test
