@@ -20,7 +20,7 @@ test("two agents", async (t) => {
     await eventually(() => bob.state(reply.id), "READ");
   });
 
-  await t.test("a time-out says whether the request was delivered, and a late reply arrives", async () => {
+  await t.test("a timeout reports whether the request was delivered, and a late reply arrives", async () => {
     const ignored = await alice.fails("REQUEST_TIMED_OUT", "request", { to: "bob", text: "slow", wait_seconds: 2 });
     assert.equal(ignored.delivered, false);
     await bob.call("confirm", { ids: [(await bob.next()).id] });

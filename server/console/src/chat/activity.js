@@ -2,7 +2,7 @@ import { Store } from "../lib/store.js";
 
 const TYPING_SHOWN_MS = 6_000;
 
-/** Who is online, and who is typing. */
+/** The presence and typing state of other peers. */
 export class Activity extends Store {
   /** @type {Map<string, import("peerlink").Presence>} */
   #presence = new Map();

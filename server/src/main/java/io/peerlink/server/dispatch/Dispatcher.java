@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Dispatcher implements AutoCloseable {
     private static final int PUMP_THREADS = 2;
 
-    /** The apply thread wakes the pumps of so many effects itself. A larger fan-out would delay the next entry. */
+    /** The most effects for which the apply thread wakes pumps itself. More would delay the next entry. */
     private static final int DIRECT_EFFECTS_MAX = 256;
 
     private final LinearizableReads reads;

@@ -28,7 +28,7 @@ final class NatsCluster implements Contender {
     private static final String PROBE = "probe";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** A request to a dead leader gets no response, so a short time-out keeps the client from lengthening the gap. */
+    /** A request to a dead leader gets no response, so a short timeout keeps the client from lengthening the gap. */
     private static final Duration ATTEMPT = Duration.ofMillis(100);
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
