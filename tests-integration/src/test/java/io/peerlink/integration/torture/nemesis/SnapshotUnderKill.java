@@ -58,6 +58,14 @@ final class SnapshotUnderKill implements Fault {
         chosen.kill();
         killed = true;
         chosen.start();
+        // A restart and a transfer can each take 20 s on a busy machine. The time limit of verify() is for catching up.
+        Waiting.until(
+                chosen.id() + " installs a checkpoint",
+                Stage.RECOVERY_LIMIT,
+                () -> stage.cluster()
+                        .info(chosen, false)
+                        .filter(info -> info.log().applied() > known)
+                        .isPresent());
     }
 
     /** The log goes in whole segments. A new leader's term begins one, so leadership moves until nobody holds this entry. */
