@@ -1,7 +1,9 @@
 package io.peerlink.server.raft;
 
 import io.peerlink.statemachine.StateView;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /** Reads of the applied state. Any thread but an event loop. */
@@ -20,4 +22,17 @@ public interface LinearizableReads {
      * @throws LogUnavailableException if the state is closed
      */
     <T> T read(Function<StateView, T> query);
+
+    /**
+     * Looks a value up for a caller that refuses the request if the value is absent. A hit in the applied state is returned at once. A miss
+     * is repeated as a linearizable read, because a deposed leader lacks what its successor has committed.
+     *
+     * @param executor runs the second lookup
+     */
+    default <T> CompletableFuture<Optional<T>> find(Function<StateView, Optional<T>> lookup, Executor executor) {
+        Optional<T> applied = read(lookup);
+        return applied.isPresent()
+                ? CompletableFuture.completedFuture(applied)
+                : awaitReadIndex().thenApplyAsync(confirmed -> read(lookup), executor);
+    }
 }

@@ -5,6 +5,8 @@ import io.peerlink.server.raft.LinearizableReads;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,16 +51,18 @@ public final class ApiTokens {
     /**
      * Returns the token's holder, or empty if the token is malformed, unknown, revoked or expired. It reads the applied
      * state, so call it only on the leader, and never on an event loop.
+     *
+     * @param work see {@link LinearizableReads#find}
      */
-    public Optional<Principal> verify(String token, long nowMs) {
+    public CompletableFuture<Optional<Principal>> verify(String token, long nowMs, Executor work) {
         Matcher parts = TOKEN.matcher(token);
         if (!parts.matches()) {
-            return Optional.empty();
+            return CompletableFuture.completedFuture(Optional.empty());
         }
         String peer = parts.group(1);
         ByteString hash = hash(token);
-        return state.read(view -> view.token(peer, hash))
-                .filter(found -> !found.hasExpired(nowMs))
-                .map(found -> new Principal(peer, found.scopes(), hash, "", found.expiresAtMs(), 0));
+        return state.find(view -> view.token(peer, hash), work)
+                .thenApply(stored -> stored.filter(found -> !found.hasExpired(nowMs))
+                        .map(found -> new Principal(peer, found.scopes(), hash, "", found.expiresAtMs(), 0)));
     }
 }

@@ -54,4 +54,10 @@ public final class JwtIssuers {
     public Optional<String> issuerOf(String peer) {
         return state.read(view -> view.issuerOf(peer));
     }
+
+    /** Whether the holder's issuer owns the name. See {@link LinearizableReads#find} for the cost and the executor. */
+    public CompletableFuture<Boolean> owns(Principal holder, Executor work) {
+        return state.find(view -> view.issuerOf(holder.peer()).filter(holder.issuer()::equals), work)
+                .thenApply(Optional::isPresent);
+    }
 }

@@ -56,14 +56,17 @@ record InboxCursor(long owner, boolean receiptsOnly, long epoch, long sequence, 
         return new InboxCursor(owner, receiptsOnly, epoch, entry, entryAtMs);
     }
 
-    /** Throws {@code CLUSTER_CHANGED} if the cursor comes from another history of the inbox. */
-    void verify(String peer, StateView view) {
-        if (epoch != view.epoch() || view.contradictsInboxEntry(peer, sequence, atMs)) {
-            throw new RouterException(
-                    ErrorCode.CLUSTER_CHANGED,
-                    "the cursor is not in this inbox: the routers returned to an earlier copy of their data",
-                    "read the inbox again without a cursor");
-        }
+    /** False if the cursor comes from another history of the inbox, or from a later state than the view's. */
+    boolean isIn(String peer, StateView view) {
+        return epoch == view.epoch() && !view.contradictsInboxEntry(peer, sequence, atMs);
+    }
+
+    /** The refusal of a cursor that is not in the inbox. It must reach the client only from a linearizable read. */
+    static RouterException clusterChanged() {
+        return new RouterException(
+                ErrorCode.CLUSTER_CHANGED,
+                "the cursor is not in this inbox: the routers returned to an earlier copy of their data",
+                "read the inbox again without a cursor");
     }
 
     @Override

@@ -137,12 +137,12 @@ public final class InboxHandler {
     }
 
     private CompletableFuture<InboxCursor> verified(String peer, InboxCursor cursor) {
-        return CompletableFuture.supplyAsync(
-                () -> reads.read(view -> {
-                    cursor.verify(peer, view);
-                    return cursor;
-                }),
-                context.work());
+        return CompletableFuture.completedFuture(Optional.of(cursor))
+                .thenComposeAsync(
+                        given ->
+                                reads.find(view -> given.filter(position -> position.isIn(peer, view)), context.work()),
+                        context.work())
+                .thenApply(found -> found.orElseThrow(InboxCursor::clusterChanged));
     }
 
     /** One command confirms a bounded number of entries. A receipts-only cursor stops before an undelivered message. */

@@ -35,7 +35,9 @@ final class InboxPageReader {
     InboxPageReader(StateView view, String peer, boolean receiptsOnly, Optional<InboxCursor> after) {
         this.view = view;
         this.peer = peer;
-        after.ifPresent(given -> given.verify(peer, view));
+        if (after.isPresent() && !after.get().isIn(peer, view)) {
+            throw InboxCursor.clusterChanged();
+        }
         this.cursor = after.orElseGet(() -> InboxCursor.start(peer, receiptsOnly, view.epoch())
                 .at(view.inboxState(peer).map(StateView.InboxState::cursor).orElse(0L), 0));
     }

@@ -1,7 +1,9 @@
 package io.peerlink.server.edge.inbox;
 
 import com.google.protobuf.MessageLite;
+import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.query.QueryHandler;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.statemachine.StateView;
@@ -98,30 +100,36 @@ final class LongPoll<R extends MessageLite> {
 
     private void wake() {
         if (wakeUps.getAndIncrement() == 0) {
-            read();
+            read(false);
         }
     }
 
-    private void read() {
+    private void read(boolean confirmLeadership) {
         int seen = wakeUps.get();
         boolean isLast = timeIsUp;
+        boolean linearizable = confirmLeadership || source.mustBeLinearizable(isLast);
         // A read without an answer releases its query permit at once, so a waiting poll holds none.
         CompletableFuture<Void> released = new CompletableFuture<>();
         try {
-            CompletableFuture<R> read = source.mustBeLinearizable(isLast)
+            CompletableFuture<R> read = linearizable
                     ? queries.run(caller.peer(), source::read, released::thenRun)
                     : queries.runOnApplied(caller.peer(), source::read, released::thenRun);
             read.whenComplete((response, failure) -> {
                 if (failure != null) {
                     released.complete(null);
-                    result.completeExceptionally(failure);
+                    if (!linearizable && ErrorMapper.error(failure).getCode() == ErrorCode.CLUSTER_CHANGED) {
+                        // This router may be a deposed leader, and the cursor may come from its successor.
+                        read(true);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
                 } else if (source.isAnswer(response) || (isLast && !source.hasMore())) {
                     closed.thenRun(() -> released.complete(null));
                     result.complete(response);
                 } else {
                     released.complete(null);
                     if ((source.hasMore() || wakeUps.addAndGet(-seen) != 0) && !result.isDone()) {
-                        read();
+                        read(false);
                     }
                 }
             });

@@ -52,17 +52,20 @@ public final class Authenticator {
                     });
         }
         try {
-            return CompletableFuture.supplyAsync(() -> verify(credentials), context.work());
+            return CompletableFuture.completedFuture(credentials).thenComposeAsync(this::verify, context.work());
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private Principal verify(Credentials credentials) {
-        Principal caller = context.tokens()
-                .verify(credentials.apiToken(), context.batcher().clockMs())
-                .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_TOKEN)));
-        context.limits().connections().attached(credentials.remote(), caller.peer());
-        return caller;
+    private CompletableFuture<Principal> verify(Credentials credentials) {
+        return context.tokens()
+                .verify(credentials.apiToken(), context.batcher().clockMs(), context.work())
+                .thenApply(holder -> {
+                    Principal caller =
+                            holder.orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_TOKEN)));
+                    context.limits().connections().attached(credentials.remote(), caller.peer());
+                    return caller;
+                });
     }
 }

@@ -65,7 +65,12 @@ record JwtLogin(EdgeContext context, @Nullable SocketAddress remote) {
             return CompletableFuture.completedFuture(holder);
         }
         if (owner.isPresent() && unlockCode.isEmpty()) {
-            throw new RouterException(NOT_OWNED);
+            return context.issuers().owns(holder, context.work()).thenApply(owns -> {
+                if (!owns) {
+                    throw new RouterException(NOT_OWNED);
+                }
+                return holder;
+            });
         }
         UnaryAdmission.admitRegistration(context, remote);
         return new CommandFuture<>(Outcome.Registered.class, JwtLogin::error, "the request was not executed; repeat it")

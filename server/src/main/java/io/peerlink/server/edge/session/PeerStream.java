@@ -15,6 +15,7 @@ import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.SessionRegistry.SessionKey;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.submit.CommandBatcher.Submission;
@@ -26,6 +27,7 @@ import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -182,46 +184,39 @@ public final class PeerStream implements SessionListener {
             end(ErrorMapper.notLeader(context.leadership().otherLeaderAddress()));
             return;
         }
-        if (context.issuers().handles(waiting.attach().getToken())) {
-            attachWithJwt(waiting);
+        Attach attach = waiting.attach();
+        if (attach.getToken().isEmpty()) {
+            // The signature was verified before, and the state machine checks that the key is the registered one.
+            onAuthenticated(waiting, Principal.ofKey(waiting.name()));
             return;
         }
-        Optional<Principal> caller;
         try {
-            caller = authenticate(waiting.name(), waiting.attach());
+            var unused = authenticate(waiting.name(), attach)
+                    .thenAccept(caller -> onAuthenticated(waiting, caller))
+                    .exceptionally(failure -> {
+                        end(ErrorMapper.error(failure));
+                        return null;
+                    });
         } catch (LogUnavailableException e) {
             goAway("the router is shutting down", Optional.empty());
-            return;
-        }
-        if (caller.isEmpty()) {
-            end(mapper.error(Rejection.BAD_TOKEN));
-        } else if (move(waiting, new StreamState.Attaching(caller.get()))) {
-            open(caller.get(), waiting.attach());
         }
     }
 
-    private void attachWithJwt(StreamState.AwaitingLeader waiting) {
-        Attach attach = waiting.attach();
-        var unused = new JwtLogin(context, remote)
-                .authenticate(attach.getToken(), Optional.of(waiting.name()), attach.getInviteCodeBytes())
-                .thenAccept(caller -> {
-                    if (move(waiting, new StreamState.Attaching(caller))) {
-                        open(caller, attach);
-                    }
-                })
-                .exceptionally(failure -> {
-                    end(ErrorMapper.error(failure));
-                    return null;
-                });
+    private CompletableFuture<Principal> authenticate(String name, Attach attach) {
+        if (context.issuers().handles(attach.getToken())) {
+            return new JwtLogin(context, remote)
+                    .authenticate(attach.getToken(), Optional.of(name), attach.getInviteCodeBytes());
+        }
+        return context.tokens()
+                .verify(attach.getToken(), context.batcher().clockMs(), context.work())
+                .thenApply(holder -> holder.filter(caller -> caller.peer().equals(name))
+                        .orElseThrow(() -> new RouterException(mapper.error(Rejection.BAD_TOKEN))));
     }
 
-    /** A key's signature was verified before, and the state machine checks that the key is the registered one. */
-    private Optional<Principal> authenticate(String name, Attach attach) {
-        return attach.getToken().isEmpty()
-                ? Optional.of(Principal.ofKey(name))
-                : context.tokens()
-                        .verify(attach.getToken(), context.batcher().clockMs())
-                        .filter(holder -> holder.peer().equals(name));
+    private void onAuthenticated(StreamState.AwaitingLeader waiting, Principal caller) {
+        if (move(waiting, new StreamState.Attaching(caller))) {
+            open(caller, waiting.attach());
+        }
     }
 
     private void open(Principal caller, Attach attach) {
