@@ -9,7 +9,6 @@ import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates the unary calls of peers, by the token of an attached session, an API token or a JWT. Any thread. */
@@ -51,11 +50,7 @@ public final class Authenticator {
                         return caller;
                     });
         }
-        try {
-            return CompletableFuture.completedFuture(credentials).thenComposeAsync(this::verify, context.work());
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return CompletableFuture.completedFuture(credentials).thenComposeAsync(this::verify, context.work());
     }
 
     private CompletableFuture<Principal> verify(Credentials credentials) {
