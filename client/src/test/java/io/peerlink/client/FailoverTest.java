@@ -74,27 +74,28 @@ class FailoverTest extends ClientFixture {
         FakeRouter third = router("r3").follows(first);
         PeerLinkClient client = connect(first, second, third);
         List<FakeRouter> others = List.of(second, third);
-        others.forEach(router -> router.frames.clear());
 
         first.close();
-        await().until(() -> hellos(others) > 0);
+        await().until(() -> hellosAfterLeaderLoss(others) > 0);
         // Each, as the client rightly asks the other one too if this machine delays an answer by a quarter of a second.
         await().during(Duration.ofMillis(700))
                 .atMost(Duration.ofSeconds(10))
-                .until(() -> others.stream().allMatch(router -> hellos(List.of(router)) <= 1));
+                .until(() -> others.stream().allMatch(router -> hellosAfterLeaderLoss(List.of(router)) <= 1));
 
         second.leads(2);
         third.follows(second);
         others.forEach(FakeRouter::decide);
         client.send(text("x"));
         assertThat(client.attachment().orElseThrow().router()).isEqualTo("r2");
-        assertThat(hellos(others)).isLessThanOrEqualTo(3);
+        assertThat(hellosAfterLeaderLoss(others)).isLessThanOrEqualTo(3);
     }
 
-    private static int hellos(List<FakeRouter> routers) {
+    /** Excludes the Hellos of the first search, which can reach a follower after the client has attached to the leader. */
+    private static long hellosAfterLeaderLoss(List<FakeRouter> routers) {
         return routers.stream()
-                .mapToInt(router -> router.frames(ClientFrame.KindCase.HELLO).size())
-                .sum();
+                .flatMap(router -> router.frames(ClientFrame.KindCase.HELLO).stream())
+                .filter(frame -> !frame.getHello().getLostLeader().isEmpty())
+                .count();
     }
 
     private Duration untilAttachedTo(FakeRouter next, FakeRouter from, String pointedTo, PeerLinkClient client) {
