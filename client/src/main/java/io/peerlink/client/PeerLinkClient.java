@@ -306,6 +306,9 @@ public interface PeerLinkClient extends AutoCloseable {
      * router. Later sends are allowed, but are not waited for. The wait also ends if the router rejects the client
      * permanently, which fails all pending requests.
      *
+     * <p>The futures of those requests complete on the callback executor, possibly after this method has returned. To
+     * read a result, or to wait for a callback, join its future.
+     *
      * <p>For a graceful shutdown, close the subscription, call this method, and then close the client.
      *
      * @param limit the maximum time to wait

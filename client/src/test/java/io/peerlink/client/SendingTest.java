@@ -353,7 +353,9 @@ class SendingTest extends ClientFixture {
 
         drainer.join(30_000);
         assertThat(drained).isTrue();
-        assertThat(first).isDone();
+        assertThat(client.unsettled()).isEqualTo(1);
+        // The future completes on the callback executor, possibly after drain has returned.
+        assertThat(first).succeedsWithin(Duration.ofSeconds(20));
         assertThat(second).isNotDone();
     }
 
