@@ -307,7 +307,8 @@ public interface PeerLinkClient extends AutoCloseable {
      * permanently, which fails all pending requests.
      *
      * <p>The futures of those requests complete on the callback executor, possibly after this method has returned. To
-     * read a result, or to wait for a callback, join its future.
+     * read a result, join the request's future. To wait for a callback, join the stage that {@code whenComplete} or a
+     * similar method returned.
      *
      * <p>For a graceful shutdown, close the subscription, call this method, and then close the client.
      *

@@ -77,7 +77,7 @@ class FailoverTest extends ClientFixture {
 
         first.close();
         await().until(() -> hellosAfterLeaderLoss(others) > 0);
-        // Each, as the client rightly asks the other one too if this machine delays an answer by a quarter of a second.
+        // The limit is per router, because the client also contacts the other follower if a reply takes over 250 ms.
         await().during(Duration.ofMillis(700))
                 .atMost(Duration.ofSeconds(10))
                 .until(() -> others.stream().allMatch(router -> hellosAfterLeaderLoss(List.of(router)) <= 1));
