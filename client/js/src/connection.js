@@ -15,7 +15,7 @@ import { backoff } from "./time.js";
  * @property {(error: PeerLinkError) => void} failed reconnecting cannot help
  */
 
-const AGENT = "peerlink-js/0.2.0";
+const AGENT = "peerlink-js/0.3.0";
 
 /** Keeps one incarnation attached to some router, over a succession of WebSockets. */
 export class Connection {

@@ -19,13 +19,17 @@ public final class Formats {
     /** Adds work queues, rejected messages, the reply index, conversation lists, inbox shares and profiles. */
     public static final int QUEUES_AND_CHAT = 13;
 
+    /** Adds what applications need behind a login provider and with failing workers. */
+    public static final int APPLICATIONS = 14;
+
     /** The highest log format that this version reads and writes. */
-    public static final int NEWEST = QUEUES_AND_CHAT;
+    public static final int NEWEST = APPLICATIONS;
 
     private static final int BASELINE_TABLES = 3;
     private static final int SESSION_DELIVERY_TABLES = 4;
     private static final int TOKENS_AND_HEADERS_TABLES = 5;
     private static final int QUEUES_AND_CHAT_TABLES = 6;
+    private static final int APPLICATIONS_TABLES = 7;
 
     private Formats() {}
 
@@ -46,6 +50,9 @@ public final class Formats {
 
     /** The table format of a state in this cluster format. */
     public static int tables(int clusterFormat) {
+        if (clusterFormat >= APPLICATIONS) {
+            return APPLICATIONS_TABLES;
+        }
         if (clusterFormat >= QUEUES_AND_CHAT) {
             return QUEUES_AND_CHAT_TABLES;
         }
