@@ -20,6 +20,7 @@ public final class OutgoingMessage {
     public static final String TEXT = "text/plain; charset=utf-8";
 
     private static final int NAME_LENGTH_MAX = 64;
+    private static final int KEY_LENGTH_MAX = 255;
     private static final int CONTENT_TYPE_LENGTH_MAX = 127;
 
     private final String to;
@@ -29,6 +30,7 @@ public final class OutgoingMessage {
     private final boolean sealed;
     private final ContentMetadata metadata;
     private final boolean receipts;
+    private final String idempotencyKey;
 
     private OutgoingMessage(
             String to,
@@ -37,7 +39,9 @@ public final class OutgoingMessage {
             Optional<Duration> ttl,
             boolean sealed,
             ContentMetadata metadata,
-            boolean receipts) {
+            boolean receipts,
+            String idempotencyKey) {
+        this.idempotencyKey = idempotencyKey;
         this.receipts = receipts;
         this.metadata = metadata;
         this.to = to;
@@ -61,7 +65,8 @@ public final class OutgoingMessage {
                 Optional.empty(),
                 false,
                 ContentMetadata.NONE,
-                true);
+                true,
+                "");
     }
 
     /**
@@ -73,7 +78,8 @@ public final class OutgoingMessage {
      */
     public static OutgoingMessage bytes(String to, byte[] body, String contentType) {
         String type = contentType.equals(TEXT) ? "" : contentType;
-        return new OutgoingMessage(fold(to), body.clone(), type, Optional.empty(), false, ContentMetadata.NONE, true);
+        return new OutgoingMessage(
+                fold(to), body.clone(), type, Optional.empty(), false, ContentMetadata.NONE, true, "");
     }
 
     /**
@@ -82,7 +88,8 @@ public final class OutgoingMessage {
      * @param limit from 1 second to the cluster's maximum ({@code limits.ttl}), which is also the default
      */
     public OutgoingMessage withTtl(Duration limit) {
-        return new OutgoingMessage(to, body, contentType, Optional.of(limit), sealed, metadata, receipts);
+        return new OutgoingMessage(
+                to, body, contentType, Optional.of(limit), sealed, metadata, receipts, idempotencyKey);
     }
 
     /**
@@ -100,7 +107,14 @@ public final class OutgoingMessage {
                         Stream.of(added))
                 .toList();
         return new OutgoingMessage(
-                to, body, contentType, ttl, sealed, new ContentMetadata(headers, metadata.inReplyTo()), receipts);
+                to,
+                body,
+                contentType,
+                ttl,
+                sealed,
+                new ContentMetadata(headers, metadata.inReplyTo()),
+                receipts,
+                idempotencyKey);
     }
 
     /** Returns a copy that names the message which it answers. Routers do not check that this message exists. In a sealed message they cannot read it, so answer a sealed request with {@link IncomingMessage#reply}. */
@@ -112,7 +126,8 @@ public final class OutgoingMessage {
                 ttl,
                 sealed,
                 new ContentMetadata(metadata.headers(), original.toString()),
-                receipts);
+                receipts,
+                idempotencyKey);
     }
 
     /**
@@ -120,7 +135,7 @@ public final class OutgoingMessage {
      * content. The recipient must be a peer, and the client must be built with {@link ClientBuilder#endToEnd}.
      */
     public OutgoingMessage sealed() {
-        return new OutgoingMessage(to, body, contentType, ttl, true, metadata, receipts);
+        return new OutgoingMessage(to, body, contentType, ttl, true, metadata, receipts, idempotencyKey);
     }
 
     /**
@@ -128,7 +143,27 @@ public final class OutgoingMessage {
      * message's state.
      */
     public OutgoingMessage withoutReceipts() {
-        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, false);
+        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, false, idempotencyKey);
+    }
+
+    /**
+     * Returns a copy with an idempotency key. The client never duplicates a send by itself; the key makes it safe for the application
+     * to send again, for example after OUTCOME_UNKNOWN or a restart. For 24 hours, a send from this peer to the same recipient with
+     * the same key returns the first receipt and sends nothing. If its content differs, it fails with IDEMPOTENCY_CONFLICT. Routers
+     * cannot compare the content of {@link #sealed()} messages.
+     *
+     * @throws IllegalArgumentException unless the key has 1 to 255 printable ASCII characters
+     */
+    public OutgoingMessage withIdempotencyKey(String key) {
+        if (key.isEmpty() || key.length() > KEY_LENGTH_MAX || !key.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+            throw new IllegalArgumentException("the idempotency key must have 1 to 255 printable ASCII characters");
+        }
+        return new OutgoingMessage(to, body, contentType, ttl, sealed, metadata, receipts, key);
+    }
+
+    /** Returns the idempotency key, if the message has one. */
+    public Optional<String> idempotencyKey() {
+        return idempotencyKey.isEmpty() ? Optional.empty() : Optional.of(idempotencyKey);
     }
 
     boolean wantsReceipts() {
@@ -217,6 +252,7 @@ public final class OutgoingMessage {
                 && ttl.equals(that.ttl)
                 && sealed == that.sealed
                 && receipts == that.receipts
+                && idempotencyKey.equals(that.idempotencyKey)
                 && metadata.equals(that.metadata)
                 && Arrays.equals(body, that.body);
     }

@@ -234,7 +234,8 @@ final class SessionClient implements PeerLinkClient {
         Send.Builder send = Send.newBuilder()
                 .setTo(message.to())
                 .setContentType(message.givenContentType())
-                .setNoReceipts(!message.wantsReceipts());
+                .setNoReceipts(!message.wantsReceipts())
+                .setIdempotencyKey(message.idempotencyKey().orElse(""));
         message.ttl().ifPresent(ttl -> send.setTtlMs(Math.max(1, ttl.toMillis())));
         if (message.isSealed()) {
             if (reply) {

@@ -77,8 +77,10 @@ public sealed interface Outcome {
      * The jobs that a lease holds.
      *
      * @param exists false if no job was available, so that the lease id is still unused
+     * @param afterTimeout whether the lease holds one job whose previous lease timed out
      */
-    record Leased(boolean exists, List<LeasedRange> jobs, long endsAtMs, long leaseMs, int maxAttempts)
+    record Leased(
+            boolean exists, List<LeasedRange> jobs, long endsAtMs, long leaseMs, int maxAttempts, boolean afterTimeout)
             implements Outcome {}
 
     /** Consecutive jobs with the same attempt number. */

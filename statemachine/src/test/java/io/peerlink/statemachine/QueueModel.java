@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 
 /** What one queue should do, with an object for each job and no rows, ranges or timers. */
 final class QueueModel {
     static final int MAX_ATTEMPTS = 3;
+    static final int UNCOUNTED_MAX = 10;
     static final long LEASE_MS = 400;
     static final long BACKOFF_MS = 100;
 
@@ -20,6 +21,11 @@ final class QueueModel {
     final List<Job> jobs = new ArrayList<>();
 
     final Map<Lease, Long> leaseEndsMs = new LinkedHashMap<>();
+    /** The newest lease of each worker that may prefetch. */
+    private final Map<String, Tail> tails = new LinkedHashMap<>();
+    /** For each lease of such a worker, the job that the worker got before. */
+    private final Map<Lease, Optional<Tail>> prefetched = new LinkedHashMap<>();
+
     long clockMs;
     boolean deleted;
 
@@ -31,12 +37,17 @@ final class QueueModel {
 
     record Attempt(Lease lease, Result result) {}
 
+    private record Tail(Lease lease, Job job) {}
+
     static final class Job {
         final long sequence;
         final long ttlMs;
         final List<Attempt> history = new ArrayList<>();
         /** What its sender must receive, as "STATE peer reason". */
         final List<String> receipts = new ArrayList<>();
+
+        /** The leases that timed out without counting, and the history's length at that time. */
+        final Map<Lease, Integer> uncounted = new LinkedHashMap<>();
 
         State state = State.READY;
         int attempts;
@@ -54,6 +65,17 @@ final class QueueModel {
             return history.get(history.size() - 1);
         }
 
+        boolean hasTimedOut() {
+            return uncounted.containsValue(history.size())
+                    || (!history.isEmpty() && last().result() == Result.TIMED_OUT);
+        }
+
+        boolean isUnsettledIn(Lease lease) {
+            return isHeldBy(lease)
+                    || uncounted.containsKey(lease)
+                    || history.contains(new Attempt(lease, Result.TIMED_OUT));
+        }
+
         boolean isHeldBy(Lease lease) {
             return state == State.LEASED && last().lease().equals(lease);
         }
@@ -69,9 +91,10 @@ final class QueueModel {
     List<String> lease(Lease lease, int jobsMax) {
         if (!leaseEndsMs.containsKey(lease)) {
             int taken = 0;
+            Job tail = null;
             for (Job job : jobs) {
                 if (taken < jobsMax && job.state == State.READY && !endIfDue(job)) {
-                    boolean alone = !job.history.isEmpty() && job.last().result() == Result.TIMED_OUT;
+                    boolean alone = job.hasTimedOut();
                     if (alone && taken > 0) {
                         break;
                     }
@@ -79,10 +102,14 @@ final class QueueModel {
                     job.attempts++;
                     job.history.add(new Attempt(lease, Result.IN_PROGRESS));
                     taken += alone ? jobsMax : 1;
+                    tail = job;
                 }
             }
-            if (taken == 0) {
+            if (tail == null) {
                 return List.of();
+            }
+            if (jobsMax > 1 || tails.containsKey(lease.worker())) {
+                prefetched.put(lease, Optional.ofNullable(tails.put(lease.worker(), new Tail(lease, tail))));
             }
         }
         leaseEndsMs.put(lease, clockMs + LEASE_MS);
@@ -137,6 +164,7 @@ final class QueueModel {
             job.state = purge ? State.FAILED : State.READY;
             if (!purge) {
                 job.attempts = 0;
+                job.uncounted.clear();
                 job.expiresAtMs = clockMs + job.ttlMs;
             }
         }
@@ -144,12 +172,12 @@ final class QueueModel {
     }
 
     void tick() {
+        List<Lease> ended = leaseEndsMs.entrySet().stream()
+                .filter(lease -> lease.getValue() <= clockMs)
+                .map(Map.Entry::getKey)
+                .toList();
+        ended.forEach(this::timeOut);
         for (Job job : jobs) {
-            if (job.state == State.LEASED
-                    && Objects.requireNonNull(leaseEndsMs.get(job.last().lease())) <= clockMs) {
-                job.history.set(job.history.size() - 1, new Attempt(job.last().lease(), Result.TIMED_OUT));
-                retry(job, "the lease timed out", 0);
-            }
             if (job.state == State.DELAYED && job.readyAtMs <= clockMs) {
                 job.state = State.READY;
             }
@@ -160,7 +188,31 @@ final class QueueModel {
                 endIfDue(job);
             }
         }
-        leaseEndsMs.values().removeIf(endsMs -> endsMs <= clockMs);
+    }
+
+    private void timeOut(Lease lease) {
+        List<Job> held = jobs.stream().filter(job -> job.isHeldBy(lease)).toList();
+        boolean mayBeUnstarted = prefetched.containsKey(lease)
+                && (held.size() > 1
+                        || prefetched
+                                .get(lease)
+                                .filter(before -> before.job().isUnsettledIn(before.lease()))
+                                .isPresent());
+        for (Job job : held) {
+            job.history.remove(job.history.size() - 1);
+            if (mayBeUnstarted && job.uncounted.size() < UNCOUNTED_MAX) {
+                job.uncounted.put(lease, job.history.size());
+                job.attempts--;
+                job.state = State.READY;
+                endIfDue(job);
+            } else {
+                job.history.add(new Attempt(lease, Result.TIMED_OUT));
+                retry(job, "the lease timed out", 0);
+            }
+        }
+        leaseEndsMs.remove(lease);
+        prefetched.remove(lease);
+        tails.values().removeIf(tail -> tail.lease().equals(lease));
     }
 
     private void retry(Job job, String reason, long delayMs) {

@@ -311,7 +311,11 @@ final class QueueModelTest {
             try (RocksStore store = RocksStore.open(home.resolve("copy"));
                     ReadSnapshot rows = store.snapshot()) {
                 for (ColumnFamily family : List.of(
-                        ColumnFamily.JOBS, ColumnFamily.JOB_INDEX, ColumnFamily.LEASES, ColumnFamily.MESSAGES)) {
+                        ColumnFamily.JOBS,
+                        ColumnFamily.JOB_INDEX,
+                        ColumnFamily.LEASES,
+                        ColumnFamily.LAST_LEASES,
+                        ColumnFamily.MESSAGES)) {
                     rows.scanRaw(family, new byte[0], (key, value) -> {
                         throw new AssertionError("a row stays in " + family);
                     });

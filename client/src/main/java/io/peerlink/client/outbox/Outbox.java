@@ -44,7 +44,7 @@ public final class Outbox {
     private long lowest = 1;
     private int onStream;
     private int timedOut;
-    private boolean carriesMetadata;
+    private int routerFormat;
     private int bodyBytesMax = Integer.MAX_VALUE;
 
     /** {@code patience}: how long {@link #add} waits for room. Futures complete on {@code completions}. */
@@ -175,7 +175,7 @@ public final class Outbox {
             PendingRequest request = sent.get(onStream);
             bytes += request.bytes();
             if (request instanceof PendingRequest.Sending sending) {
-                sending.routerCarriesMetadata(carriesMetadata);
+                sending.routerSupports(routerFormat);
             }
             request.addTo(frame, before);
             before = request;
@@ -214,9 +214,9 @@ public final class Outbox {
         bodyBytesMax = bytesMax > 0 ? bytesMax : Integer.MAX_VALUE;
     }
 
-    /** Records whether the router on the current stream knows headers and replies. Session thread. */
-    public void routerCarriesMetadata(boolean carries) {
-        carriesMetadata = carries;
+    /** Records the highest log format that the router on the current stream supports. Session thread. */
+    public void routerSupports(int format) {
+        routerFormat = format;
     }
 
     /** A new stream of the same incarnation: everything without an outcome goes out again, from the lowest. */

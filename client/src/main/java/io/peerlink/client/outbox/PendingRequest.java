@@ -132,6 +132,12 @@ public abstract sealed class PendingRequest {
 
     /** A message. */
     public static final class Sending extends PendingRequest {
+        /** The log format that added headers, replies and sends without receipts. */
+        private static final int METADATA_FORMAT = 12;
+
+        /** The log format that added idempotency keys to sessions. */
+        private static final int IDEMPOTENCY_FORMAT = 14;
+
         private final CompletableFuture<SendReceipt> future = new CompletableFuture<>();
         private final Send send;
         private final int size;
@@ -169,15 +175,19 @@ public abstract sealed class PendingRequest {
         }
 
         private boolean hasMetadata() {
-            return send.getHeadersCount() > 0 || !send.getInReplyTo().isEmpty() || send.getNoReceipts();
+            return send.getHeadersCount() > 0 || !send.getInReplyTo().isEmpty() || send.getNoReceipts() || hasKey();
+        }
+
+        private boolean hasKey() {
+            return !send.getIdempotencyKey().isEmpty();
         }
 
         /**
          * An old router would accept the message and drop its metadata. It gets an empty request instead, which uses up
          * the sequence and is refused. While such a router leads, no other can have accepted the message.
          */
-        void routerCarriesMetadata(boolean carries) {
-            withheld = !carries && hasMetadata();
+        void routerSupports(int format) {
+            withheld = hasMetadata() && format < (hasKey() ? IDEMPOTENCY_FORMAT : METADATA_FORMAT);
         }
 
         @Override
@@ -187,7 +197,7 @@ public abstract sealed class PendingRequest {
                 return;
             }
             ByteString bytes = Objects.requireNonNull(body, "not ready");
-            if (before instanceof Sending alike && alike.send.equals(send)) {
+            if (before instanceof Sending alike && alike.send.equals(send) && !hasKey()) {
                 frame.getRequestsBuilder(frame.getRequestsCount() - 1)
                         .getSendBuilder()
                         .addBodies(bytes);
@@ -236,7 +246,10 @@ public abstract sealed class PendingRequest {
                     tooOld
                             ? new PeerLinkException(
                                     ErrorCode.UPGRADE_PENDING,
-                                    "the leader is too old for headers, replies and sends without receipts",
+                                    "the leader is too old for "
+                                            + (hasKey()
+                                                    ? "idempotency keys"
+                                                    : "headers, replies and sends without receipts"),
                                     "Retry when every router runs the new version.",
                                     true)
                             : naming(send.getTo(), error));

@@ -35,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * session makes a new one. Session thread only.
  */
 final class LiveStream implements Connection.Events {
-    /** The log format that added headers and replies. */
-    private static final int METADATA_FORMAT = 12;
 
     /** The log format that added signals. */
     private static final int SIGNALS_FORMAT = 13;
@@ -98,7 +96,7 @@ final class LiveStream implements Connection.Events {
         this.liveness = new LivenessMonitor(ackTimeoutNanos, now);
         this.unsettledMax = Math.max(1, attached.getUnsettledRequestsMax());
         outbox.limitBodies(attached.getBodyBytesMax());
-        outbox.routerCarriesMetadata(attached.getSupportedFormat() >= METADATA_FORMAT);
+        outbox.routerSupports(attached.getSupportedFormat());
     }
 
     /**

@@ -24,11 +24,17 @@ public final class Ticker implements AutoCloseable {
     /** The budget once small ticks have not finished the work within a period. It lasts until a period ends without work left. */
     static final int ROWS_PER_TICK_WHEN_BEHIND = 3_000;
 
+    /** A tick that follows the previous one this much later than planned means that the cluster could not serve. */
+    private static final long OUTAGE_MS_MIN = 1_000;
+
     private final CommandBatcher batcher;
+    private final long periodMs;
     private final Tick tick;
     private final AtomicBoolean leading = new AtomicBoolean();
     private final AtomicBoolean inFlight = new AtomicBoolean();
     private volatile boolean behind;
+    private volatile long proposedAtMs;
+    private volatile long servingSinceMs;
     private final ScheduledExecutorService timer;
     private final ScheduledFuture<?> schedule;
 
@@ -46,12 +52,16 @@ public final class Ticker implements AutoCloseable {
                 .setIncarnationRetentionMs(config.retention().incarnations().toMillis())
                 .setReceiptRetentionMs(config.retention().receipts().toMillis())
                 .build();
-        long periodMs = config.tick().toMillis();
+        this.periodMs = config.tick().toMillis();
         this.schedule = timer.scheduleAtFixedRate(this::onPeriod, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     /** Only the leader ticks. */
     public void setLeading(boolean leads) {
+        if (leads && !leading.get()) {
+            proposedAtMs = batcher.clockMs();
+            servingSinceMs = proposedAtMs;
+        }
         leading.set(leads);
     }
 
@@ -63,7 +73,15 @@ public final class Ticker implements AutoCloseable {
     private void propose() {
         // One at a time: a log without a majority must not pile up ticks.
         if (leading.get() && inFlight.compareAndSet(false, true)) {
-            Tick.Builder next = tick.toBuilder().setRowsMax(behind ? ROWS_PER_TICK_WHEN_BEHIND : ROWS_PER_TICK);
+            long nowMs = batcher.clockMs();
+            if (nowMs - proposedAtMs > periodMs + OUTAGE_MS_MIN) {
+                servingSinceMs = nowMs;
+            }
+            proposedAtMs = nowMs;
+            Tick.Builder next = tick.toBuilder()
+                    .setProposedAtMs(nowMs)
+                    .setServingSinceMs(servingSinceMs)
+                    .setRowsMax(behind ? ROWS_PER_TICK_WHEN_BEHIND : ROWS_PER_TICK);
             batcher.submit(
                     CommandBatcher.ROUTER, Command.newBuilder().setTick(next).build(), new TickOutcome());
         }

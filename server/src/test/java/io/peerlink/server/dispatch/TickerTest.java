@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.log.v1.Batch;
+import io.peerlink.log.v1.Tick;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Outcome;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +19,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class TickerTest {
     private final ServerConfig config = ConfigLoader.load(Optional.empty(), Map.of());
     private final List<Integer> budgets = new ArrayList<>();
+    private final List<Tick> ticks = new ArrayList<>();
+    private final AtomicLong nowMs = new AtomicLong(1_000);
     private final ManualTimer timer = new ManualTimer();
-    private final CommandBatcher batcher = new CommandBatcher(this::apply, config.raft(), InstantSource.system());
+    private final CommandBatcher batcher =
+            new CommandBatcher(this::apply, config.raft(), () -> Instant.ofEpochMilli(nowMs.get()));
     private final Ticker ticker = new Ticker(batcher, config, timer);
     private boolean workLeft = true;
 
@@ -57,6 +62,21 @@ final class TickerTest {
         assertThat(budgets).last().isEqualTo(Ticker.ROWS_PER_TICK);
     }
 
+    @Test
+    void aLateTickReportsAnOutage() {
+        workLeft = false;
+        ticker.setLeading(true);
+
+        for (long timeMs : List.of(2_000L, 3_900L, 14_000L, 15_000L)) {
+            nowMs.set(timeMs);
+            timer.period.run();
+            applyNext();
+            await().until(() -> batcher.load().unsettledBytes() == 0);
+        }
+
+        assertThat(ticks).extracting(Tick::getServingSinceMs).containsExactly(1_000L, 1_000L, 14_000L, 14_000L);
+    }
+
     private void awaitProposal() {
         await().until(() -> batcher.load().commands() == 1);
     }
@@ -67,6 +87,7 @@ final class TickerTest {
     }
 
     private CompletableFuture<AppendResult> apply(Batch batch) {
+        ticks.add(batch.getCommands(0).getTick());
         budgets.add(batch.getCommands(0).getTick().getRowsMax());
         return CompletableFuture.completedFuture(new AppendResult.Applied(
                 List.of(new Outcome.Ticked(workLeft)), CompletableFuture.completedFuture(null)));

@@ -3,8 +3,10 @@ package io.peerlink.statemachine.apply;
 import io.peerlink.log.v1.QueueCommand;
 import io.peerlink.state.v1.AttemptResult;
 import io.peerlink.state.v1.JobState;
+import io.peerlink.state.v1.LastLeaseRecord;
 import io.peerlink.state.v1.LeaseRecord;
 import io.peerlink.state.v1.SequenceRange;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
@@ -23,6 +25,11 @@ final class JobLease {
     /** The rows that a lease may read when the entry's budget is used up. */
     private static final int ROWS_SURE = 10;
 
+    /** After an outage, clients need up to 6 seconds to find the leader again, however short their leases are. */
+    private static final long GRACE_MS_MIN = 10_000;
+
+    private static final long GRACE_MS_MAX = 60_000;
+
     private final EntryState state;
     private final OpenQueue queue;
     private final JobLifecycle lifecycle;
@@ -38,7 +45,8 @@ final class JobLease {
     }
 
     /** Takes jobs. If the lease exists, it extends the lease and returns the jobs that it still holds. */
-    Outcome take(int jobsMax) {
+    Outcome take(QueueCommand.Lease request, long incarnation) {
+        int jobsMax = request.getJobsMax();
         LeaseRecord existing = queue.lease(worker, id);
         List<JobRange> jobs =
                 existing == null ? takeAvailable(Math.max(1, Math.min(jobsMax, JOBS_MAX))) : held(existing);
@@ -47,6 +55,9 @@ final class JobLease {
         } else if (!jobs.isEmpty()) {
             LeaseRecord.Builder lease = LeaseRecord.newBuilder().setEndsAtMs(nextEndMs());
             jobs.forEach(row -> addRange(lease, row));
+            if (state.entry().supports(Formats.APPLICATIONS) && !request.getNoPrefetch()) {
+                notePrefetch(lease, jobsMax, incarnation);
+            }
             queue.putLease(worker, id, lease);
             checkAt(nextEndMs());
         }
@@ -58,7 +69,23 @@ final class JobLease {
                         .toList(),
                 nextEndMs(),
                 queue.record().getLeaseMs(),
-                queue.record().getMaxAttempts());
+                queue.record().getMaxAttempts(),
+                jobs.size() == 1 && jobs.get(0).hasTimedOut());
+    }
+
+    /** A worker may prefetch if it asks for several jobs, and for as long as its leases then follow each other. */
+    private void notePrefetch(LeaseRecord.Builder lease, int jobsMax, long incarnation) {
+        LastLeaseRecord previous = queue.lastLease(worker, incarnation);
+        if (previous == null && jobsMax <= 1) {
+            return;
+        }
+        lease.getPrefetchBuilder().setIncarnation(incarnation);
+        if (previous != null) {
+            lease.getPrefetchBuilder().setBehind(previous);
+        }
+        long last = lease.getJobs(lease.getJobsCount() - 1).getLast();
+        queue.putLastLease(
+                worker, incarnation, LastLeaseRecord.newBuilder().setLeaseId(id).setSequence(last));
     }
 
     private List<JobRange> takeAvailable(int jobsMax) {
@@ -77,7 +104,7 @@ final class JobLease {
                 continue;
             }
             // One of these jobs may have crashed its worker, and must not take others with it again.
-            boolean alone = row.lastAttempt().getResult() == AttemptResult.ATTEMPT_TIMED_OUT;
+            boolean alone = row.hasTimedOut();
             if (alone && !taken.isEmpty()) {
                 break;
             }
@@ -181,20 +208,62 @@ final class JobLease {
         }
     }
 
-    /** Ends the lease if its time is up, and returns the number of rows that it read. */
-    long timeOut() {
+    /**
+     * Ends the lease if its time is up, and returns the number of rows that it read.
+     *
+     * @param servingSinceMs the end of the last outage, or 0
+     */
+    long timeOut(long nowMs, long servingSinceMs) {
         LeaseRecord lease = queue.lease(worker, id);
         if (lease == null) {
             throw new IllegalStateException("no lease " + id + " of " + worker + " in " + queue.name());
         }
-        if (lease.getEndsAtMs() > state.clockMs()) {
+        if (lease.getEndsAtMs() > nowMs) {
             checkAt(lease.getEndsAtMs());
             return 1;
         }
+        long leaseMs = queue.record().getLeaseMs();
+        long graceEndsMs = servingSinceMs + Math.max(GRACE_MS_MIN, Math.min(leaseMs, GRACE_MS_MAX));
+        if (lease.getEndsAtMs() - leaseMs < servingSinceMs && graceEndsMs > nowMs) {
+            queue.putLease(worker, id, lease.toBuilder().setEndsAtMs(graceEndsMs));
+            checkAt(graceEndsMs);
+            return 2;
+        }
         List<JobRange> rows = rows(lease);
-        rows.stream().filter(row -> row.isHeldBy(worker, id)).forEach(lifecycle::timeOut);
+        List<JobRange> held =
+                rows.stream().filter(row -> row.isHeldBy(worker, id)).toList();
+        held.forEach(mayBeUnstarted(lease, held) ? lifecycle::timeOutUncounted : lifecycle::timeOut);
         queue.deleteLease(worker, id);
+        if (lease.hasPrefetch()) {
+            forgetIfLast(lease.getPrefetch().getIncarnation());
+        }
         return 1L + rows.size();
+    }
+
+    /**
+     * A worker starts its jobs in the order in which it got them, but reports results late. It has therefore certainly started a job
+     * only if that is the last one left in its lease, and the last job of the previous lease is settled.
+     */
+    private boolean mayBeUnstarted(LeaseRecord lease, List<JobRange> held) {
+        if (!lease.hasPrefetch() || held.isEmpty()) {
+            return false;
+        }
+        if (held.size() > 1 || held.get(0).run().getCount() > 1) {
+            return true;
+        }
+        if (!lease.getPrefetch().hasBehind()) {
+            return false;
+        }
+        LastLeaseRecord behind = lease.getPrefetch().getBehind();
+        JobRange before = JobRange.find(state.transaction(), queue.name(), behind.getSequence(), behind.getSequence());
+        return before != null && before.isUnsettledIn(worker, behind.getLeaseId());
+    }
+
+    private void forgetIfLast(long incarnation) {
+        LastLeaseRecord last = queue.lastLease(worker, incarnation);
+        if (last != null && last.getLeaseId() == id) {
+            queue.deleteLastLease(worker, incarnation);
+        }
     }
 
     private List<JobRange> held(LeaseRecord lease) {

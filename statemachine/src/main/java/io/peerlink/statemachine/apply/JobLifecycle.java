@@ -27,6 +27,9 @@ import java.util.OptionalLong;
  */
 final class JobLifecycle {
     private static final int HISTORY_MAX = 10;
+    /** Bounds the runs of a job that crashes its workers, whatever they hold beside it. */
+    private static final int UNCOUNTED_MAX = 10;
+
     private static final long BACKOFF_MS_MAX = 5 * 60_000;
     private static final int DOUBLINGS_MAX = 20;
     private static final String TIMED_OUT = "the lease timed out";
@@ -93,19 +96,37 @@ final class JobLifecycle {
         afterFailedAttempt(row, AttemptResult.ATTEMPT_TIMED_OUT, TIMED_OUT, 0);
     }
 
+    /** Like {@link #timeOut} for jobs that the worker may not have started, so that the attempt does not count. */
+    void timeOutUncounted(JobRange row) {
+        if (row.run().getUncountedCount() == UNCOUNTED_MAX) {
+            timeOut(row);
+            return;
+        }
+        AttemptRecord.Builder attempt =
+                row.lastAttempt().toBuilder().setEndedAtMs(state.clockMs()).setResult(AttemptResult.ATTEMPT_TIMED_OUT);
+        makeAvailable(row, withoutAttempt(row).addUncounted(attempt), 0);
+    }
+
     /** Takes back jobs that the worker did not start. */
     void giveBack(JobRange row) {
-        JobRun.Builder run = row.run().toBuilder()
+        makeAvailable(row, withoutAttempt(row), 0);
+    }
+
+    private static JobRun.Builder withoutAttempt(JobRange row) {
+        return row.run().toBuilder()
                 .setAttempts(row.run().getAttempts() - 1)
                 .removeHistory(row.run().getHistoryCount() - 1);
-        makeAvailable(row, run, 0);
     }
 
     void retryDead(JobRange row) {
         long expiresAtMs = state.clockMs() + row.run().getTtlMs();
         queue.update(
                 row,
-                becomes(row, JobState.JOB_RETRY).clearAttempts().clearReason().setExpiresAtMs(expiresAtMs));
+                becomes(row, JobState.JOB_RETRY)
+                        .clearAttempts()
+                        .clearUncounted()
+                        .clearReason()
+                        .setExpiresAtMs(expiresAtMs));
         checkAt(expiresAtMs, row.interval());
     }
 

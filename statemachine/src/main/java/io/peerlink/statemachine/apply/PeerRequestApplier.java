@@ -1,29 +1,14 @@
 package io.peerlink.statemachine.apply;
 
 import io.peerlink.log.v1.PeerRequest;
-import io.peerlink.log.v1.PeerRequest.Idempotency;
-import io.peerlink.state.v1.IdempotencyRecord;
-import io.peerlink.state.v1.SentSpan;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
-import io.peerlink.statemachine.state.ScheduledTask;
-import io.peerlink.statemachine.state.Tables;
-import io.peerlink.statemachine.store.KeyCodec;
-import io.peerlink.statemachine.store.Transaction;
-import java.time.Duration;
+import java.util.function.Supplier;
 
-/**
- * Executes a request that has no session sequence.
- *
- * <p>An idempotency key takes the place of the sequence. The entry that accepts a send also stores its result under the
- * key, and a repeat gets that result. A rejected send stores nothing, so it can be retried with the same key.
- */
+/** Executes a request that has no session sequence. An idempotency key can take the place of the sequence. */
 final class PeerRequestApplier {
-    /** How long an idempotency key is kept. Part of the log format. */
-    static final long KEY_RETENTION_MS = Duration.ofHours(24).toMillis();
-
     private final EntryState state;
     private final RequestApplier requests;
 
@@ -39,54 +24,10 @@ final class PeerRequestApplier {
         }
         requests.beginCommand();
         String peer = command.getCaller().getPeer();
+        Supplier<RequestResult> request = () -> requests.apply(peer, command.getRequest(), 0, Integer.MAX_VALUE);
         return new Outcome.Executed(
                 command.hasIdempotency()
-                        ? sendOnce(peer, command)
-                        : requests.apply(peer, command.getRequest(), 0, Integer.MAX_VALUE));
-    }
-
-    private RequestResult sendOnce(String sender, PeerRequest command) {
-        Idempotency idempotency = command.getIdempotency();
-        ScheduledTask expiry = new ScheduledTask(
-                ScheduledTask.Type.IDEMPOTENCY_KEY,
-                state.clockMs(),
-                sender,
-                idempotency.getKeyHigh(),
-                idempotency.getKeyLow(),
-                idempotency.getTo());
-        IdempotencyRecord first = state.transaction().get(Tables.IDEMPOTENCY_KEYS, key(expiry));
-        if (first != null) {
-            SentSpan sent = first.getSent();
-            return first.getContent().equals(idempotency.getContent())
-                    ? new RequestResult.Sent(
-                            sent.getConversation(),
-                            sent.getFirstMessageSequence(),
-                            first.getAtMs(),
-                            sent.getRecipients())
-                    : new RequestResult.Refused(Rejection.IDEMPOTENCY_CONFLICT);
-        }
-        RequestResult result = requests.apply(sender, command.getRequest(), 0, Integer.MAX_VALUE);
-        if (result instanceof RequestResult.Sent sent) {
-            IdempotencyRecord record = IdempotencyRecord.newBuilder()
-                    .setContent(idempotency.getContent())
-                    .setSent(SentSpan.newBuilder()
-                            .setConversation(sent.conversation())
-                            .setFirstMessageSequence(sent.firstMessageSequence())
-                            .setRecipients(sent.recipients()))
-                    .setAtMs(sent.sentAtMs())
-                    .build();
-            state.transaction().put(Tables.IDEMPOTENCY_KEYS, key(expiry), record);
-            state.taskQueue().put(expiry);
-        }
-        return result;
-    }
-
-    /** Deletes the idempotency key that the task names. */
-    static void expire(Transaction transaction, ScheduledTask expiry) {
-        transaction.delete(Tables.IDEMPOTENCY_KEYS, key(expiry));
-    }
-
-    private static byte[] key(ScheduledTask expiry) {
-        return KeyCodec.append(KeyCodec.numbered(expiry.name(), expiry.peer(), expiry.number()), expiry.upTo());
+                        ? IdempotencyKeys.sendOnce(state, peer, command.getIdempotency(), request)
+                        : request.get());
     }
 }

@@ -2,6 +2,7 @@ package io.peerlink.statemachine.apply;
 
 import io.peerlink.log.v1.CreateQueue;
 import io.peerlink.log.v1.QueueCommand;
+import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.QueueRecord;
@@ -69,11 +70,32 @@ final class QueueApplier {
         OpenQueue queue = state.queues().of(command.getQueue());
         JobLease lease = new JobLease(state, queue, command.getCaller().getPeer(), command.getLeaseId());
         return switch (command.getKindCase()) {
-            case LEASE -> lease.take(command.getLease().getJobsMax());
+            case LEASE -> lease.take(command.getLease(), command.getCaller().getIncarnation());
             case EXTEND -> lease.extend();
             case SETTLE -> lease.settle(command.getSettle().getResultsList());
             case CHANGE_DEAD -> changeDead(queue, command.getChangeDead());
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
+        };
+    }
+
+    /** Whether a message answers a job that another worker has run or will run, because the sender's lease timed out. */
+    boolean isStaleReply(String sender, SendMessage message) {
+        String queue = message.getReplyToConversation();
+        long sequence = message.getReplyToSequence();
+        if (sequence <= 0
+                || sequence > Long.MAX_VALUE / 2
+                || queue.isEmpty()
+                || queue.indexOf(0) >= 0
+                || state.queues().find(queue) == null) {
+            return false;
+        }
+        JobRange job = JobRange.find(state.transaction(), queue, sequence, sequence);
+        if (job == null || !job.run().getSender().equals(message.getTo())) {
+            return false;
+        }
+        return switch (job.state()) {
+            case JOB_RETRY, JOB_DELAYED, JOB_LEASED, JOB_CONFIRMED -> job.wasLostBy(sender);
+            default -> false;
         };
     }
 
@@ -133,8 +155,9 @@ final class QueueApplier {
         return new Outcome.DeadLettersChanged(count, 0);
     }
 
-    void timeOutLease(ScheduledTask task, RowBudget budget) {
-        budget.charge(new JobLease(state, state.queues().of(task.name()), task.peer(), task.number()).timeOut());
+    void timeOutLease(ScheduledTask task, long nowMs, long servingSinceMs, RowBudget budget) {
+        budget.charge(new JobLease(state, state.queues().of(task.name()), task.peer(), task.number())
+                .timeOut(nowMs, servingSinceMs));
     }
 
     void checkJobs(ScheduledTask task, RowBudget budget) {

@@ -7,6 +7,7 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.ReplyRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
@@ -81,6 +82,11 @@ final class SendMessageApplier {
         boolean direct = route.isDirect();
         if (route.queue() != null) {
             return enqueue(route, route.queue(), request, bodies);
+        }
+        if (request.getReplyToSequence() > 0
+                && state.entry().supports(Formats.APPLICATIONS)
+                && new QueueApplier(state).isStaleReply(sender, request)) {
+            return new RequestResult.Refused(Rejection.LEASE_LOST);
         }
         InboxAdmission admission =
                 direct ? new InboxAdmission(state, route.inboxes().get(0), sender, request) : null;

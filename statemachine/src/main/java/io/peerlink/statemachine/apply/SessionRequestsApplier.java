@@ -3,6 +3,7 @@ package io.peerlink.statemachine.apply;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SessionRequests;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
@@ -111,6 +112,11 @@ final class SessionRequestsApplier {
     }
 
     private RequestResult execute(String peer, Request request, int from, int count) {
-        return requests.apply(peer, request, from, count);
+        return request.hasIdempotency()
+                        && request.getChecksumsCount() == 1
+                        && state.entry().supports(Formats.APPLICATIONS)
+                ? IdempotencyKeys.sendOnce(
+                        state, peer, request.getIdempotency(), () -> requests.apply(peer, request, from, count))
+                : requests.apply(peer, request, from, count);
     }
 }

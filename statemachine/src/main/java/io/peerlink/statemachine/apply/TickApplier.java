@@ -32,11 +32,14 @@ final class TickApplier {
         if (state.entry().hasQueuesAndChat()) {
             // Workers wait for these, so they come first, with a part of the budget.
             QueueApplier queues = new QueueApplier(state);
+            boolean knowsOutages = state.entry().supports(Formats.APPLICATIONS) && command.getProposedAtMs() > 0;
+            long nowMs = knowsOutages ? Math.min(command.getProposedAtMs(), state.clockMs()) : state.clockMs();
+            long servingSinceMs = knowsOutages ? Math.min(command.getServingSinceMs(), nowMs) : 0;
             work(
                     ScheduledTask.Type.LEASE,
-                    state.clockMs(),
+                    nowMs,
                     due -> budget.takeAbove(rowsMax / 2),
-                    due -> queues.timeOutLease(due, budget));
+                    due -> queues.timeOutLease(due, nowMs, servingSinceMs, budget));
             work(
                     ScheduledTask.Type.JOBS,
                     state.clockMs(),
@@ -62,9 +65,9 @@ final class TickApplier {
         if (state.entry().supports(Formats.TOKENS_AND_HEADERS)) {
             work(
                     ScheduledTask.Type.IDEMPOTENCY_KEY,
-                    state.clockMs() - PeerRequestApplier.KEY_RETENTION_MS,
+                    state.clockMs() - IdempotencyKeys.RETENTION_MS,
                     due -> budget.take(),
-                    due -> PeerRequestApplier.expire(state.transaction(), due));
+                    due -> IdempotencyKeys.expire(state.transaction(), due));
             if (command.getReceiptRetentionMs() > 0) {
                 long cutoffMs = state.clockMs() - command.getReceiptRetentionMs();
                 work(

@@ -1,10 +1,13 @@
 package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.AttemptRecord;
+import io.peerlink.state.v1.AttemptResult;
 import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.JobState;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One row of the JOBS table, and the reads that find such rows. */
@@ -35,6 +38,40 @@ public record JobRange(long first, JobRun run) {
         return state() == JobState.JOB_LEASED
                 && lastAttempt().getLeaseId() == leaseId
                 && lastAttempt().getWorker().equals(worker);
+    }
+
+    /** Whether the newest lease that ended, and was not returned, timed out. */
+    public boolean hasTimedOut() {
+        return run.getHistoryCount() + run.getUncountedCount() > 0
+                && endsWithTimeout(
+                        attempts().filter(attempt -> attempt.getResult() != AttemptResult.ATTEMPT_IN_PROGRESS));
+    }
+
+    /** Whether the worker's newest lease of these jobs timed out. */
+    public boolean wasLostBy(String worker) {
+        return !(state() == JobState.JOB_LEASED && lastAttempt().getWorker().equals(worker))
+                && endsWithTimeout(
+                        attempts().filter(attempt -> attempt.getWorker().equals(worker)));
+    }
+
+    /** Whether the lease still holds these jobs, or held them until it timed out. */
+    public boolean isUnsettledIn(String worker, long leaseId) {
+        return isHeldBy(worker, leaseId)
+                || endsWithTimeout(attempts()
+                        .filter(attempt -> attempt.getLeaseId() == leaseId
+                                && attempt.getWorker().equals(worker)));
+    }
+
+    private Stream<AttemptRecord> attempts() {
+        return Stream.concat(run.getUncountedList().stream(), run.getHistoryList().stream());
+    }
+
+    private static boolean endsWithTimeout(Stream<AttemptRecord> attempts) {
+        return attempts.sorted(Comparator.comparingLong(AttemptRecord::getStartedAtMs)
+                        .thenComparingLong(AttemptRecord::getEndedAtMs))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.getResult() == AttemptResult.ATTEMPT_TIMED_OUT)
+                .isPresent();
     }
 
     /** The worker whose attempt ended these jobs, or else the queue's name. */

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.state;
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.JobState;
+import io.peerlink.state.v1.LastLeaseRecord;
 import io.peerlink.state.v1.LeaseRecord;
 import io.peerlink.state.v1.QueueRecord;
 import io.peerlink.state.v1.QueueRecordOrBuilder;
@@ -137,6 +138,18 @@ public final class OpenQueue {
 
     public void deleteLease(String worker, long id) {
         transaction.delete(Tables.LEASES, KeyCodec.numbered(name, worker, id));
+    }
+
+    public @Nullable LastLeaseRecord lastLease(String worker, long incarnation) {
+        return transaction.get(Tables.LAST_LEASES, KeyCodec.numbered(name, worker, incarnation));
+    }
+
+    public void putLastLease(String worker, long incarnation, LastLeaseRecord.Builder lease) {
+        transaction.put(Tables.LAST_LEASES, KeyCodec.numbered(name, worker, incarnation), lease.build());
+    }
+
+    public void deleteLastLease(String worker, long incarnation) {
+        transaction.delete(Tables.LAST_LEASES, KeyCodec.numbered(name, worker, incarnation));
     }
 
     private void put(JobRange row) {

@@ -14,6 +14,7 @@ import io.peerlink.state.v1.IncarnationRecord;
 import io.peerlink.state.v1.InvitationRecord;
 import io.peerlink.state.v1.InviteRecord;
 import io.peerlink.state.v1.JobRun;
+import io.peerlink.state.v1.LastLeaseRecord;
 import io.peerlink.state.v1.LeaseRecord;
 import io.peerlink.state.v1.MarkRecord;
 import io.peerlink.state.v1.MemberRecord;
@@ -67,6 +68,8 @@ public final class Tables {
     public static final Table<JobRun> JOBS = new Table<>(ColumnFamily.JOBS, JobRun.parser());
     public static final Table<Empty> JOB_INDEX = new Table<>(ColumnFamily.JOB_INDEX, Empty.parser());
     public static final Table<LeaseRecord> LEASES = new Table<>(ColumnFamily.LEASES, LeaseRecord.parser());
+    public static final Table<LastLeaseRecord> LAST_LEASES =
+            new Table<>(ColumnFamily.LAST_LEASES, LastLeaseRecord.parser());
     public static final Table<ReplyRecord> REPLIES = new Table<>(ColumnFamily.REPLIES, ReplyRecord.parser());
     public static final Table<Empty> CONVERSATION_LISTS = new Table<>(ColumnFamily.CONVERSATION_LISTS, Empty.parser());
     public static final Table<ShareRecord> INBOX_SHARES = new Table<>(ColumnFamily.INBOX_SHARES, ShareRecord.parser());

@@ -73,7 +73,9 @@ public enum ColumnFamily {
     // peer -> ProfileRecord
     PROFILES(32),
     // "n" and a term, or "t" and a tag |0| peer -> empty
-    DIRECTORY(33);
+    DIRECTORY(33),
+    // queue |0| worker |0| incarnation -> LastLeaseRecord: only for workers that may prefetch, until that lease ends
+    LAST_LEASES(34);
 
     private static final int LAST_OF_BASELINE = 22;
 

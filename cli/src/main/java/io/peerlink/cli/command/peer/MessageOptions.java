@@ -39,6 +39,12 @@ final class MessageOptions {
     @Option(names = "--encrypt", description = "encrypt end to end (direct messages only)")
     private boolean encrypt;
 
+    @Option(
+            names = "--idempotency-key",
+            paramLabel = "KEY",
+            description = "for 24 hours, a repeat with this key sends nothing and gets the first result")
+    private @Nullable String idempotencyKey;
+
     String to() {
         return to;
     }
@@ -47,6 +53,9 @@ final class MessageOptions {
         OutgoingMessage message = body();
         for (Map.Entry<String, String> header : headers.entrySet()) {
             message = message.withHeader(header.getKey(), header.getValue());
+        }
+        if (idempotencyKey != null) {
+            message = message.withIdempotencyKey(idempotencyKey);
         }
         return encrypt ? message.sealed() : message;
     }

@@ -59,15 +59,19 @@ public final class CommandWriter {
     void refuse(Rejection rejection, int checksum) {
         Request.Builder request = open;
         if (request == null || refusal != rejection) {
-            request = start(Request.newBuilder().setRefused(Refused.newBuilder().setRejection(rejection.number())));
+            request = start(refusal(rejection));
             refusal = rejection;
         }
         count(request, 0, checksum);
     }
 
-    /** The next sequence asks for something else. */
+    static Request.Builder refusal(Rejection rejection) {
+        return Request.newBuilder().setRefused(Refused.newBuilder().setRejection(rejection.number()));
+    }
+
+    /** The next sequence has a request of its own. */
     void other(Request.Builder request, int checksum) {
-        count(start(request), 0, checksum);
+        count(start(request), request.getSendMessage().getSerializedSize(), checksum);
         end();
     }
 

@@ -47,7 +47,6 @@ import io.peerlink.statemachine.StateView.InboxRange;
 import io.peerlink.statemachine.StateView.MessagesView;
 import io.peerlink.statemachine.StateView.ReceiptView;
 import io.peerlink.statemachine.StateView.RecipientState;
-import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -186,16 +185,7 @@ public final class FrameMapper {
         PeerRequest.Builder command = PeerRequest.newBuilder()
                 .setCaller(caller(caller))
                 .setRequest(writer.finish().get(0).getSessionRequests().getRequests(0));
-        Optional<String> to = Names.canonical(request.getSend().getTo());
-        if (!submit.getIdempotencyKey().isEmpty() && to.isPresent()) {
-            ByteBuffer key = Signatures.sha256(submit.getIdempotencyKeyBytes()).asReadOnlyByteBuffer();
-            command.getIdempotencyBuilder()
-                    .setTo(to.get())
-                    .setKeyHigh(key.getLong())
-                    .setKeyLow(key.getLong())
-                    .setContent(Signatures.sha256(
-                            request.getSend().toBuilder().clearTo().build().toByteString()));
-        }
+        IdempotencyMapper.of(submit.getIdempotencyKey(), request.getSend()).ifPresent(command::setIdempotency);
         return Command.newBuilder().setPeerRequest(command).build();
     }
 

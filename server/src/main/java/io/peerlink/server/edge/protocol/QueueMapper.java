@@ -74,7 +74,9 @@ public final class QueueMapper {
     public static Command lease(Principal caller, LeaseJobsRequest request, long leaseId) {
         return build(command(caller, request.getQueue())
                 .setLeaseId(leaseId)
-                .setLease(QueueCommand.Lease.newBuilder().setJobsMax(jobsMax(request))));
+                .setLease(QueueCommand.Lease.newBuilder()
+                        .setJobsMax(jobsMax(request))
+                        .setNoPrefetch(request.getNoPrefetch())));
     }
 
     public static Command extend(Principal caller, ExtendLeaseRequest request) {

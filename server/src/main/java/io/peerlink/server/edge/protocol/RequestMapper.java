@@ -122,6 +122,9 @@ public final class RequestMapper {
 
     /** The lowest log format that can carry a request. */
     public static int formatOf(io.peerlink.protocol.v1.Request request) {
+        if (!request.getSend().getIdempotencyKey().isEmpty()) {
+            return Formats.APPLICATIONS;
+        }
         if (MetadataMapper.isPresent(request.getSend()) || request.getSend().getNoReceipts()) {
             return Formats.TOKENS_AND_HEADERS;
         }
@@ -159,6 +162,17 @@ public final class RequestMapper {
                 .build();
         byte[] head = send.toBuilder().clearBodies().build().toByteArray();
         List<ByteString> bodies = send.getBodiesCount() == 0 ? List.of(ByteString.EMPTY) : send.getBodiesList();
+        if (!send.getIdempotencyKey().isEmpty()
+                && hasValidKey(send)
+                && bodies.get(0).size() <= limits.bodyBytes()) {
+            // A rejection has the key too, so that a repeat of an accepted send gets the first result.
+            Request.Builder once = fault.map(CommandWriter::refusal)
+                    .orElseGet(() -> Request.newBuilder()
+                            .setSendMessage(alike.toBuilder().addBodies(bodies.get(0))));
+            IdempotencyMapper.of(send).ifPresent(once::setIdempotency);
+            to.other(once, checksum(head, bodies.get(0)));
+            return;
+        }
         for (ByteString body : bodies) {
             int checksum = checksum(head, body);
             if (fault.isPresent()) {
@@ -171,6 +185,10 @@ public final class RequestMapper {
         }
     }
 
+    private static boolean hasValidKey(Send send) {
+        return send.getBodiesCount() <= 1 && IdempotencyMapper.isValid(send.getIdempotencyKey());
+    }
+
     /** What is wrong with all its messages. */
     private Optional<Rejection> fault(Send send, Optional<Rejection> overdrawn) {
         if (overdrawn.isPresent()) {
@@ -178,6 +196,9 @@ public final class RequestMapper {
         }
         if (storageLow.getAsBoolean()) {
             return Optional.of(Rejection.STORAGE_LOW);
+        }
+        if (!send.getIdempotencyKey().isEmpty() && !hasValidKey(send)) {
+            return Optional.of(Rejection.BAD_REQUEST);
         }
         if (!isContentType(send.getContentType())) {
             return Optional.of(Rejection.BAD_CONTENT_TYPE);

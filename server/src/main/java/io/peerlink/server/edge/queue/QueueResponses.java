@@ -20,7 +20,8 @@ final class QueueResponses {
                 .setLeaseId(leaseId)
                 .setLeaseMs(lease.leaseMs())
                 .setEndsAtMs(lease.exists() ? lease.endsAtMs() : 0)
-                .setMaxAttempts(lease.maxAttempts());
+                .setMaxAttempts(lease.maxAttempts())
+                .setAfterTimeout(lease.afterTimeout());
     }
 
     static LeaseJobsResponse withJobs(StateView view, String queue, long leaseId, Outcome.Leased lease) {

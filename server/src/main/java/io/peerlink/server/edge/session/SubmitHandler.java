@@ -13,6 +13,7 @@ import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.IdempotencyMapper;
 import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
@@ -23,12 +24,10 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Executes single requests for clients that keep no session. Any thread. */
 public final class SubmitHandler {
-    private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[ -~]{0,255}");
 
     private final EdgeContext context;
     private final FrameMapper mapper;
@@ -98,7 +97,10 @@ public final class SubmitHandler {
         if (submit.getRequest().getSend().getBodiesCount() > 1) {
             throw badRequest("a send without a session can have only one body");
         }
-        if (!IDEMPOTENCY_KEY.matcher(submit.getIdempotencyKey()).matches()) {
+        if (!submit.getRequest().getSend().getIdempotencyKey().isEmpty()) {
+            throw badRequest("without a session, the idempotency key belongs in SubmitRequest.idempotency_key");
+        }
+        if (!IdempotencyMapper.isValid(submit.getIdempotencyKey())) {
             throw badRequest("the idempotency key must be at most 255 printable ASCII characters");
         }
         if (!submit.getIdempotencyKey().isEmpty() && !submit.getRequest().hasSend()) {

@@ -36,12 +36,16 @@ final class DurableAttempts extends Invariant {
     private void checkStarts(JobRecords job) {
         long seen = 0;
         for (Event start : job.starts) {
+            if (JobEvents.isPrefetched(start)) {
+                // It may not have counted. I22 checks it if the routers accepted its result.
+                continue;
+            }
             Result stored = job.storedResult(start);
             long highest = seen;
             // A worker that is paused just before it writes its record writes it late. That attempt has timed out.
             boolean recordedLate = stored == Result.TIMED_OUT
                     && job.starts.stream()
-                                    .filter(other -> other.number() == start.number())
+                                    .filter(other -> other.number() == start.number() && !JobEvents.isPrefetched(other))
                                     .count()
                             == 1;
             if (stored == null) {

@@ -80,6 +80,26 @@ final class JobCheckerTest {
     }
 
     @Test
+    void theAttemptOfAPrefetchedJobMayBeUncounted() {
+        events.add(JobEvents.prefetched(JobEvents.started(JOB, 1, 1, CONFIRMED)));
+        ran(0, 1, CONFIRMED);
+        settled(1, 1, CONFIRMED, LEASE_LOST);
+        confirmed(1, 0);
+
+        assertViolates();
+    }
+
+    @Test
+    void anotherAttemptIsUncounted() {
+        started(0, 1, CONFIRMED);
+        events.add(JobEvents.prefetched(JobEvents.started(JOB, 1, 1, CONFIRMED)));
+        stored(1, 1, CONFIRMED);
+        confirmed(1, 1);
+
+        assertViolates("I23", "I24");
+    }
+
+    @Test
     void aTimedOutAttemptMayBeRecordedLate() {
         stored(0, 1, TIMED_OUT);
         ran(1, 2, CONFIRMED);

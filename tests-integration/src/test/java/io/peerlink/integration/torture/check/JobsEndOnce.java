@@ -94,7 +94,11 @@ final class JobsEndOnce extends Invariant {
         for (Event settled : job.settlements) {
             Settlement settlement = JobEvents.settlement(settled);
             Result expected = settlement == Settlement.COUNTED ? JobEvents.result(settled) : Result.TIMED_OUT;
-            if (settlement != Settlement.UNKNOWN && job.storedResult(settled) != expected) {
+            boolean mayBeUncounted = settlement == Settlement.LEASE_LOST
+                    && job.starts.stream()
+                            .anyMatch(
+                                    start -> JobRecords.isSameAttempt(start, settled) && JobEvents.isPrefetched(start));
+            if (settlement != Settlement.UNKNOWN && !mayBeUncounted && job.storedResult(settled) != expected) {
                 violated(() -> JobRecords.describe(settled) + " was " + JobEvents.result(settled) + " and " + settlement
                         + ", but the status has " + job.storedResult(settled));
             }

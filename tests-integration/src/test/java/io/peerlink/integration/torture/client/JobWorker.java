@@ -9,6 +9,7 @@ import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.WorkOptions;
 import io.peerlink.client.WorkQueue;
 import io.peerlink.client.Worker;
+import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
 import io.peerlink.integration.torture.history.JobEvents;
 import io.peerlink.integration.torture.history.JobEvents.Settlement;
@@ -52,7 +53,11 @@ final class JobWorker implements ErrorListener {
 
     /** Starts to work. Every second process prefetches, so that it also holds jobs that it has not started. */
     void start() {
-        worker = queue.work(new WorkOptions(CONCURRENCY, number % 2 * CONCURRENCY), this::handle);
+        worker = queue.work(new WorkOptions(CONCURRENCY, prefetches() ? CONCURRENCY : 0), this::handle);
+    }
+
+    private boolean prefetches() {
+        return number % 2 == 1;
     }
 
     /** Waits for the next job that will succeed, and keeps it running for a moment. Returns false if none arrives in time. */
@@ -73,7 +78,8 @@ final class JobWorker implements ErrorListener {
         JobType type = JobType.valueOf(job.text());
         Result result = type.resultOf(job.attempt());
         long sequence = job.id().sequence();
-        history.append(JobEvents.started(sequence, number, job.attempt(), result));
+        Event started = JobEvents.started(sequence, number, job.attempt(), result);
+        history.append(prefetches() ? JobEvents.prefetched(started) : started);
         records.add(job.settled()
                 .handle((counted, failure) -> history.append(
                         JobEvents.settled(sequence, number, job.attempt(), result, settlement(failure)))));

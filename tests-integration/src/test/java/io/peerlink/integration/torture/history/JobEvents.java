@@ -37,6 +37,15 @@ public final class JobEvents {
         return of(Kind.JOB_STARTED, job).other(worker).number(attempt).code(RESULTS.indexOf(intended));
     }
 
+    /** Marks the start of a job that was prefetched. If its lease times out, the routers may not count the attempt. */
+    public static Event prefetched(Event started) {
+        return started.extra(1);
+    }
+
+    public static boolean isPrefetched(Event started) {
+        return started.extra() == 1;
+    }
+
     public static Event settled(long job, int worker, int attempt, JobStatus.Result result, Settlement settlement) {
         return of(Kind.JOB_SETTLED, job)
                 .other(worker)

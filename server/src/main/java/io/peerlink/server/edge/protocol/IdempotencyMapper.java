@@ -1,0 +1,50 @@
+package io.peerlink.server.edge.protocol;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.PeerRequest.Idempotency;
+import io.peerlink.protocol.v1.Send;
+import io.peerlink.server.edge.auth.Signatures;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Validates the idempotency key of a send, and translates it to its log form. */
+public final class IdempotencyMapper {
+    private static final Pattern KEY = Pattern.compile("[ -~]{0,255}");
+    private static final String SEALED = "application/peerlink-e2ee";
+
+    private IdempotencyMapper() {}
+
+    /** The empty key is valid, and means none. */
+    public static boolean isValid(String key) {
+        return KEY.matcher(key).matches();
+    }
+
+    /** For a send on a session. A sealed body differs each time that it is sealed, so it is not compared. */
+    static Optional<Idempotency> of(Send send) {
+        return of(
+                send.getIdempotencyKey(),
+                send.getContentType().equals(SEALED)
+                        ? send.toBuilder().clearBodies().build()
+                        : send);
+    }
+
+    /** Returns empty without a key or a valid recipient. */
+    static Optional<Idempotency> of(String key, Send send) {
+        if (key.isEmpty()) {
+            return Optional.empty();
+        }
+        ByteBuffer hash = Signatures.sha256(ByteString.copyFromUtf8(key)).asReadOnlyByteBuffer();
+        return Names.canonical(send.getTo())
+                .map(to -> Idempotency.newBuilder()
+                        .setTo(to)
+                        .setKeyHigh(hash.getLong())
+                        .setKeyLow(hash.getLong())
+                        .setContent(Signatures.sha256(send.toBuilder()
+                                .clearTo()
+                                .clearIdempotencyKey()
+                                .build()
+                                .toByteString()))
+                        .build());
+    }
+}

@@ -1,0 +1,72 @@
+package io.peerlink.statemachine.apply;
+
+import io.peerlink.log.v1.PeerRequest.Idempotency;
+import io.peerlink.state.v1.IdempotencyRecord;
+import io.peerlink.state.v1.SentSpan;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Transaction;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * Sends a message once per idempotency key.
+ *
+ * <p>The entry that accepts a send also stores its result under the key, and a repeat gets that result. A rejected send stores
+ * nothing, so it can be retried with the same key.
+ */
+final class IdempotencyKeys {
+    /** How long a key is kept. Part of the log format. */
+    static final long RETENTION_MS = Duration.ofHours(24).toMillis();
+
+    private IdempotencyKeys() {}
+
+    static RequestResult sendOnce(
+            EntryState state, String sender, Idempotency idempotency, Supplier<RequestResult> send) {
+        ScheduledTask expiry = new ScheduledTask(
+                ScheduledTask.Type.IDEMPOTENCY_KEY,
+                state.clockMs(),
+                sender,
+                idempotency.getKeyHigh(),
+                idempotency.getKeyLow(),
+                idempotency.getTo());
+        IdempotencyRecord first = state.transaction().get(Tables.IDEMPOTENCY_KEYS, key(expiry));
+        if (first != null) {
+            SentSpan sent = first.getSent();
+            return first.getContent().equals(idempotency.getContent())
+                    ? new RequestResult.Sent(
+                            sent.getConversation(),
+                            sent.getFirstMessageSequence(),
+                            first.getAtMs(),
+                            sent.getRecipients())
+                    : new RequestResult.Refused(Rejection.IDEMPOTENCY_CONFLICT);
+        }
+        RequestResult result = send.get();
+        if (result instanceof RequestResult.Sent sent) {
+            IdempotencyRecord record = IdempotencyRecord.newBuilder()
+                    .setContent(idempotency.getContent())
+                    .setSent(SentSpan.newBuilder()
+                            .setConversation(sent.conversation())
+                            .setFirstMessageSequence(sent.firstMessageSequence())
+                            .setRecipients(sent.recipients()))
+                    .setAtMs(sent.sentAtMs())
+                    .build();
+            state.transaction().put(Tables.IDEMPOTENCY_KEYS, key(expiry), record);
+            state.taskQueue().put(expiry);
+        }
+        return result;
+    }
+
+    /** Deletes the idempotency key that the task names. */
+    static void expire(Transaction transaction, ScheduledTask expiry) {
+        transaction.delete(Tables.IDEMPOTENCY_KEYS, key(expiry));
+    }
+
+    private static byte[] key(ScheduledTask expiry) {
+        return KeyCodec.append(KeyCodec.numbered(expiry.name(), expiry.peer(), expiry.number()), expiry.upTo());
+    }
+}

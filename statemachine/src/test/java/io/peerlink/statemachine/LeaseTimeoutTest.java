@@ -1,0 +1,176 @@
+package io.peerlink.statemachine;
+
+import static io.peerlink.statemachine.QueueCommands.jobs;
+import static io.peerlink.statemachine.QueueCommands.lease;
+import static io.peerlink.statemachine.QueueCommands.result;
+import static io.peerlink.statemachine.QueueCommands.settle;
+import static io.peerlink.statemachine.Scenario.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.QueueCommand.Action;
+import io.peerlink.log.v1.Request;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a lease's timeout costs: for prefetched jobs, after an outage, and for a late reply.  */
+final class LeaseTimeoutTest {
+    private static final long TTL_MS = 10_000_000;
+    private static final long LEASE_MS = 6_000;
+
+    private final Scenario scenario;
+    private long leaseId;
+
+    LeaseTimeoutTest(@TempDir Path directory) {
+        scenario = new Scenario(directory);
+    }
+
+    @AfterEach
+    void close() {
+        scenario.close();
+    }
+
+    private void queueOf(int count, int maxAttempts) {
+        scenario.peers("boss", "w1", "w2");
+        scenario.ask("boss", QueueCommands.create("jobs", maxAttempts, LEASE_MS, 100), jobs("jobs", count, TTL_MS));
+        scenario.ask("w1", Commands.joinGroup("jobs"));
+        scenario.ask("w2", Commands.joinGroup("jobs"));
+    }
+
+    private QueueView.Counts counts() {
+        return scenario.view().queues().summary("jobs").orElseThrow().counts();
+    }
+
+    /** A worker prefetches every job and runs them in order, until one crashes it. Returns the jobs that crashed it. */
+    private List<Long> workUntilDone(Set<Long> crashing) {
+        List<Long> crashes = new ArrayList<>();
+        while (counts().ready() > 0) {
+            List<long[]> held = new ArrayList<>();
+            while (counts().ready() > 0) {
+                long id = ++leaseId;
+                ((Outcome.Leased) scenario.one(lease("w1", "jobs", id, 500)))
+                        .jobs()
+                        .forEach(range -> LongStream.rangeClosed(range.first(), range.last())
+                                .forEach(job -> held.add(new long[] {id, job})));
+            }
+            for (long[] job : held) {
+                if (crashing.contains(job[1])) {
+                    crashes.add(job[1]);
+                    break;
+                }
+                scenario.one(settle("w1", "jobs", job[0], result(Action.CONFIRM, job[1], 1)));
+            }
+            scenario.tickAfter(LEASE_MS);
+        }
+        return crashes;
+    }
+
+    private List<Long> deadLetters() {
+        return scenario.view().queues().deadLetters("jobs", 0, 100).letters().stream()
+                .map(letter -> letter.job().firstSequence())
+                .toList();
+    }
+
+    @Test
+    void onlyTheJobsThatCrashAPrefetchingWorkerFail() {
+        queueOf(21, 1);
+
+        assertThat(workUntilDone(Set.of(1L, 9L))).containsExactly(1L, 1L, 9L);
+
+        assertThat(deadLetters()).containsExactly(1L, 9L);
+        assertThat(scenario.view()
+                        .queues()
+                        .summary("jobs")
+                        .orElseThrow()
+                        .totals()
+                        .confirmed())
+                .isEqualTo(19);
+    }
+
+    @Test
+    void aJobIsSparedTenTimes() {
+        queueOf(12, 1);
+
+        workUntilDone(Set.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L));
+
+        assertThat(deadLetters()).hasSize(12);
+    }
+
+    @Test
+    void everyTimeoutCountsForAWorkerWithoutPrefetch() {
+        queueOf(5, 1);
+        Command.Builder allAtOnce = lease("w1", "jobs", 1, 3).toBuilder();
+        allAtOnce.getQueueCommandBuilder().getLeaseBuilder().setNoPrefetch(true);
+        scenario.apply(allAtOnce.build(), lease("w2", "jobs", 2, 1), lease("w2", "jobs", 3, 1));
+
+        scenario.tickAfter(LEASE_MS);
+
+        assertThat(deadLetters()).hasSize(5);
+    }
+
+    private void tick(long proposedAtMs, long servingSinceMs) {
+        Command.Builder tick = Commands.tick(TTL_MS, TTL_MS, 1_000).toBuilder();
+        tick.getTickBuilder().setProposedAtMs(proposedAtMs).setServingSinceMs(servingSinceMs);
+        scenario.apply(tick.build());
+    }
+
+    @Test
+    void leasesFromBeforeAnOutageGetTenSeconds() {
+        queueOf(3, 1);
+        scenario.apply(lease("w1", "jobs", 1, 1), lease("w2", "jobs", 2, 1));
+        long proposedMs = scenario.timeMs;
+        scenario.timeMs += 60_000;
+        long backMs = scenario.timeMs;
+
+        tick(proposedMs, 0);
+        tick(backMs, backMs);
+        scenario.one(lease("w2", "jobs", 3, 1));
+        scenario.timeMs = backMs + 9_900;
+        tick(scenario.timeMs, backMs);
+
+        assertThat(deadLetters()).containsExactly(3L);
+        assertThat(scenario.one(settle("w1", "jobs", 1, result(Action.CONFIRM, 1, 1))))
+                .isEqualTo(new Outcome.JobsSettled(List.of()));
+        scenario.timeMs = backMs + 10_000;
+        tick(scenario.timeMs, backMs);
+        assertThat(deadLetters()).containsExactly(2L, 3L);
+    }
+
+    private RequestResult reply(String worker, long job) {
+        Request.Builder reply = Commands.send("boss", "done", TTL_MS).toBuilder();
+        reply.getSendMessageBuilder().setReplyToConversation("jobs").setReplyToSequence(job);
+        return scenario.askOne(worker, reply.build());
+    }
+
+    @Test
+    void aWorkerThatLostItsLeaseCannotReplyUntilItHoldsTheJobAgain() {
+        queueOf(3, 2);
+        scenario.apply(lease("w1", "jobs", 1, 1), lease("w1", "jobs", 2, 2));
+        scenario.tickAfter(LEASE_MS);
+        scenario.apply(lease("w2", "jobs", 3, 1), lease("w1", "jobs", 4, 1));
+
+        assertThat(List.of(reply("w1", 1), reply("w1", 3))).containsOnly(refused(Rejection.LEASE_LOST));
+        assertThat(List.of(reply("w2", 1), reply("w1", 2))).hasOnlyElementsOfType(RequestResult.Sent.class);
+    }
+
+    @Test
+    void theReleasedFormatChargesEveryJobAndEveryOutageAndTakesALateReply() {
+        scenario.format = Formats.QUEUES_AND_CHAT;
+        queueOf(2, 2);
+        scenario.one(lease("w1", "jobs", 1, 500));
+        scenario.timeMs += 60_000;
+
+        tick(scenario.timeMs, scenario.timeMs);
+
+        assertThat(reply("w1", 1)).isInstanceOf(RequestResult.Sent.class);
+        assertThat(((Outcome.Leased) scenario.one(lease("w2", "jobs", 2, 500))).jobs())
+                .containsExactly(new Outcome.LeasedRange(1, 1, 2));
+    }
+}
