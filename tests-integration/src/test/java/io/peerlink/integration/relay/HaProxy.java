@@ -1,17 +1,13 @@
 package io.peerlink.integration.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.tls.ClusterCertificates;
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.ProxyProcess;
 import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -20,9 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A real HAProxy on loopback that runs {@code ops/haproxy.cfg} in front of a test cluster. */
 final class HaProxy implements AutoCloseable {
@@ -54,28 +48,15 @@ final class HaProxy implements AutoCloseable {
                     .replace(host + ":7421 check port 7481", router.webAddress() + check);
         }
         config = BIND.matcher(config).replaceAll(bind -> {
-            int port = freePort();
+            int port = ProxyProcess.freePort();
             ports.put(Integer.parseInt(bind.group(1)), port);
             return "bind 127.0.0.1:" + port;
         });
         assertThat(config).doesNotContain("example.org");
 
         Path file = Files.writeString(directory.resolve("haproxy.cfg"), config);
-        Path log = directory.resolve("haproxy.log");
-        this.process = new ProcessBuilder(program().orElseThrow().toString(), "-db", "-n", "200", "-f", file.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        await().atMost(TestCluster.PATIENCE)
-                .until(() -> !process.isAlive() || ports.values().stream().allMatch(HaProxy::accepts));
-        assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
-    }
-
-    static Optional<Path> program() {
-        return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":", -1))
-                .map(directory -> Path.of(directory, "haproxy"))
-                .filter(Files::isExecutable)
-                .findFirst();
+        this.process = ProxyProcess.start(
+                directory.resolve("haproxy.log"), ports.values(), "haproxy", "-db", "-n", "200", "-f", file.toString());
     }
 
     /** The address of the frontend that has this port in the file. */
@@ -86,22 +67,6 @@ final class HaProxy implements AutoCloseable {
     /** The CA of the certificate with which it terminates TLS. The routers' certificates come from another CA. */
     Path authority() {
         return authority;
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static boolean accepts(int port) {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return socket.isConnected();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     @Override

@@ -26,6 +26,7 @@ import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.support.web.EventReader;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebSocketClient;
@@ -94,12 +95,12 @@ final class LoadBalancerIT {
 
     /** In continuous integration, a missing HAProxy is a failure. */
     static boolean isPossible() {
-        return HaProxy.program().isPresent() || "true".equals(System.getenv("CI"));
+        return Tools.find("haproxy").isPresent() || "true".equals(System.getenv("CI"));
     }
 
     @BeforeAll
     static void startProxy() throws Exception {
-        assertThat(HaProxy.program()).as("haproxy is installed").isPresent();
+        assertThat(Tools.find("haproxy")).as("haproxy is installed").isPresent();
         CLUSTER.startAll();
         await().atMost(PATIENCE).until(() -> formatInForce() >= Formats.TOKENS_AND_HEADERS);
         running = new HaProxy(CLUSTER);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** Programs that some tests need in addition to the JDK. */
 public final class Tools {
@@ -14,10 +15,16 @@ public final class Tools {
     /** Skips the test with a notice if a program is not on the PATH. With {@code CI=true} the test fails instead. */
     public static void require(String... programs) {
         for (String program : programs) {
-            boolean found = Arrays.stream(System.getenv("PATH").split(":", -1))
-                    .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
-            require(found, program + " is not installed");
+            require(find(program).isPresent(), program + " is not installed");
         }
+    }
+
+    /** Searches the PATH, and then the directory in which Debian installs servers. */
+    public static Optional<Path> find(String program) {
+        return Arrays.stream((System.getenv("PATH") + ":/usr/sbin").split(":", -1))
+                .map(directory -> Path.of(directory, program))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     /** Skips the test with the notice unless {@code available}. With {@code CI=true} the test fails instead. */
