@@ -51,6 +51,14 @@ groups:
           summary: "{{ $labels.job }} refuses new messages because the leader's disk is full"
           description: Free disk space outside data-dir, or transfer leadership (peerlink cluster transfer-leader).
 
+      - alert: PeerLinkDiskLow
+        expr: peerlink_disk_low == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has less free disk space than disk-free-min"
+          description: While this router leads, sends fail with STORAGE_LOW. Recipients can still drain the backlog. Free or add disk space.
+
       - alert: PeerLinkNotReady
         expr: peerlink_ready == 0
         for: 1m

@@ -90,8 +90,12 @@ public final class RouterMeters implements AutoCloseable {
                 () -> batcher.load().entriesInFlight());
         gauge(
                 "peerlink.ready",
-                "1 if the router passes all readiness checks",
+                "1 if the router knows a leader and has caught up",
                 () -> sources.readiness().look().ready() ? 1 : 0);
+        gauge(
+                "peerlink.disk.low",
+                "1 if free space is below disk-free-min",
+                () -> sources.readiness().isDiskLow() ? 1 : 0);
         Gauge.builder("peerlink.clock.ahead", sources.clock(), clock -> clock.aheadMs() / 1_000.0)
                 .description("Offset of this router's clock from the majority's; negative if it is behind")
                 .baseUnit("seconds")

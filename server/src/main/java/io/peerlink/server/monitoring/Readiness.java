@@ -6,11 +6,14 @@ import io.peerlink.server.raft.RouterStatus;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Whether this router is fit to play its part, be it the leader's or a follower's: it knows a leader, has applied what is
- * committed, and its disk has room. Not whether it lives: a router that waits for a majority is not ready, and killing it would not
- * help. Any thread; does not block.
+ * Whether this router is fit to play its part, be it the leader's or a follower's: it knows a leader and has applied what is
+ * committed. Not whether it lives: a router that waits for a majority is not ready, and killing it would not help.
+ *
+ * <p>A low disk is reported but does not fail readiness. Equal disks fill together, so a load balancer would remove every router, and
+ * no recipient could drain the backlog. Any thread; does not block.
  */
 public final class Readiness {
     /** Less than a second's entries of a busy leader. */
@@ -45,8 +48,8 @@ public final class Readiness {
     /**
      * What was found.
      *
-     * @param ready whether all checks are ok
-     * @param serving whether it leads and takes sessions; also if it is not ready, for example as its disk runs full
+     * @param ready whether all checks except the disk are ok
+     * @param serving whether it leads and takes sessions; also if it is not ready
      */
     public record Report(String router, boolean ready, boolean serving, List<Check> checks) {
         /** Copies the list. */
@@ -59,14 +62,15 @@ public final class Readiness {
     public Report look() {
         try {
             RouterStatus now = status.get();
-            return report(serving.getAsBoolean(), List.of(leader(now), caughtUp(now), disk()));
+            return report(serving.getAsBoolean(), List.of(leader(now), caughtUp(now)));
         } catch (LogUnavailableException e) {
-            return report(false, List.of(new Check("log", false, String.valueOf(e.getMessage())), disk()));
+            return report(false, List.of(new Check("log", false, String.valueOf(e.getMessage()))));
         }
     }
 
-    private Report report(boolean isServing, List<Check> checks) {
-        return new Report(routerId, checks.stream().allMatch(Check::ok), isServing, checks);
+    private Report report(boolean isServing, List<Check> required) {
+        List<Check> all = Stream.concat(required.stream(), Stream.of(disk())).toList();
+        return new Report(routerId, required.stream().allMatch(Check::ok), isServing, all);
     }
 
     private static Check leader(RouterStatus now) {
@@ -91,8 +95,13 @@ public final class Readiness {
                 now.lag() + " committed entries are not applied yet (limit " + LAG_MAX + ")");
     }
 
+    /** Whether free space is below the floor, so that this router refuses new messages while it leads. */
+    public boolean isDiskLow() {
+        return freeSpace.isLow();
+    }
+
     private Check disk() {
-        boolean low = freeSpace.isLow();
+        boolean low = isDiskLow();
         return new Check("disk", !low, low ? "free space is below disk-free-min" : "enough free space");
     }
 }

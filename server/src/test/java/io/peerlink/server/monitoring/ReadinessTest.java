@@ -25,7 +25,9 @@ final class ReadinessTest {
         FreeSpace freeSpace = new FreeSpace(directory, floorBytes);
         freeSpace.look();
         Readiness.Report report = new Readiness("n1", status, () -> false, freeSpace).look();
-        assertThat(report.ready()).isEqualTo(report.checks().stream().allMatch(Readiness.Check::ok));
+        assertThat(report.ready())
+                .isEqualTo(report.checks().stream()
+                        .allMatch(check -> check.ok() || check.name().equals("disk")));
         return report.checks().stream()
                 .filter(check -> !check.ok())
                 .map(Readiness.Check::name)
@@ -63,7 +65,7 @@ final class ReadinessTest {
     }
 
     @Test
-    void aFullDiskIsTold() {
+    void aLowDiskIsReportedWithoutFailingReadiness() {
         assertThat(failing(() -> status(Role.LEADER, Optional.of("n1"), 5, 5), Long.MAX_VALUE))
                 .containsExactly("disk");
     }
