@@ -2,6 +2,7 @@ package io.peerlink.server;
 
 import io.peerlink.server.config.ConfigException;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.config.ExposureWarning;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.Setting;
@@ -38,7 +39,8 @@ final class ConfigMain {
         Optional<Path> file = rest.size() == 1 ? Optional.empty() : Optional.of(Path.of(rest.get(rest.size() - 1)));
         try {
             if (check) {
-                ConfigLoader.check(file, environment, ConfigMain::lookIntoFiles);
+                ExposureWarning.of(ConfigLoader.check(file, environment, ConfigMain::lookIntoFiles))
+                        .forEach(warning -> System.err.println("warning: " + warning.line()));
                 System.out.println(rest.get(1) + ": ok");
             } else {
                 List<Setting> settings = ConfigLoader.settings(file, environment);

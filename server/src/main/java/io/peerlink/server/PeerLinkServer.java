@@ -6,6 +6,7 @@ import io.peerlink.server.audit.AuditLog;
 import io.peerlink.server.backup.PinnedCheckpoint;
 import io.peerlink.server.cluster.RouterClient;
 import io.peerlink.server.cluster.RouterIdentityVerifier;
+import io.peerlink.server.config.ExposureWarning;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
@@ -330,6 +331,7 @@ public final class PeerLinkServer implements AutoCloseable {
             LOGGER.warn("INSECURE: other machines can reach these ports without TLS (insecure = true): anyone on the"
                     + " network can read and forge messages and write to the Raft log");
         }
+        ExposureWarning.of(config).forEach(warning -> LOGGER.warn("{}", warning.line()));
     }
 
     private static ThreadPoolExecutor workThreads(String name, int threads) {

@@ -144,6 +144,7 @@ public final class RouterMain {
                 environment.putIfAbsent("PEERLINK_DATA_DIR", "data/dev");
                 environment.putIfAbsent("PEERLINK_HTTP_PORT", "7481");
                 environment.putIfAbsent("PEERLINK_WEB_PORT", "7421");
+                environment.putIfAbsent("PEERLINK_DEVELOPMENT", "true");
                 return Optional.of(ConfigLoader.load(Optional.empty(), environment));
             }
             tell("error: " + USAGE);

@@ -166,6 +166,7 @@ public final class TestRouter implements AutoCloseable {
                             "routers = [{ id = n1, client = \"" + HOST + ":" + client.getLocalPort() + "\", raft = \""
                                     + HOST + ":" + raft.getLocalPort() + "\" }]",
                             "web.port = " + web.getLocalPort(),
+                            "development = true",
                             String.join("\n", settings),
                             "}"));
             return ConfigLoader.load(

@@ -69,7 +69,7 @@ public final class LocalRouter {
         return addresses.http();
     }
 
-    /** Enables the HTTP API from the next start. */
+    /** Enables the HTTP API, in development mode, from the next start. */
     void enableWeb(Supplier<List<String>> urls) {
         webUrls = urls;
     }
@@ -116,6 +116,7 @@ public final class LocalRouter {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(place.environment());
         if (webUrls != null) {
+            builder.environment().putIfAbsent("PEERLINK_DEVELOPMENT", "true");
             builder.environment()
                     .put(
                             "PEERLINK_WEB_URLS",

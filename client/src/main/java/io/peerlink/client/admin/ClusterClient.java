@@ -130,7 +130,9 @@ public final class ClusterClient implements AutoCloseable {
 
     WebEndpoint webEndpoint(String hostPort) {
         GetChallengeResponse router = ask(hostPort, this::challenge);
-        return new WebEndpoint(Optional.of(router.getWebUrl()).filter(url -> !url.isEmpty()), router.getProofNeeded());
+        return new WebEndpoint(
+                Optional.of(router.getWebUrl()).filter(url -> !url.isEmpty()),
+                router.getProofNeeded() || router.getWebTokenNeeded());
     }
 
     private GetChallengeResponse challenge(ManagedChannel channel) {

@@ -92,12 +92,12 @@ public final class ConfigLoader {
      *     is wrong
      * @throws ConfigException naming every problem
      */
-    public static void check(
+    public static ServerConfig check(
             Optional<Path> file,
             Map<String, String> environment,
             BiConsumer<ServerConfig, BiConsumer<String, String>> further) {
         ConfigLoader loader = new ConfigLoader();
-        loader.validate(loader.merge(file, environment), further);
+        return loader.validate(loader.merge(file, environment), further);
     }
 
     /**

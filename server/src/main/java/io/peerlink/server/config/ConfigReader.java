@@ -92,7 +92,8 @@ final class ConfigReader {
                         duration("retention.receipts", Duration.ofSeconds(1), Duration.ofDays(36500))),
                 duration("tick", Duration.ofMillis(100), Duration.ofMinutes(1)),
                 tls(),
-                value("insecure", key -> StrictValues.flag(config, key), false, "true or false"));
+                value("insecure", key -> StrictValues.flag(config, key), false, "true or false"),
+                value("development", key -> StrictValues.flag(config, key), false, "true or false"));
         // Of a configuration with other problems nobody knows where it would listen.
         if (problems.isEmpty() && read.tls().isEmpty() && !read.insecure() && read.listensBeyondLoopback()) {
             problem(

@@ -106,9 +106,4 @@ public final class OperatorList {
     public long refused() {
         return refused.get();
     }
-
-    /** Whether somebody is listed or could be: then nobody gets in without a key, whoever is taken off the list. */
-    public boolean isKept() {
-        return access.operatorsFile().isPresent() || !access.operators().isEmpty();
-    }
 }

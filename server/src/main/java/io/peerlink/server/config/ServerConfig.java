@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param bindHost address to listen on; empty: the host given for this router
  * @param tls empty: no TLS
  * @param insecure whether it may listen beyond loopback without TLS
+ * @param development whether the web port may accept administrative calls without a key
  */
 public record ServerConfig(
         String routerId,
@@ -36,7 +37,8 @@ public record ServerConfig(
         Retention retention,
         Duration tick,
         Optional<Tls> tls,
-        boolean insecure) {
+        boolean insecure,
+        boolean development) {
     /** In the audit log for whoever needs no proof. */
     public static final String NO_OPERATOR = "loopback";
 
@@ -76,6 +78,24 @@ public record ServerConfig(
     /** Whether only this machine can reach the client port and the web port. */
     public boolean servesOnlyLoopback() {
         return isLoopback(bindHost(self().client()));
+    }
+
+    /** Whether the configuration shows that a proxy forwards to this router, so that a loopback caller may be anywhere. */
+    public boolean declaresProxy() {
+        return !connections.trustedProxies().isEmpty()
+                || connections.proxyProtocol()
+                || !web.hosts().isEmpty()
+                || !web.urls().stream().map(Web::hostOf).allMatch(Web::isLoopbackName);
+    }
+
+    /** Whether the configuration names an operator or a file of operators. */
+    public boolean listsOperators() {
+        return !access.operators().isEmpty() || access.operatorsFile().isPresent();
+    }
+
+    /** Whether every administrative call needs an operator's credential. Resolves host names, so not on an event loop. */
+    public boolean needsOperator() {
+        return listsOperators() || declaresProxy() || listensBeyondLoopback();
     }
 
     /** Who may register, AUTO resolved. Looks up a host's name: not on an event loop. */
@@ -151,10 +171,23 @@ public record ServerConfig(
      * @param urls the origins of all routers' web ports as browsers reach them, in lower case
      */
     public record Web(int port, List<String> origins, List<String> hosts, List<String> urls) {
+        private static final Pattern LOOPBACK =
+                Pattern.compile("([a-z0-9.-]+\\.)?localhost\\.?|127(\\.[0-9]{1,3}){3}|\\[::1]");
+
         public Web {
             origins = List.copyOf(origins);
             hosts = List.copyOf(hosts);
             urls = List.copyOf(urls);
+        }
+
+        /** The host of an entry of {@code urls}. */
+        public static String hostOf(String url) {
+            return url.substring(url.indexOf("://") + "://".length()).replaceFirst(":[0-9]*$", "");
+        }
+
+        /** Whether a host in lower case always means the local machine. Resolves no name. */
+        public static boolean isLoopbackName(String host) {
+            return LOOPBACK.matcher(host).matches();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.peerlink.server.doctor;
 
 import io.peerlink.server.audit.AuditCheck;
+import io.peerlink.server.config.ExposureWarning;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.HostPort;
@@ -50,6 +51,8 @@ public final class Doctor {
         doctor.ports(running);
         doctor.certificates();
         doctor.operators();
+        ExposureWarning.of(config)
+                .forEach(warning -> doctor.add(Level.WARN, "access", warning.problem(), warning.advice()));
         doctor.disk();
         doctor.audit();
         doctor.data(running);

@@ -99,6 +99,7 @@ final class Cluster {
                     new ServerConfig.Retention(Duration.ofDays(7), plan.sessionsKept(), Duration.ofDays(30)),
                     tick,
                     Optional.empty(),
+                    false,
                     false);
             Replica replica = new Replica(
                     raft,

@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * Authenticates and audits administrative calls.
  *
  * <p>An operator signs a single-use challenge and the request with a listed key, or presents a token signed with
- * that key. No proof is needed if no operators are
- * listed and the router listens only on loopback. The gate writes each admitted change to the audit log before and
- * after it runs, and a rate-limited sample of denied calls. Thread-safe.
+ * that key. No proof is needed if the router lists no operators, listens only on loopback and declares no proxy. The
+ * web port is stricter, and refuses such calls itself outside development mode. The gate writes each admitted change to
+ * the audit log before and after it runs, and a rate-limited sample of denied calls. Thread-safe.
  */
 public final class OperatorGate {
     private static final Logger LOGGER = LoggerFactory.getLogger(OperatorGate.class);
@@ -67,7 +67,7 @@ public final class OperatorGate {
         this.challenges = new OperatorChallenges(random, System::nanoTime);
         this.tokens = new OperatorTokens(config, operators);
         this.observer = observer;
-        this.proofNeeded = operators.isKept() || config.listensBeyondLoopback();
+        this.proofNeeded = config.needsOperator();
     }
 
     public GetChallengeResponse challenge() {
@@ -76,6 +76,7 @@ public final class OperatorGate {
                 .setClusterId(config.clusterId())
                 .setRouterId(config.routerId())
                 .setProofNeeded(proofNeeded)
+                .setWebTokenNeeded(proofNeeded || !config.development())
                 .setWebUrl(browserUrl())
                 .build();
     }

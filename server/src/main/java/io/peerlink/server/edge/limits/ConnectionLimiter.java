@@ -49,7 +49,8 @@ public final class ConnectionLimiter {
     /** The client behind each connection of a proxy that has reported one. */
     private final Map<SocketAddress, SocketAddress> proxied = new ConcurrentHashMap<>();
 
-    private record Unattached(long sinceNanos, Runnable disconnect) {}
+    /** @param forwarded whether an HTTP proxy opened the connection; see {@link #readmitForwarded} */
+    private record Unattached(long sinceNanos, Runnable disconnect, boolean forwarded) {}
 
     public ConnectionLimiter(Connections limits) {
         this(limits, TimeMeter.SYSTEM_NANOTIME);
@@ -84,7 +85,7 @@ public final class ConnectionLimiter {
         }
         int total = open.getOrDefault(address, Set.of()).size();
         int known = attached.getOrDefault(address, Map.of()).size();
-        // A trusted proxy carries many clients, so only the router-wide limits apply to it.
+        // A trusted proxy carries many clients. Any rate limit on it would let one of them lock out the others.
         boolean perAddress = !proxies.isSourceOf(remote);
         if (perAddress && total >= limits.perAddress()) {
             return Optional.of(ConnectionCloseReason.TOO_MANY);
@@ -99,7 +100,7 @@ public final class ConnectionLimiter {
         if (perAddress && !rates.take(address)) {
             return Optional.of(ConnectionCloseReason.TOO_FAST);
         }
-        if (!unattachedRate.tryConsume(1) && !reservePerAddress.take(address)) {
+        if (perAddress && !unattachedRate.tryConsume(1) && !reservePerAddress.take(address)) {
             return Optional.of(ConnectionCloseReason.UNATTACHED_TOO_FAST);
         }
         if (full) {
@@ -108,24 +109,34 @@ public final class ConnectionLimiter {
             oldest.remove();
         }
         open.computeIfAbsent(address, any -> new HashSet<>()).add(remote);
-        unattached.put(remote, new Unattached(now(), disconnect));
+        unattached.put(remote, new Unattached(now(), disconnect, false));
         return Optional.empty();
     }
 
     /**
      * Moves an admitted connection of a proxy to the client that the proxy has reported, like {@link #admit}. From then
-     * on, {@link #attached} takes the client's address, and the other methods take the proxy's.
+     * on, {@link #attached} takes the client's address, and the other methods take the proxy's. A refused
+     * connection is no longer tracked, so the caller must close it.
      */
     public synchronized Optional<ConnectionCloseReason> readmit(
             SocketAddress proxy, SocketAddress client, Runnable disconnect) {
-        InetAddress address = NetworkAddress.of(proxy);
-        if (address != null) {
-            leaveUnattached(proxy, address);
-        }
         closed(proxy);
         Optional<ConnectionCloseReason> refusal = admit(client, disconnect);
         if (refusal.isEmpty()) {
             proxied.put(proxy, client);
+        }
+        return refusal;
+    }
+
+    /**
+     * Like {@link #readmit}, for a request through an HTTP proxy, which may reuse the connection for another client. Such
+     * a proxy may also open a connection for each request, so one that authenticates does not count as a new connection.
+     */
+    public synchronized Optional<ConnectionCloseReason> readmitForwarded(
+            SocketAddress proxy, SocketAddress client, Runnable disconnect) {
+        Optional<ConnectionCloseReason> refusal = readmit(proxy, client, disconnect);
+        if (refusal.isEmpty()) {
+            unattached.replace(client, new Unattached(now(), disconnect, true));
         }
         return refusal;
     }
@@ -137,9 +148,13 @@ public final class ConnectionLimiter {
 
     /** Refunds what the connection took from the rates of unattached connections. */
     private void leaveUnattached(SocketAddress remote, InetAddress address) {
-        if (unattached.remove(remote) != null) {
+        Unattached left = unattached.remove(remote);
+        if (left != null && !proxies.isSourceOf(remote)) {
             unattachedRate.addTokens(1);
             reservePerAddress.refund(address);
+            if (left.forwarded()) {
+                rates.refund(address);
+            }
         }
     }
 

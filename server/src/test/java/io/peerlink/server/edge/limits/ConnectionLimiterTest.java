@@ -81,6 +81,23 @@ final class ConnectionLimiterTest {
     }
 
     @Test
+    void aReusedProxyConnectionCountsOnlyForItsCurrentClient() {
+        ConnectionLimiter limiter = new ConnectionLimiter(limits(1, 1, 0, "10.0.0.1"), clock);
+        InetSocketAddress first = from("10.0.0.1", 1);
+        InetSocketAddress second = from("10.0.0.1", 2);
+        assertThat(admits(limiter, first) && admits(limiter, second)).isTrue();
+
+        assertThat(limiter.readmit(first, from("192.0.2.1", 1), () -> {})).isEmpty();
+        assertThat(limiter.readmit(second, from("192.0.2.1", 2), () -> {})).contains(ConnectionCloseReason.TOO_MANY);
+        assertThat(limiter.readmit(first, from("192.0.2.2", 1), () -> {})).isEmpty();
+        assertThat(limiter.readmit(second, from("192.0.2.1", 2), () -> {})).isEmpty();
+
+        limiter.closed(first);
+        limiter.closed(second);
+        assertThat(limiter.size()).isZero();
+    }
+
+    @Test
     void turnsAwayStrangersBeyondTheirNumber() {
         assertThat(admits(counts, from("10.0.0.1", 1))).isTrue();
         assertThat(admits(counts, from("10.0.0.1", 2))).isTrue();

@@ -18,8 +18,6 @@ import java.util.regex.Pattern;
  * can make its own name resolve to this machine and then counts as the same origin.
  */
 public final class BrowserPolicy {
-    private static final Pattern LOOPBACK =
-            Pattern.compile("([a-z0-9.-]+\\.)?localhost\\.?|127(\\.[0-9]{1,3}){3}|\\[::1]");
     private static final List<String> LOOPBACK_ALIASES = List.of("localhost", "127.0.0.1", "[::1]");
     private static final Pattern PORT = Pattern.compile(":[0-9]*$");
     private static final Pattern HEADER_NAMES = Pattern.compile("[A-Za-z0-9._, -]*");
@@ -41,10 +39,10 @@ public final class BrowserPolicy {
 
     private void addOwnUrl(String url) {
         int hostStart = url.indexOf("://") + "://".length();
-        String host = PORT.matcher(url.substring(hostStart)).replaceFirst("");
+        String host = ServerConfig.Web.hostOf(url);
         ownHosts.add(host);
         ownOrigins.add(url);
-        if (LOOPBACK.matcher(host).matches()) {
+        if (ServerConfig.Web.isLoopbackName(host)) {
             String port = url.substring(hostStart + host.length());
             LOOPBACK_ALIASES.forEach(alias -> ownOrigins.add(url.substring(0, hostStart) + alias + port));
         }
@@ -83,7 +81,7 @@ public final class BrowserPolicy {
     }
 
     private boolean isOwn(String name) {
-        return LOOPBACK.matcher(name).matches() || ownHosts.contains(name);
+        return ServerConfig.Web.isLoopbackName(name) || ownHosts.contains(name);
     }
 
     private static Problem forbidden(String what, String hint) {

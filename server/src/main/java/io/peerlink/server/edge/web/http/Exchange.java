@@ -3,6 +3,7 @@ package io.peerlink.server.edge.web.http;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.protocol.ErrorMapper;
@@ -98,9 +99,13 @@ public final class Exchange {
         return values.stream().findFirst();
     }
 
-    /** Whether the request came through a proxy. */
-    public static boolean isForwarded(HttpServerRequest request) {
-        return Stream.of("X-Forwarded-For", "Forwarded", "X-Real-IP").anyMatch(request.headers()::contains);
+    /**
+     * Whether the request may go to the operator gate without a token. A proxy on the same host connects from loopback
+     * and need not add a header, so only development mode allows this.
+     */
+    public static boolean mayAdministerWithoutToken(ServerConfig config, HttpServerRequest request) {
+        return config.development()
+                && Stream.of("X-Forwarded-For", "Forwarded", "X-Real-IP").noneMatch(request.headers()::contains);
     }
 
     /** The client's address, behind any trusted proxies. */

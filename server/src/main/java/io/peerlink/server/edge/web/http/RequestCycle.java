@@ -127,19 +127,20 @@ final class RequestCycle {
         String token = bearerToken();
         if (route.access() == Route.Access.PEER) {
             Exchange.requireToken(token);
-        } else if (route.access() == Route.Access.OPERATOR && token.isEmpty() && Exchange.isForwarded(request)) {
-            // A loopback router trusts local callers, and a local proxy makes everyone look local.
+        } else if (route.access() == Route.Access.OPERATOR
+                && token.isEmpty()
+                && !services.context().config().listsOperators()
+                && !Exchange.mayAdministerWithoutToken(services.context().config(), request)) {
+            // With operators, the gate refuses the call and audits it.
             throw new Problem(
                     401,
                     ErrorCode.OPERATOR_NEEDED,
-                    "a request through a proxy needs an operator token",
-                    "create one with: peerlink operator token NAME");
+                    "administration over HTTP needs an operator token, and this router lists no operator",
+                    "run peerlink operator init NAME, list the key in access.operators-file, and send the result of"
+                            + " peerlink operator token NAME as a bearer token");
         }
         Parameters query = new Parameters(queryOf(routing), route.query());
-        InetSocketAddress client = ForwardedFor.client(
-                connection.remote(),
-                request.headers().getAll("X-Forwarded-For"),
-                services.context().limits().proxies()::contains);
+        InetSocketAddress client = connection.client();
         Consumer<ByteString> handle = body -> {
             JsonFields fields = JsonFields.parse(route.rawBody() ? ByteString.EMPTY : body, route.fields());
             run(

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.CallRefusalReason;
+import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.protocol.ErrorMapper;
@@ -15,6 +16,7 @@ import io.vertx.ext.web.Router;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,16 +71,42 @@ public final class RequestRouter {
     public void handle(HttpServerRequest request) {
         WebConnection connection = WebConnection.of(request);
         if (connection.isWritable()) {
-            router.handle(request);
+            dispatch(connection, request);
             return;
         }
         request.pause();
         connection.onWritabilityChanged(() -> {
             if (connection.isWritable()) {
                 connection.onWritabilityChanged(() -> {});
-                router.handle(request);
+                dispatch(connection, request);
             }
         });
+    }
+
+    private void dispatch(WebConnection connection, HttpServerRequest request) {
+        Optional<ConnectionCloseReason> refusal = connection.identifyClient(request);
+        if (refusal.isEmpty()) {
+            router.handle(request);
+            return;
+        }
+        // A proxy would take a dropped connection for a dead router, and stop sending anyone's requests to it.
+        request.response().putHeader("Connection", "close");
+        cycle(request)
+                .refuse(new Problem(
+                        429,
+                        ErrorCode.RATE_LIMITED,
+                        "too many connections from your address (connections." + limitOf(refusal.get()) + ")",
+                        "retry later, with a valid token and fewer connections"));
+    }
+
+    private static String limitOf(ConnectionCloseReason refusal) {
+        return switch (refusal) {
+            case TOO_MANY -> "per-address";
+            case TOO_MANY_UNATTACHED -> "unattached-per-address";
+            case TOO_FAST -> "new-per-second";
+            case UNATTACHED_TOO_FAST -> "unattached-per-minute";
+            default -> "unattached";
+        };
     }
 
     /** Answers a request that the HTTP decoder refused. Vert.x then closes the connection. */

@@ -18,6 +18,7 @@ import io.vertx.core.http.impl.HttpServerConnection;
 import java.net.InetSocketAddress;
 import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -48,6 +49,10 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private final InboundBufferLimiter.Connection budget;
     private final long retireAtNanos;
     private volatile @Nullable String peer;
+    /** The client of the current request; null after a limit refused it. It differs from {@link #remote} behind a proxy. */
+    private volatile @Nullable InetSocketAddress client;
+
+    private volatile boolean clientAuthenticated;
     private Phase phase = Phase.RECEIVING;
     private long deadlineNanos;
     private long receivedBytes;
@@ -68,6 +73,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         this.limits = context.config().connections();
         this.channel = channel;
         this.remote = remote;
+        this.client = remote;
         this.budget = context.limits()
                 .buffers()
                 .open(() -> Optional.ofNullable(peer), bytes -> abort(ConnectionCloseReason.HALF_REQUESTS));
@@ -96,6 +102,31 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
             connection.budget.close();
         });
         return true;
+    }
+
+    /**
+     * Charges the connection to the client that a trusted proxy reports for a request. A proxy may send the requests of
+     * several clients on one connection.
+     *
+     * @return the limit that the client exceeds
+     */
+    Optional<ConnectionCloseReason> identifyClient(HttpServerRequest request) {
+        InetSocketAddress reported = ForwardedFor.client(
+                remote,
+                request.headers().getAll("X-Forwarded-For"),
+                context.limits().proxies()::contains);
+        // The proxy's port tells this connection from the client's others.
+        InetSocketAddress next = new InetSocketAddress(reported.getAddress(), remote.getPort());
+        if (next.equals(client) || !channel.isOpen()) {
+            return Optional.empty();
+        }
+        Optional<ConnectionCloseReason> refusal = context.limits()
+                .connections()
+                .readmitForwarded(remote, next, () -> abort(ConnectionCloseReason.UNATTACHED));
+        refusal.ifPresent(context.observer()::turnedAway);
+        client = refusal.isEmpty() ? next : null;
+        clientAuthenticated = false;
+        return refusal;
     }
 
     static WebConnection of(HttpServerRequest request) {
@@ -196,9 +227,10 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
 
     /** A credential was verified, so the limits for unattached connections no longer apply. Any thread. */
     public void authenticated(String name) {
-        if (peer == null) {
-            peer = name;
-            context.limits().connections().attached(remote, name);
+        if (!clientAuthenticated) {
+            clientAuthenticated = true;
+            peer = Objects.requireNonNullElse(peer, name);
+            context.limits().connections().attached(client, name);
         }
     }
 
@@ -215,8 +247,9 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         channel.config().setAutoRead(reading);
     }
 
-    InetSocketAddress remote() {
-        return remote;
+    /** The client's address, behind any trusted proxies. */
+    InetSocketAddress client() {
+        return Objects.requireNonNullElse(client, remote);
     }
 
     /** The SHA-256 of the certificate that this connection presented; empty without TLS. */

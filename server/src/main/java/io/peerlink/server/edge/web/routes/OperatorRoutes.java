@@ -16,6 +16,7 @@ import io.peerlink.protocol.v1.LockPeerRequest;
 import io.peerlink.protocol.v1.RevokeInviteRequest;
 import io.peerlink.protocol.v1.RouterAddress;
 import io.peerlink.protocol.v1.TransferLeadershipRequest;
+import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.web.http.Exchange;
@@ -69,14 +70,16 @@ final class OperatorRoutes {
     }
 
     private static CompletableFuture<Reply> info(Exchange exchange) {
-        List<String> urls = exchange.services().context().config().web().urls();
+        ServerConfig config = exchange.services().context().config();
+        List<String> urls = config.web().urls();
+        boolean tokenNeeded = !Exchange.mayAdministerWithoutToken(config, exchange.request());
         return exchange.call(Operations.GET_CHALLENGE, GetChallengeRequest.getDefaultInstance())
                 .thenApply(router -> Reply.ok(Json.object(
                         "cluster", router.getClusterId(),
                         "router", router.getRouterId(),
                         "urls", Json.array(urls, url -> url),
                         "registration", Json.lowerCase(exchange.services().registration()),
-                        "operator_token_needed", router.getProofNeeded() || Exchange.isForwarded(exchange.request()))));
+                        "operator_token_needed", router.getProofNeeded() || tokenNeeded)));
     }
 
     private static CompletableFuture<Reply> leader(Exchange exchange) {
