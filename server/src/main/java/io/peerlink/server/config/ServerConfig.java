@@ -180,7 +180,7 @@ public record ServerConfig(
             urls = List.copyOf(urls);
         }
 
-        /** The host of an entry of {@code urls}. */
+        /** The host of a base URL. */
         public static String hostOf(String url) {
             return url.substring(url.indexOf("://") + "://".length()).replaceFirst(":[0-9]*$", "");
         }
