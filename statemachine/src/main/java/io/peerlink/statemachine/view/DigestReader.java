@@ -57,7 +57,7 @@ final class DigestReader {
             case DUE -> !ScheduledTask.isOf(ScheduledTask.Type.INCARNATION, key);
             case NAMES, PEERS, GROUPS, MEMBERS, TENURES, MEMBERSHIPS, CONVERSATIONS, MESSAGES, INBOX, CURSORS -> true;
             case DELIVERED_MARKS, READ_MARKS, ENDINGS, INVITES, INVITATIONS, BANS, BLOCKS, FORMER_READERS -> true;
-            case TOKENS, IDEMPOTENCY_KEYS, QUEUES, JOBS, JOB_INDEX, LEASES, REPLIES -> true;
+            case TOKENS, IDEMPOTENCY_KEYS, QUEUES, JOBS, JOB_INDEX, LEASES, LAST_LEASES, REPLIES -> true;
             case CONVERSATION_LISTS, INBOX_SHARES, PROFILES, DIRECTORY -> true;
         };
     }
