@@ -42,10 +42,11 @@ public interface QueueView {
     record Totals(long sent, long confirmed, long failed, long expired) {}
 
     /**
+     * @param earlierAttempts those before the job was last retried as a dead letter
      * @param history the newest attempts, oldest first
      * @param untilMs when a delayed job becomes available or a lease ends; otherwise 0
      */
-    record Job(State state, int attempts, List<Attempt> history, long untilMs) {}
+    record Job(State state, int attempts, long earlierAttempts, List<Attempt> history, long untilMs) {}
 
     enum State {
         READY,
@@ -57,7 +58,8 @@ public interface QueueView {
         EXPIRED
     }
 
-    record Attempt(String worker, long startedAtMs, long endedAtMs, Result result, String reason) {}
+    /** @param retriedAtMs when the dead letter that this attempt left was retried; otherwise 0 */
+    record Attempt(String worker, long startedAtMs, long endedAtMs, Result result, String reason, long retriedAtMs) {}
 
     enum Result {
         IN_PROGRESS,

@@ -124,6 +124,33 @@ final class QueueTest {
     }
 
     @Test
+    void theStatusRecordsTheRetriesOfADeadLetter() {
+        scenario.ask("boss", jobs("jobs", 1, TTL_MS));
+
+        scenario.format = Formats.QUEUES_AND_CHAT;
+        rejectAndRetry(1);
+        scenario.format = Formats.APPLICATIONS;
+        long second = rejectAndRetry(2);
+        long third = rejectAndRetry(3);
+
+        QueueView.Job job = scenario.view()
+                .status("boss", "jobs", 1, false, "", 10)
+                .flatMap(StateView.MessageStatus::job)
+                .orElseThrow();
+        assertThat(job.history()).map(QueueView.Attempt::retriedAtMs).containsExactly(0L, second, third);
+        assertThat(job.earlierAttempts()).isEqualTo(2);
+        assertThat(job.attempts()).isZero();
+    }
+
+    /** Returns the time of the retry. */
+    private long rejectAndRetry(long leaseId) {
+        scenario.apply(lease("w1", "jobs", leaseId, 1), settle("w1", "jobs", leaseId, result(Action.REJECT, 1, 1)));
+        scenario.timeMs += 10;
+        scenario.apply(changeDead("boss", "jobs", 1, 1, false));
+        return scenario.view().clockMs();
+    }
+
+    @Test
     void manyDeadLettersAreRetriedInPortions() {
         scenario.ask("boss", Collections.nCopies(700, jobs("jobs", 1, TTL_MS)).toArray(Request[]::new));
         scenario.apply(lease("w1", "jobs", 7, 700), settle("w1", "jobs", 7, result(Action.REJECT, 0, 0)));

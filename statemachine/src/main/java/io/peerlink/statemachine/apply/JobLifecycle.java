@@ -7,6 +7,7 @@ import io.peerlink.state.v1.JobRun;
 import io.peerlink.state.v1.JobState;
 import io.peerlink.state.v1.ReceiptEntry;
 import io.peerlink.state.v1.ReceiptKind;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
@@ -120,13 +121,13 @@ final class JobLifecycle {
 
     void retryDead(JobRange row) {
         long expiresAtMs = state.clockMs() + row.run().getTtlMs();
-        queue.update(
-                row,
-                becomes(row, JobState.JOB_RETRY)
-                        .clearAttempts()
-                        .clearUncounted()
-                        .clearReason()
-                        .setExpiresAtMs(expiresAtMs));
+        JobRun.Builder run = becomes(row, JobState.JOB_RETRY);
+        if (state.entry().supports(Formats.APPLICATIONS) && run.getHistoryCount() > 0) {
+            run.setEarlierAttempts(run.getEarlierAttempts() + run.getAttempts())
+                    .getHistoryBuilder(run.getHistoryCount() - 1)
+                    .setRetriedAtMs(state.clockMs());
+        }
+        queue.update(row, run.clearAttempts().clearUncounted().clearReason().setExpiresAtMs(expiresAtMs));
         checkAt(expiresAtMs, row.interval());
     }
 

@@ -45,6 +45,7 @@ final class JobStatusReader {
         return new QueueView.Job(
                 state(row.state()),
                 row.run().getAttempts(),
+                row.run().getEarlierAttempts(),
                 row.run().getHistoryList().stream()
                         .map(JobStatusReader::attempt)
                         .toList(),
@@ -74,6 +75,11 @@ final class JobStatusReader {
             case UNRECOGNIZED -> throw new IllegalStateException("unknown attempt result in the tables");
         };
         return new QueueView.Attempt(
-                attempt.getWorker(), attempt.getStartedAtMs(), attempt.getEndedAtMs(), result, attempt.getReason());
+                attempt.getWorker(),
+                attempt.getStartedAtMs(),
+                attempt.getEndedAtMs(),
+                result,
+                attempt.getReason(),
+                attempt.getRetriedAtMs());
     }
 }

@@ -13,6 +13,7 @@ final class JobStatusMapper {
         JobStatus.Builder status = JobStatus.newBuilder()
                 .setState(JobState.valueOf("JOB_" + job.state()))
                 .setAttempts(job.attempts())
+                .setEarlierAttempts(job.earlierAttempts())
                 .setUntilMs(job.untilMs());
         job.history()
                 .forEach(attempt -> status.addHistoryBuilder()
@@ -20,7 +21,8 @@ final class JobStatusMapper {
                         .setStartedAtMs(attempt.startedAtMs())
                         .setEndedAtMs(attempt.endedAtMs())
                         .setResult(AttemptResult.valueOf("ATTEMPT_" + attempt.result()))
-                        .setReason(attempt.reason()));
+                        .setReason(attempt.reason())
+                        .setRetriedAtMs(attempt.retriedAtMs()));
         return status.build();
     }
 }

@@ -128,19 +128,32 @@ final class MessageJson {
 
     private static JsonObject job(JobStatus job) {
         return Json.object(
-                "state", job.getState().name().replace("JOB_", ""),
-                "attempts", job.getAttempts(),
-                "until", Json.time(job.getUntilMs()),
-                "history", Json.array(job.getHistoryList(), MessageJson::attempt));
+                "state",
+                job.getState().name().replace("JOB_", ""),
+                "attempts",
+                job.getAttempts(),
+                "earlier_attempts",
+                job.getEarlierAttempts(),
+                "until",
+                Json.time(job.getUntilMs()),
+                "history",
+                Json.array(job.getHistoryList(), MessageJson::attempt));
     }
 
     private static JsonObject attempt(JobAttempt attempt) {
         return Json.object(
-                "worker", attempt.getWorker(),
-                "started_at", Json.time(attempt.getStartedAtMs()),
-                "ended_at", Json.time(attempt.getEndedAtMs()),
-                "result", attempt.getResult().name().replace("ATTEMPT_", ""),
-                "reason", Json.ifNotEmpty(attempt.getReason()));
+                "worker",
+                attempt.getWorker(),
+                "started_at",
+                Json.time(attempt.getStartedAtMs()),
+                "ended_at",
+                Json.time(attempt.getEndedAtMs()),
+                "retried_at",
+                Json.time(attempt.getRetriedAtMs()),
+                "result",
+                attempt.getResult().name().replace("ATTEMPT_", ""),
+                "reason",
+                Json.ifNotEmpty(attempt.getReason()));
     }
 
     static String state(RecipientState state) {
