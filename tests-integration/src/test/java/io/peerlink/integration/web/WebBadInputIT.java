@@ -11,6 +11,7 @@ import io.peerlink.integration.support.web.WebResponse;
 import io.peerlink.integration.support.web.WebSocketClient;
 import java.io.IOException;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -196,16 +197,38 @@ final class WebBadInputIT {
                 session.expect("attached");
                 session.send(message);
                 assertThat(session.expectError("PROTOCOL_VIOLATION")).doesNotContain("plk_");
+                assertThat(session.closeCode()).isEqualTo(1008);
             }
         }
         try (WebSocketClient session = web.webSocket()) {
             session.send("{'hello':{'protocol_version':1,'name':'eve','agent':'" + "a".repeat(20_000) + "'}}");
             assertThat(session.expectError("PROTOCOL_VIOLATION")).contains("16 KiB");
+            assertThat(session.closeCode()).isEqualTo(1009);
         }
         try (WebSocketClient session = eve.attach("eve")) {
             session.expect("attached");
             session.socket().sendText(" ".repeat(3 << 20), true);
             assertThat(session.expectError("PROTOCOL_VIOLATION")).contains("too large");
+            assertThat(session.closeCode()).isEqualTo(1009);
+        }
+    }
+
+    @Test
+    void theCloseCodeSaysWhyASessionEnded() {
+        try (WebSocketClient session = web.webSocket()) {
+            session.socket().sendBinary(ByteBuffer.wrap(new byte[] {'{', (byte) 0xff, '}'}), true);
+            session.expectError("PROTOCOL_VIOLATION");
+            assertThat(session.closeCode()).isEqualTo(1007);
+        }
+        try (WebSocketClient session = web.as("plk_wrong").attach("zoe")) {
+            session.expectError("BAD_TOKEN");
+            assertThat(session.closeCode()).isEqualTo(1008);
+        }
+        try (WebSocketClient session = web.register("zoe").attach("zoe")) {
+            session.expect("attached");
+            session.send("{'detach':{}}");
+            session.expect("closed");
+            assertThat(session.closeCode()).isEqualTo(1000);
         }
     }
 }

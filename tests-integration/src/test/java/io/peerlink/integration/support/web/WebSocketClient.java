@@ -21,6 +21,7 @@ public final class WebSocketClient implements AutoCloseable, WebSocket.Listener 
     private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
     private final StringBuilder partial = new StringBuilder();
     private final WebSocket socket;
+    private volatile int closeCode;
 
     WebSocketClient(WebSocket.Builder builder, URI uri) {
         this.socket = builder.buildAsync(uri, this).join();
@@ -28,6 +29,11 @@ public final class WebSocketClient implements AutoCloseable, WebSocket.Listener 
 
     public WebSocket socket() {
         return socket;
+    }
+
+    /** The status code of the router's close frame; 0 until it has been read. */
+    public int closeCode() {
+        return closeCode;
     }
 
     /** Single quotes stand for double quotes. */
@@ -79,6 +85,7 @@ public final class WebSocketClient implements AutoCloseable, WebSocket.Listener 
 
     @Override
     public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
+        closeCode = status;
         messages.add(CLOSED);
         return CompletableFuture.completedFuture(null);
     }

@@ -61,7 +61,9 @@ public final class BrowserPolicy {
         String name = origin.toLowerCase(Locale.ROOT);
         boolean listed = ownOrigins.contains(name) || web.origins().contains(name);
         if (!listed && !web.origins().contains("*")) {
-            throw forbidden("origin " + Problem.quote(origin), "list it in web.origins");
+            throw forbidden(
+                    "origin " + Problem.quote(origin),
+                    "list it in web.origins, or make your proxy pass the Host header (nginx: proxy_set_header Host $http_host)");
         }
         request.response()
                 .putHeader("Access-Control-Allow-Origin", listed ? origin : "*")

@@ -5,6 +5,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.peerlink.server.config.ServerConfig;
@@ -41,6 +43,8 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private static final Duration LINGER = Duration.ofSeconds(5);
     /** Three heartbeats. */
     private static final Duration STREAM_SILENCE_MAX = Duration.ofMinutes(1);
+    /** Each byte of a body or a stream postpones the deadline by this much, so 1,000 bytes per second keep it open. */
+    private static final long NANOS_PER_RECEIVED_BYTE = 1_000_000;
 
     private final EdgeContext context;
     private final ServerConfig.Connections limits;
@@ -55,15 +59,19 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private volatile boolean clientAuthenticated;
     private Phase phase = Phase.RECEIVING;
     private long deadlineNanos;
+    private long limitNanos;
+    private long unsentBytesAtLastCheck;
     private long receivedBytes;
     private long heldBytes;
     private long holdingSinceNanos;
     private Runnable onWritabilityChanged = () -> {};
+    private Runnable onBytes = () -> {};
     private @Nullable ByteString channelBinding;
 
     private enum Phase {
         IDLE,
         RECEIVING,
+        RECEIVING_BODY,
         PROCESSING,
         STREAMING
     }
@@ -151,34 +159,69 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         if (phase == Phase.IDLE) {
             enter(Phase.RECEIVING, limits.handshakeTimeout());
         }
-        receivedBytes += ((ByteBuf) message).readableBytes();
+        int bytes = ((ByteBuf) message).readableBytes();
+        if (phase == Phase.RECEIVING_BODY || phase == Phase.STREAMING) {
+            long now = System.nanoTime();
+            deadlineNanos = now + Math.min(limitNanos, deadlineNanos - now + bytes * NANOS_PER_RECEIVED_BYTE);
+        }
+        receivedBytes += bytes;
+        onBytes.run();
         handler.fireChannelRead(message);
         account();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext handler) {
+        if (channel.isWritable()) {
+            writeProgressed();
+        }
         handler.fireChannelWritabilityChanged();
         // Later, because a write in progress can cause this event.
         execute(() -> onWritabilityChanged.run());
     }
 
     private void checkDeadlines() {
+        checkWrites();
         long now = System.nanoTime();
         if (phase != Phase.PROCESSING && now - deadlineNanos >= 0) {
-            abort(phase == Phase.RECEIVING ? ConnectionCloseReason.HANDSHAKE_TIMEOUT : ConnectionCloseReason.IDLE);
+            boolean receiving = phase == Phase.RECEIVING || phase == Phase.RECEIVING_BODY;
+            abort(receiving ? ConnectionCloseReason.HANDSHAKE_TIMEOUT : ConnectionCloseReason.IDLE);
         } else if (now - retireAtNanos >= 0 && (phase == Phase.STREAMING || (phase == Phase.IDLE && heldBytes == 0))) {
             abort(ConnectionCloseReason.AGE);
         }
     }
 
+    private void checkWrites() {
+        // The kernel reports room only once a third of its buffer is free, which can take minutes on a slow link.
+        if (unsentBytes() > 0 && channel.unsafe() instanceof AbstractNioChannel.NioUnsafe socket) {
+            socket.forceFlush();
+        }
+        if (unsentBytes() < unsentBytesAtLastCheck) {
+            writeProgressed();
+        }
+        unsentBytesAtLastCheck = unsentBytes();
+    }
+
+    private long unsentBytes() {
+        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
+        return buffer == null ? 0 : buffer.totalPendingWriteBytes() - buffer.currentProgress();
+    }
+
+    /** The client is reading a response or a stream. */
+    private void writeProgressed() {
+        if (phase == Phase.IDLE || phase == Phase.STREAMING) {
+            deadlineNanos = System.nanoTime() + limitNanos;
+        }
+    }
+
     private void enter(Phase next, Duration limit) {
         phase = next;
-        deadlineNanos = System.nanoTime() + limit.toNanos();
+        limitNanos = limit.toNanos();
+        deadlineNanos = System.nanoTime() + limitNanos;
     }
 
     void awaitBody() {
-        enter(Phase.RECEIVING, BODY_TIMEOUT);
+        enter(Phase.RECEIVING_BODY, BODY_TIMEOUT);
     }
 
     void discardBody() {
@@ -196,7 +239,12 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
 
     /** A stream has shown that its client is alive. */
     public void streamProgressed() {
-        enter(Phase.STREAMING, STREAM_SILENCE_MAX);
+        streamProgressed(Duration.ZERO);
+    }
+
+    /** @param allowance additional time until the next sign of life */
+    public void streamProgressed(Duration allowance) {
+        enter(Phase.STREAMING, STREAM_SILENCE_MAX.plus(allowance));
     }
 
     /** The bytes received so far are no longer buffered. */
@@ -241,6 +289,11 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     /** Replaces the task that runs after the connection has become writable or unwritable. */
     public void onWritabilityChanged(Runnable task) {
         onWritabilityChanged = task;
+    }
+
+    /** Replaces the task that runs when bytes arrive, before they are decoded. */
+    public void onBytes(Runnable task) {
+        onBytes = task;
     }
 
     public void setReading(boolean reading) {

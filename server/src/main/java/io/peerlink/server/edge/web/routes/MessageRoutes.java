@@ -30,8 +30,10 @@ import java.util.concurrent.CompletableFuture;
 /** Sending, history, status and read marks. */
 final class MessageRoutes {
     static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(30);
-    /** Below the idle timeout of common proxies. The core has the same limit for long polls. */
+    /** The longest wait that a request may ask for. The core has the same limit for long polls. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+    /** Every wait ends by then, because nginx and many load balancers give up after 60 s. */
+    private static final Duration WAIT_END = Duration.ofSeconds(55);
 
     private MessageRoutes() {}
 
@@ -58,6 +60,14 @@ final class MessageRoutes {
     }
 
     static Duration waitTime(Parameters query, String name, Duration otherwise) {
+        return shortened(requestedWait(query, name, otherwise));
+    }
+
+    static Duration shortened(Duration wait) {
+        return wait.compareTo(WAIT_END) > 0 ? WAIT_END : wait;
+    }
+
+    static Duration requestedWait(Parameters query, String name, Duration otherwise) {
         Duration time = query.duration(name).orElse(otherwise);
         if (time.compareTo(WAIT_MAX) > 0) {
             throw Problem.badRequest(name + " must be at most 60s", "repeat the request to wait longer");

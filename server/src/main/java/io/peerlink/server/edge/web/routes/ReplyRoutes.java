@@ -39,7 +39,7 @@ final class ReplyRoutes {
     }
 
     private static CompletableFuture<Reply> request(Exchange exchange) {
-        Duration timeout = MessageRoutes.waitTime(exchange.query(), "timeout", MessageRoutes.TIMEOUT_DEFAULT);
+        Duration timeout = MessageRoutes.requestedWait(exchange.query(), "timeout", MessageRoutes.TIMEOUT_DEFAULT);
         if (timeout.compareTo(TIMEOUT_MIN) < 0) {
             throw Problem.badRequest("timeout must be at least 1s", "");
         }
@@ -54,7 +54,11 @@ final class ReplyRoutes {
                 .thenCompose(self -> MessageRoutes.send(exchange, request.build()))
                 .thenCompose(sent -> {
                     String id = MessageJson.id(sent.getConversation(), sent.getFirstMessageSequence());
-                    return await(exchange, sent.getConversation(), sent.getFirstMessageSequence(), timeout)
+                    return await(
+                                    exchange,
+                                    sent.getConversation(),
+                                    sent.getFirstMessageSequence(),
+                                    MessageRoutes.shortened(timeout))
                             .exceptionally(failure -> {
                                 throw interrupted(id, failure);
                             })

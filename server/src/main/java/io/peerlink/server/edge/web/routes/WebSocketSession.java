@@ -3,9 +3,11 @@ package io.peerlink.server.edge.web.routes;
 import com.google.protobuf.ByteString;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.ConnectionCloseReason;
@@ -27,12 +29,14 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A WebSocket as a {@link SessionTransport}: each message is one frame of the session protocol in JSON.
@@ -47,6 +51,11 @@ final class WebSocketSession implements SessionTransport {
 
     private static final int CONTROL_BURST_SECONDS = 2;
     private static final Duration PING_INTERVAL = Duration.ofSeconds(20);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(500);
+    private static final RouterFrame HEARTBEAT =
+            RouterFrame.newBuilder().setOutcomes(Outcomes.getDefaultInstance()).build();
+    /** 64 kbit/s. */
+    private static final int SLOW_LINK_BYTES_PER_SECOND = 8_000;
 
     private final ServerWebSocket socket;
     private final WebConnection connection;
@@ -62,6 +71,12 @@ final class WebSocketSession implements SessionTransport {
     private String name = "";
     private boolean attached;
     private boolean ended;
+    private volatile boolean splitsFrames;
+    private int longestFrameSent;
+    /** Set while a message is arriving. */
+    private @Nullable Deadline nextHeartbeat;
+
+    private WebSocketCloseStatus closeStatus = WebSocketCloseStatus.NORMAL_CLOSURE;
 
     private WebSocketSession(ServerWebSocket socket, Exchange exchange) {
         ServerConfig config = exchange.services().context().config();
@@ -83,7 +98,11 @@ final class WebSocketSession implements SessionTransport {
                 || !"13".equals(request.getHeader("Sec-WebSocket-Version"))
                 || !request.headers().contains("Sec-WebSocket-Key")) {
             request.response().putHeader("Upgrade", "websocket").putHeader("Sec-WebSocket-Version", "13");
-            throw new Problem(426, ErrorCode.BAD_REQUEST, "this path needs a WebSocket handshake", "");
+            throw new Problem(
+                    426,
+                    ErrorCode.BAD_REQUEST,
+                    "this path needs a WebSocket handshake",
+                    "a proxy must use HTTP/1.1 and pass the Upgrade and Connection headers (nginx: see ops/nginx.conf)");
         }
         return request.toWebSocket()
                 .map(socket -> {
@@ -98,15 +117,17 @@ final class WebSocketSession implements SessionTransport {
     private void start(WebObserver observer) {
         observer.streamsChanged(StreamKind.WEBSOCKET, 1);
         socket.frameHandler(this::onFrame);
-        socket.exceptionHandler(failure -> violation("the WebSocket frame is malformed or too large"));
+        socket.exceptionHandler(failure ->
+                violation(CloseCodes.ofDecoderFailure(failure), "the WebSocket frame is malformed or too large"));
         socket.closeHandler(closed -> {
             ended = true;
             observer.streamsChanged(StreamKind.WEBSOCKET, -1);
             listener.onClosed();
         });
         connection.onWritabilityChanged(this::updateReading);
+        connection.onBytes(this::onBytes);
         connection.consumed();
-        connection.streamProgressed();
+        progressed();
         pingLater();
     }
 
@@ -120,12 +141,30 @@ final class WebSocketSession implements SessionTransport {
         });
     }
 
+    /** A client may be silent while it receives a frame that the kernel or a proxy has buffered. */
+    private void progressed() {
+        connection.streamProgressed(Duration.ofSeconds(longestFrameSent / SLOW_LINK_BYTES_PER_SECOND));
+    }
+
+    /** The client's pings wait behind a slow upload, so it needs another sign of life. */
+    private void onBytes() {
+        if (nextHeartbeat == null) {
+            nextHeartbeat = Deadline.after(HEARTBEAT_INTERVAL);
+        } else if (nextHeartbeat.hasPassed() && attached && !ended && isWritable()) {
+            nextHeartbeat = Deadline.after(HEARTBEAT_INTERVAL);
+            write(HEARTBEAT);
+        }
+    }
+
     private void onFrame(WebSocketFrame frame) {
         connection.consumed();
         if (ended || frame.isClose()) {
             return;
         }
-        connection.streamProgressed();
+        progressed();
+        if (frame.isFinal()) {
+            nextHeartbeat = null;
+        }
         boolean data = frame.isText() || frame.isBinary() || frame.isContinuation();
         // Fragments count too, because each costs more than its few bytes.
         if (!(data && frame.isFinal())
@@ -140,7 +179,9 @@ final class WebSocketSession implements SessionTransport {
 
     private void append(ByteString fragment, boolean last) {
         if (partial.size() + fragment.size() > messageBytesMax) {
-            violation(String.format(Locale.ROOT, "the message is too large (limit %,d bytes)", messageBytesMax));
+            violation(
+                    WebSocketCloseStatus.MESSAGE_TOO_BIG,
+                    String.format(Locale.ROOT, "the message is too large (limit %,d bytes)", messageBytesMax));
             return;
         }
         connection.hold(fragment.size());
@@ -163,13 +204,16 @@ final class WebSocketSession implements SessionTransport {
 
     private Optional<ClientFrame> parse(ByteString json) {
         if (!attached && json.size() > UNATTACHED_BYTES_MAX) {
-            violation("the message is too large for a session that is not attached (limit 16 KiB)");
+            violation(
+                    WebSocketCloseStatus.MESSAGE_TOO_BIG,
+                    "the message is too large for a session that is not attached (limit 16 KiB)");
             return Optional.empty();
         }
         try {
             ClientFrame frame = FrameJson.parse(json);
             if (frame.hasHello() && name.isEmpty()) {
                 name = frame.getHello().getName().toLowerCase(Locale.ROOT);
+                splitsFrames = FramePieces.areRequestedBy(frame.getHello());
                 // Redirects name gRPC addresses, which a WebSocket client cannot use.
                 return Optional.of(frame.toBuilder()
                         .setHello(frame.getHello().toBuilder().setRelayAtOnce(true))
@@ -177,7 +221,11 @@ final class WebSocketSession implements SessionTransport {
             }
             return Optional.of(frame);
         } catch (Problem e) {
-            violation(e.error().getMessage());
+            violation(
+                    json.isValidUtf8()
+                            ? WebSocketCloseStatus.POLICY_VIOLATION
+                            : WebSocketCloseStatus.INVALID_PAYLOAD_DATA,
+                    e.error().getMessage());
             return Optional.empty();
         }
     }
@@ -186,8 +234,9 @@ final class WebSocketSession implements SessionTransport {
         connection.setReading((ended || messages.isEmpty()) && connection.isWritable());
     }
 
-    private void violation(String message) {
+    private void violation(WebSocketCloseStatus status, String message) {
         if (!ended) {
+            closeStatus = status;
             Error error = ErrorMapper.error(ErrorCode.PROTOCOL_VIOLATION, message, "see session.proto");
             socket.writeTextMessage(
                     FrameJson.print(RouterFrame.newBuilder().setError(error).build()));
@@ -199,7 +248,7 @@ final class WebSocketSession implements SessionTransport {
     private void end() {
         if (!ended) {
             ended = true;
-            socket.close();
+            socket.close((short) closeStatus.code());
             updateReading();
         }
     }
@@ -208,16 +257,26 @@ final class WebSocketSession implements SessionTransport {
     public void write(RouterFrame frame) {
         String json = FrameJson.print(frame);
         boolean attaches = frame.hasAttached();
-        unsentBytes.addAndGet(json.length());
+        WebSocketCloseStatus status = CloseCodes.after(frame);
+        int length = json.length();
+        List<String> pieces = splitsFrames ? FramePieces.split(json, attaches) : List.of(json);
+        unsentBytes.addAndGet(length);
         connection.execute(() -> {
             if (attaches) {
                 attached = true;
                 connection.authenticated(name);
             }
             if (!ended) {
+                closeStatus = status;
+                if (length > longestFrameSent) {
+                    longestFrameSent = length;
+                    progressed();
+                }
+                int last = pieces.size() - 1;
+                pieces.subList(0, last).forEach(socket::writeTextMessage);
                 connection
-                        .holdDuring(socket.writeTextMessage(json), json.length())
-                        .onSuccess(done -> sent(json.length()));
+                        .holdDuring(socket.writeTextMessage(pieces.get(last)), length)
+                        .onSuccess(done -> sent(length));
             }
         });
     }
