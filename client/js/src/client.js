@@ -3,7 +3,7 @@ import { Credentials } from "./credentials.js";
 import { clusterChanged, PeerLinkError, unavailable } from "./errors.js";
 import { HttpApi } from "./http.js";
 import { number, parseId, sendRequest } from "./messages.js";
-import { limitsOf, urlsOf, webSocketOf } from "./options.js";
+import { limitsOf, reportUnknownOptions, urlsOf, webSocketOf } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Queue } from "./queue.js";
 import { Requests } from "./requests.js";
@@ -11,6 +11,7 @@ import { Signals } from "./signals.js";
 import { Subscription } from "./subscription.js";
 import { backoff, sleep, until } from "./time.js";
 import { Tracker } from "./tracker.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @import { Receipt, SendOptions, Sent, Wire } from "./messages.js" */
 /** @import { Options, State } from "./options.js" */
@@ -48,10 +49,11 @@ export class PeerLinkClient {
   /** @param {Options} options */
   static async connect(options) {
     if (!options.token) throw new TypeError("token must be a string or a function that returns one");
+    reportUnknownOptions("connect", options);
     webSocketOf(options);
     const limits = limitsOf(options);
     const deadline = performance.now() + limits.connectTimeoutMs;
-    const credentials = new Credentials(options.token);
+    const credentials = new Credentials(options.token, limits);
     const http = new HttpApi(options, credentials);
     const client = new PeerLinkClient(options, credentials, http, await nameOf(http, limits, deadline));
     client.#connection.open();
@@ -77,10 +79,11 @@ export class PeerLinkClient {
     this.http = http;
     this.#options = options;
     this.#connection = new Connection(
-      { urls: urlsOf(options), name, credentials, limits, WebSocket: webSocketOf(options) },
+      { urls: urlsOf(options), name, credentials, limits, http, WebSocket: webSocketOf(options) },
       {
         attached: (attached) => this.#onAttached(attached),
         frame: (frame) => this.#onFrame(frame),
+        progress: () => this.#outbox.progressed(),
         detached: () => this.#setState("reconnecting"),
         incarnationLost: () => this.#outbox.forgetIncarnation("the routers no longer know this session"),
         warning: (error) => this.#report(error),
@@ -203,7 +206,8 @@ export class PeerLinkClient {
    * inside the handler.
    * @param {{timeoutMs?: number}} [options]
    */
-  close({ timeoutMs = 10_000 } = {}) {
+  close({ timeoutMs = 10_000, ...unknown } = {}) {
+    reportUnknown("close", unknown);
     return (this.#closing ??= this.#drain(performance.now() + timeoutMs));
   }
 
@@ -279,6 +283,7 @@ export class PeerLinkClient {
   #onFrame({ outcomes, deliveries, signal }) {
     if (signal) this.#signals.receive(signal);
     if (outcomes) this.#outbox.settle(outcomes);
+    if (deliveries?.deliveries) this.#outbox.progressed();
     if (deliveries) this.#subscription?.receive(deliveries);
   }
 

@@ -1,4 +1,5 @@
-import { clusterChanged, fromRouter, unavailable } from "./errors.js";
+import { clusterChanged, fromRouter, unavailable, webSocketBlocked } from "./errors.js";
+import { Liveness } from "./liveness.js";
 import { number } from "./messages.js";
 import { backoff } from "./time.js";
 
@@ -9,6 +10,7 @@ import { backoff } from "./time.js";
  * @typedef {object} Listener
  * @property {(attached: Wire) => void} attached
  * @property {(frame: Wire) => void} frame
+ * @property {() => void} progress a part of a large frame was sent or received
  * @property {() => void} detached
  * @property {() => void} incarnationLost
  * @property {(error: PeerLinkError) => void} warning
@@ -16,6 +18,12 @@ import { backoff } from "./time.js";
  */
 
 const AGENT = "peerlink-js/0.3.0";
+/** In the agent, it asks the router to split long frames, because a WebSocket reports only whole messages. */
+const PIECES = "pieces/1";
+const [MORE, LAST] = ["+", "."];
+const FRAME_CHARACTERS_MAX = 64 << 20;
+/** After this many rounds over all URLs without an open WebSocket, the client checks whether HTTP works. */
+const ROUNDS_BEFORE_DIAGNOSIS = 3;
 
 /** Keeps one incarnation attached to some router, over a succession of WebSockets. */
 export class Connection {
@@ -29,6 +37,8 @@ export class Connection {
    * @type {PeerLinkError | undefined}
    */
   lastError;
+  /** Whether the router at the other end of the stream, which may relay to a newer leader, is of release 0.3.0 or later. */
+  splitsFrames = false;
 
   #setup;
   #listener;
@@ -39,23 +49,26 @@ export class Connection {
   /** @type {string | undefined} */
   #token;
   #stopped = false;
+  #ended = new AbortController();
   #urlIndex = 0;
   #failures = 0;
-  #rejectedTokens = 0;
-  #silentMs = 0;
-  #buffered = 0;
+  #liveness;
+  #pieces = "";
+  /** Consecutive WebSockets that failed to open, and what is known about the cause. */
+  #unopened = { count: 0, httpWorks: false, reported: false };
   #incarnation = "0";
   #epoch = 0;
   #term = 0;
 
   /**
    * @param {{urls: string[], name: string, credentials: import("./credentials.js").Credentials, WebSocket: typeof WebSocket,
-   *     limits: import("./options.js").Limits}} setup
+   *     limits: import("./options.js").Limits, http: import("./http.js").HttpApi}} setup
    * @param {Listener} listener
    */
   constructor(setup, listener) {
     this.#setup = setup;
     this.#listener = listener;
+    this.#liveness = new Liveness(setup.limits);
   }
 
   open() {
@@ -70,9 +83,14 @@ export class Connection {
     const ifCurrent = (/** @type {(event: any) => unknown} */ action) => (/** @type {unknown} */ event) => {
       if (this.#socket === socket) action(event);
     };
-    socket.onopen = ifCurrent(() => this.#greet(socket));
-    socket.onmessage = ifCurrent((event) => this.#receive(event.data));
-    socket.onerror = socket.onclose = ifCurrent(() => this.reconnect(unavailable(`the connection to ${url} ended`)));
+    const ended = unavailable(`the connection to ${url} ended`);
+    socket.onerror = socket.onclose = ifCurrent(() => this.#onUnopened(ended));
+    socket.onopen = ifCurrent(() => {
+      this.#unopened = { count: 0, httpWorks: false, reported: false };
+      socket.onerror = socket.onclose = ifCurrent(() => this.reconnect(ended));
+      void this.#greet(socket);
+    });
+    socket.onmessage = ifCurrent((event) => this.#receivePiece(String(event.data)));
     const giveUp = () => this.reconnect(unavailable(`${url} did not accept the session in time`));
     this.#timer = setTimeout(giveUp, this.#setup.limits.attachTimeoutMs);
   }
@@ -111,6 +129,7 @@ export class Connection {
 
   stop() {
     this.#stopped = true;
+    this.#ended.abort();
     this.#drop();
   }
 
@@ -118,7 +137,29 @@ export class Connection {
     const socket = this.#socket;
     clearTimeout(this.#timer);
     this.#socket = this.attached = undefined;
+    this.#pieces = "";
+    this.splitsFrames = false;
     socket?.close();
+  }
+
+  /**
+   * A WebSocket does not reveal why its handshake failed. If HTTP works between two failures, the likely cause is a proxy.
+   * @param {PeerLinkError} error
+   */
+  #onUnopened(error) {
+    const { urls, http, limits } = this.#setup;
+    const unopened = this.#unopened;
+    const cause = unopened.httpWorks ? webSocketBlocked(urls[this.#urlIndex]) : error;
+    this.reconnect(cause);
+    if (++unopened.count % urls.length !== 0 || unopened.count < ROUNDS_BEFORE_DIAGNOSIS * urls.length) return;
+    if (unopened.httpWorks && !unopened.reported) {
+      unopened.reported = true;
+      this.#listener.warning(cause);
+    }
+    http.request("GET", "/v1/info", { timeoutMs: limits.attachTimeoutMs, signal: this.#ended.signal }).then(
+      () => (unopened.httpWorks = true),
+      () => (unopened.httpWorks = false),
+    );
   }
 
   /** @param {WebSocket} socket */
@@ -133,8 +174,24 @@ export class Connection {
     }
     if (this.#socket !== socket) return;
     this.#token = token;
-    socket.send(JSON.stringify({ hello: { protocol_version: 1, name: this.#setup.name, agent: AGENT, relay_at_once: true } }));
+    socket.send(JSON.stringify({ hello: { protocol_version: 1, name: this.#setup.name, agent: `${AGENT} ${PIECES}`, relay_at_once: true } }));
     socket.send(JSON.stringify({ attach: { token, resume_incarnation: this.#incarnation } }));
+  }
+
+  /** @param {string} data */
+  #receivePiece(data) {
+    if (data[0] !== MORE) {
+      const whole = data[0] === LAST ? this.#pieces + data.slice(1) : data;
+      this.#pieces = "";
+      this.splitsFrames ||= data[0] === LAST;
+      this.#receive(whole);
+    } else if (this.#pieces.length > FRAME_CHARACTERS_MAX) {
+      this.reconnect(unavailable("the router sent a frame that is too large"));
+    } else {
+      this.#pieces += data.slice(1);
+      this.#liveness.heard(true);
+      this.#listener.progress();
+    }
   }
 
   /** @param {string} data */
@@ -146,7 +203,7 @@ export class Connection {
       this.reconnect(unavailable("the router sent a frame that is not JSON", cause));
       return;
     }
-    this.#silentMs = 0;
+    this.#liveness.heard(!frame.pong);
     if (frame.attached) this.#onAttached(frame.attached);
     else if (frame.error) this.#onError(fromRouter(frame.error));
     else if (frame.going_away) this.reconnect(unavailable(`the router is going away: ${frame.going_away.reason}`));
@@ -168,7 +225,7 @@ export class Connection {
       this.#epoch ||= epoch;
       this.#term = number(attached.term);
       this.#incarnation = attached.incarnation;
-      this.#rejectedTokens = 0;
+      this.#setup.credentials.accepted(this.#token);
       this.attached = attached;
       this.#watch();
       this.#listener.attached(attached);
@@ -183,6 +240,13 @@ export class Connection {
       this.#incarnation = "0";
       this.reconnect();
       this.#listener.incarnationLost();
+    } else if (error.code === "BAD_TOKEN" && this.#setup.credentials.renewable) {
+      // A token that expires during a session is routine.
+      const routine = this.attached !== undefined;
+      this.#setup.credentials.rejected(this.#token);
+      error.retryable = true;
+      this.reconnect(error);
+      if (!routine) this.#listener.warning(error);
     } else if (this.#isTemporary(error)) {
       this.reconnect(error);
     } else {
@@ -192,26 +256,20 @@ export class Connection {
 
   /** @param {PeerLinkError} error */
   #isTemporary(error) {
-    if (error.code === "BAD_TOKEN") return this.#setup.credentials.discard(this.#token) && ++this.#rejectedTokens <= 2;
     if (error.code === "SESSION_REPLACED") return !this.attached;
     return error.retryable || error.code === "INTERNAL";
   }
 
-  // Counts intervals rather than reading a clock, so that a throttled tab or a busy event loop is not taken for a frozen router.
   #watch() {
-    const { pingIntervalMs, silenceTimeoutMs } = this.#setup.limits;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
-      // On a slow link the ping waits behind a large upload.
-      if ((this.#socket?.bufferedAmount ?? 0) < this.#buffered) this.#silentMs = 0;
-      this.#buffered = this.#socket?.bufferedAmount ?? 0;
-      if (this.#silentMs >= silenceTimeoutMs) {
+      const action = this.#liveness.tick(this.#socket?.bufferedAmount ?? 0);
+      if (action === "dead") {
         this.reconnect(unavailable("the router stopped responding"));
         return;
       }
-      this.#silentMs += pingIntervalMs;
       this.#watch();
-      this.send({ ping: {} });
-    }, pingIntervalMs);
+      if (action === "ping") this.send({ ping: {} });
+    }, this.#setup.limits.pingIntervalMs);
   }
 }

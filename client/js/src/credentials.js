@@ -1,31 +1,72 @@
 import { PeerLinkError } from "./errors.js";
+import { backoff, sleep } from "./time.js";
 
-/** The current token, shared by the session and the HTTP requests. */
+/** The current token, shared by the session and the HTTP requests. While no token is accepted, the token function is called with backoff. */
 export class Credentials {
   #source;
+  #limits;
+  /** @type {Promise<string> | undefined} the last call of the token function */
+  #call;
   /** @type {string | undefined} */
   #current;
+  /** Whether the last call failed, or a router rejected its token. */
+  #stale = false;
+  #failures = 0;
+  #renewAt = 0;
 
-  /** @param {import("./options.js").Options["token"]} source */
-  constructor(source) {
+  /**
+   * @param {import("./options.js").Options["token"]} source
+   * @param {import("./options.js").Limits} limits
+   */
+  constructor(source, limits) {
     this.#source = source;
+    this.#limits = limits;
+  }
+
+  /** Whether another token can be obtained. */
+  get renewable() {
+    return typeof this.#source === "function";
   }
 
   async get() {
     if (typeof this.#source !== "function") return this.#source;
+    if (this.#stale && performance.now() >= this.#renewAt) this.#call = undefined;
+    return (this.#call ??= this.#renew(this.#source));
+  }
+
+  /** @param {string | undefined} token */
+  accepted(token) {
+    if (token === this.#current && !this.#stale) this.#failures = 0;
+  }
+
+  /** @param {string | undefined} token */
+  rejected(token) {
+    if (token === this.#current && !this.#stale) this.#backOff();
+  }
+
+  /** @param {() => string | Promise<string>} source */
+  async #renew(source) {
+    this.#stale = false;
+    this.#current = undefined;
+    const ended = new AbortController();
+    const timeout = sleep(this.#limits.requestTimeoutMs, ended.signal).then(() => Promise.reject(new Error("it did not return in time")));
     try {
-      return (this.#current ??= await this.#source());
+      const token = await Promise.race([timeout, (async () => source())()]);
+      // A function may return nothing until its user has signed in.
+      if (!token) this.#backOff();
+      return (this.#current = token);
     } catch (cause) {
+      this.#backOff();
       throw new PeerLinkError("TOKEN_UNAVAILABLE", "the token function failed", { retryable: true, cause });
+    } finally {
+      ended.abort();
     }
   }
 
-  /**
-   * Forgets a token that a router rejected, and returns whether another one can be obtained.
-   * @param {string | undefined} token
-   */
-  discard(token) {
-    if (this.#current === token) this.#current = undefined;
-    return typeof this.#source === "function";
+  // The first failure is not delayed, because tokens expire routinely.
+  #backOff() {
+    const { reconnectMinMs, reconnectMaxMs } = this.#limits;
+    this.#stale = true;
+    this.#renewAt = this.#failures++ === 0 ? 0 : performance.now() + backoff(this.#failures - 2, reconnectMinMs, reconnectMaxMs);
   }
 }

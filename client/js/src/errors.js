@@ -1,3 +1,5 @@
+import { reportUnknown } from "./unknown-options.js";
+
 /**
  * What became of a message or a request. `state` is UNKNOWN if no router could report it, and `id` is absent if the send had no outcome.
  * @typedef {{id?: string, state: string, peer?: string, reason?: string, attempts?: number}} Outcome
@@ -12,8 +14,9 @@ export class PeerLinkError extends Error {
    * @param {string} message
    * @param {{hint?: string, retryable?: boolean, cause?: unknown, outcome?: Outcome}} [details]
    */
-  constructor(code, message, { hint = "", retryable = false, cause, outcome } = {}) {
+  constructor(code, message, { hint = "", retryable = false, cause, outcome, ...unknown } = {}) {
     super(message, cause === undefined ? undefined : { cause });
+    reportUnknown("PeerLinkError", unknown);
     this.name = "PeerLinkError";
     this.code = code;
     /** A suggested fix; may be empty. */
@@ -62,13 +65,17 @@ export function outcomeUnknown(reason, cause) {
 /**
  * @param {string} message
  * @param {unknown} [cause]
+ * @param {string} [hint]
  */
-export function unavailable(message, cause) {
-  return new PeerLinkError("UNAVAILABLE", message, {
-    hint: "check the URL, that the routers are running and, in a browser, web.origins",
-    retryable: true,
-    cause,
-  });
+export function unavailable(message, cause, hint = "check the URL, that the routers are running and, in a browser, web.origins") {
+  return new PeerLinkError("UNAVAILABLE", message, { hint, retryable: true, cause });
+}
+
+/** @param {string} url */
+export function webSocketBlocked(url) {
+  const hint =
+    "make the proxy pass the Upgrade, Connection and Host headers (nginx: proxy_http_version 1.1 and proxy_set_header, as in ops/nginx.conf)";
+  return unavailable(`${url} responds to HTTP requests, but its WebSocket does not open`, undefined, hint);
 }
 
 /** @param {string} message */

@@ -1,8 +1,9 @@
 import { Credentials } from "./credentials.js";
-import { fromRouter, outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
+import { outcomeUnknown, PeerLinkError, unavailable } from "./errors.js";
 import { parseId } from "./messages.js";
-import { limitsOf, urlsOf } from "./options.js";
-import { sleep } from "./time.js";
+import { limitsOf, reportUnknownOptions, urlsOf } from "./options.js";
+import { ForeignResponse, resultOf } from "./responses.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @typedef {{after?: string, limit?: number}} Page */
 /** @typedef {{peer: string, display_name: string, description: string, tags: string[]}} Profile */
@@ -13,9 +14,14 @@ import { sleep } from "./time.js";
  * @property {Record<string, string | number | boolean | undefined>} [query]
  * @property {unknown} [json]
  * @property {Record<string, string>} [headers]
- * @property {number} [timeoutMs] for each router
+ * @property {number} [timeoutMs] how long each router may go without sending a part of its response
+ * @property {(textSoFar: string) => void} [onProgress] called while the response arrives
  * @property {AbortSignal} [signal] ends the request with the code CLOSED
  */
+
+/** An upload shows no progress, so it gets the time that it needs at 32 kbit/s. */
+const UPLOAD_BYTES_PER_MS = 4;
+const TIMER_MAX_MS = 2 ** 31 - 1;
 
 const segment = encodeURIComponent;
 
@@ -33,9 +39,10 @@ export class HttpApi {
    * @param {import("./options.js").Options} options
    * @param {Credentials} [credentials]
    */
-  constructor(options, credentials = new Credentials(options.token)) {
+  constructor(options, credentials) {
+    if (!credentials) reportUnknownOptions("HttpApi", options);
     this.#urls = urlsOf(options);
-    this.#credentials = credentials;
+    this.#credentials = credentials ?? new Credentials(options.token, limitsOf(options));
     this.#fetch = (options.fetch ?? globalThis.fetch).bind(globalThis);
     this.#timeoutMs = limitsOf(options).requestTimeoutMs;
   }
@@ -45,7 +52,8 @@ export class HttpApi {
    * @param {{invite?: string}} [options]
    * @returns {Promise<{name: string, token: string}>}
    */
-  register(name, { invite } = {}) {
+  register(name, { invite, ...unknown } = {}) {
+    reportUnknown("register", unknown);
     return this.request("POST", "/v1/peers", { json: { name, invite } });
   }
 
@@ -129,7 +137,8 @@ export class HttpApi {
    * @param {string} name a peer, a group or a conversation id
    * @param {{stopped?: boolean}} [options]
    */
-  typing(name, { stopped } = {}) {
+  typing(name, { stopped, ...unknown } = {}) {
+    reportUnknown("typing", unknown);
     return this.request("POST", `/v1/conversations/${segment(name)}/typing`, { json: { stopped } });
   }
 
@@ -165,7 +174,9 @@ export class HttpApi {
    * Lists this peer in the directory, replacing its previous profile.
    * @param {Partial<Profile>} profile
    */
-  setProfile({ display_name, description, tags }) {
+  setProfile({ display_name, description, tags, ...unknown }) {
+    // A caller may pass a changed result of `profile`.
+    reportUnknown("setProfile", { ...unknown, peer: undefined, listed: undefined, presence_hidden: undefined });
     return this.request("PUT", "/v1/me/profile", { json: { display_name, description, tags } });
   }
 
@@ -182,12 +193,18 @@ export class HttpApi {
    */
   async request(method, path, options = {}) {
     if (!path.startsWith("/")) throw new TypeError("the path must start with /");
-    const token = await this.#credentials.get();
-    try {
-      return await this.#atAnyRouter(method, path, options, token);
-    } catch (error) {
-      if (!(error instanceof PeerLinkError && error.code === "BAD_TOKEN" && this.#credentials.discard(token))) throw error;
-      return this.#atAnyRouter(method, path, options, await this.#credentials.get());
+    for (let attempt = 1; ; attempt++) {
+      const token = await this.#credentials.get();
+      try {
+        const result = await this.#atAnyRouter(method, path, options, token);
+        this.#credentials.accepted(token);
+        return result;
+      } catch (error) {
+        if (!(error instanceof PeerLinkError && error.code === "BAD_TOKEN" && this.#credentials.renewable)) throw error;
+        this.#credentials.rejected(token);
+        error.retryable = true;
+        if (attempt === 2) throw error;
+      }
     }
   }
 
@@ -197,7 +214,8 @@ export class HttpApi {
    * @param {RequestOptions} options
    * @param {string | undefined} token
    */
-  async #atAnyRouter(method, path, { query = {}, json, headers: extra, timeoutMs = this.#timeoutMs, signal }, token) {
+  async #atAnyRouter(method, path, { query = {}, json, headers: extra, timeoutMs = this.#timeoutMs, signal, onProgress, ...unknown }, token) {
+    reportUnknown("http.request", unknown);
     const headers = new Headers(extra);
     if (token) headers.set("Authorization", `Bearer ${token}`);
     if (json !== undefined) headers.set("Content-Type", "application/json");
@@ -209,33 +227,33 @@ export class HttpApi {
       const url = new URL(this.#urls[index] + path);
       for (const [name, value] of Object.entries(query)) if (value !== undefined) url.searchParams.set(name, String(value));
       const call = new AbortController();
-      void sleep(timeoutMs, call.signal).then(() => call.abort());
+      const abortAfter = (/** @type {number} */ ms) => setTimeout(() => call.abort(), Math.min(ms, TIMER_MAX_MS));
+      let timer = abortAfter(timeoutMs + (body?.length ?? 0) / UPLOAD_BYTES_PER_MS);
       signal?.addEventListener("abort", () => call.abort(), { signal: call.signal });
       try {
         signal?.throwIfAborted();
         const response = await this.#fetch(url, { method, headers, body, redirect: "error", signal: call.signal });
-        return await resultOf(response);
+        return await resultOf(response, (text) => {
+          clearTimeout(timer);
+          timer = abortAfter(timeoutMs);
+          onProgress?.(text);
+        });
       } catch (error) {
         if (signal?.aborted) throw new PeerLinkError("CLOSED", "the request was aborted");
         if (error instanceof PeerLinkError && !["NOT_LEADER", "SHUTTING_DOWN"].includes(error.code)) throw error;
         this.#preferred = (index + 1) % this.#urls.length;
+        const foreign = error instanceof ForeignResponse ? error : undefined;
+        const reason = `no valid response from ${url.origin}${foreign ? ` (${foreign.message})` : ""}`;
         if (error instanceof PeerLinkError) failure = error;
-        else if (method === "GET" || wasRefused(error)) failure = unavailable(`no valid response from ${url.origin}`, error);
-        else throw outcomeUnknown(`no valid response from ${url.origin}`, error);
+        else if (method === "GET" || wasRefused(error)) failure = unavailable(reason, error, foreign?.hint);
+        else throw outcomeUnknown(foreign?.hint ? `${reason}; ${foreign.hint}` : reason, error);
       } finally {
+        clearTimeout(timer);
         call.abort();
       }
     }
     throw failure;
   }
-}
-
-/** @param {Response} response */
-async function resultOf(response) {
-  const text = await response.text();
-  if (response.ok) return text ? JSON.parse(text) : undefined;
-  if (response.headers.get("Content-Type")?.includes("problem+json")) throw fromRouter(JSON.parse(text));
-  throw new Error(`HTTP status ${response.status}`);
 }
 
 /**

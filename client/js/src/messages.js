@@ -1,6 +1,7 @@
 // Converts between the public types and the JSON form of session.proto.
 import { PeerLinkError } from "./errors.js";
 import { positive } from "./options.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @typedef {Record<string, any>} Wire a message of session.proto: 64-bit numbers are strings, and default values are absent */
 
@@ -11,6 +12,7 @@ import { positive } from "./options.js";
  * @property {string} [inReplyTo] the id of the message that this one answers
  * @property {number} [ttlMs] how long the message waits for its recipients
  * @property {boolean} [receipts] false produces no receipts; `track` still works
+ * @property {string} [idempotencyKey] for 24 hours, a repeat to the same recipient with the same key gets the first result and sends nothing
  */
 
 /** @typedef {{id: string, conversation: string, sequence: number, sentAt: Date, recipients: number}} Sent */
@@ -78,11 +80,13 @@ export function parseId(id) {
  * @param {string | Uint8Array} content
  * @param {SendOptions} options
  */
-export function sendRequest(to, content, { contentType, headers = {}, inReplyTo, ttlMs, receipts = true }) {
+export function sendRequest(to, content, { contentType, headers = {}, inReplyTo, ttlMs, receipts = true, idempotencyKey, ...unknown }) {
+  reportUnknown("send", unknown);
   const isText = typeof content === "string";
   if (!isText && !(content instanceof Uint8Array)) throw new TypeError("the content must be a string or a Uint8Array");
-  if (![to, contentType ?? "", inReplyTo ?? "", ...Object.entries(headers).flat()].every(isWellFormed)) {
-    throw new TypeError("the recipient, contentType, inReplyTo and headers must be strings without unpaired surrogates");
+  const key = String(idempotencyKey ?? "");
+  if (![to, contentType ?? "", inReplyTo ?? "", key, ...Object.entries(headers).flat()].every(isWellFormed)) {
+    throw new TypeError("the recipient, contentType, inReplyTo, idempotencyKey and headers must be strings without unpaired surrogates");
   }
   const metadata = {
     to,
@@ -91,6 +95,7 @@ export function sendRequest(to, content, { contentType, headers = {}, inReplyTo,
     headers: Object.entries(headers).map(([name, value]) => ({ name, value })),
     in_reply_to: inReplyTo,
     no_receipts: !receipts,
+    idempotency_key: key || undefined,
   };
   const metadataLength = JSON.stringify(metadata).length;
   if (metadataLength > METADATA_CHARACTERS_MAX) throw new RangeError("the recipient, the headers or another option is too long");

@@ -1,4 +1,5 @@
 import { PeerLinkError } from "./errors.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @typedef {"connected" | "reconnecting" | "closed"} State */
 
@@ -12,7 +13,7 @@ import { PeerLinkError } from "./errors.js";
  * @property {(state: State) => void} [onState]
  * @property {number} [connectTimeoutMs] how long `connect` keeps trying
  * @property {number} [attachTimeoutMs] how long one router may take to accept a session
- * @property {number} [requestTimeoutMs]
+ * @property {number} [requestTimeoutMs] how long a send or an HTTP request may go without progress
  * @property {number} [pingIntervalMs]
  * @property {number} [silenceTimeoutMs] how long a router may leave pings unanswered
  * @property {number} [reconnectMinMs]
@@ -33,7 +34,17 @@ const DEFAULTS = {
   maxOutboxBytes: 32 << 20,
 };
 
+const KNOWN = ["url", "token", "WebSocket", "fetch", "onError", "onState", ...Object.keys(DEFAULTS)];
+
 /** @typedef {typeof DEFAULTS} Limits */
+
+/**
+ * @param {string} owner
+ * @param {Options} options
+ */
+export function reportUnknownOptions(owner, options) {
+  reportUnknown(owner, Object.fromEntries(Object.entries(options).filter(([name]) => !KNOWN.includes(name))));
+}
 
 /** @param {Options} options */
 export function limitsOf(options) {

@@ -15,6 +15,9 @@ import { number, toSent } from "./messages.js";
 
 const FRAME_REQUESTS_MAX = 500;
 const FRAME_BYTES_MAX = 256 << 10;
+/** A transfer that has restarted this often may never complete, so its progress no longer postpones timeouts. */
+const RESTARTS_MAX = 3;
+const IDEMPOTENCY_FORMAT = 14;
 
 /** Holds requests until their outcomes arrive. A request gets its sequence when it is first written, and keeps it. */
 export class Outbox {
@@ -28,6 +31,9 @@ export class Outbox {
   #nextToWrite = 1;
   #bytes = 0;
   #flushScheduled = false;
+  #progressAt = -Infinity;
+  /** Streams on which requests were resent since the last outcome. */
+  #restarts = 0;
 
   /**
    * @param {import("./connection.js").Connection} connection
@@ -69,12 +75,21 @@ export class Outbox {
 
   /** Writes all unsettled requests to a new stream. */
   resend() {
+    if (this.#unsettled.size > 0) this.#restarts++;
     this.#nextToWrite = this.settled + 1;
     this.#flush();
   }
 
+  /** Postpones the timeouts, because the requests or their outcomes wait behind data that is moving. */
+  progressed() {
+    if (this.#restarts < RESTARTS_MAX) this.#progressAt = performance.now();
+  }
+
   /** @param {Wire} outcomes */
   settle({ runs = [] }) {
+    // A frame without runs is the heartbeat of a router that is receiving a large frame.
+    if (runs.length > 0) this.#restarts = 0;
+    this.progressed();
     for (const run of runs) {
       if (run.refused?.code === "SEQUENCE_GAP") {
         this.#connection.reconnect(fromRouter(run.refused));
@@ -133,14 +148,30 @@ export class Outbox {
       const entry = /** @type {Entry} */ (this.#unsettled.get(this.#nextToWrite));
       bytes += entry.bytes;
       if (requests.length > 0 && bytes > FRAME_BYTES_MAX) break;
+      if (entry.request.send?.idempotency_key) this.#requireKeySupport(entry);
       requests.push(entry.request);
     }
     this.#connection.send({ requests: { first_sequence: String(first), lowest_unsettled: String(this.settled + 1), requests } });
   }
 
+  /**
+   * An older router would drop the key or end the session. No cluster with such a router has accepted the send, so a send that every
+   * router refuses can take its sequence.
+   * @param {Entry} entry
+   */
+  #requireKeySupport(entry) {
+    const { attached, splitsFrames } = this.#connection;
+    if (splitsFrames && number(attached?.supported_format) >= IDEMPOTENCY_FORMAT) return;
+    entry.request = { send: { to: "" } };
+    entry.reject(new PeerLinkError("UPGRADE_PENDING", "the router does not support idempotencyKey", { hint: "upgrade all routers", retryable: true }));
+  }
+
   /** @param {Entry} entry */
   #timeOut(entry) {
-    if (this.#waiting.delete(entry)) {
+    const remainingMs = this.#progressAt + this.#limits.requestTimeoutMs - performance.now();
+    if (remainingMs > 0) {
+      entry.timer = setTimeout(() => this.#timeOut(entry), remainingMs);
+    } else if (this.#waiting.delete(entry)) {
       this.#release(entry).reject(unavailable("the request timed out before it was sent", this.#connection.lastError));
     } else {
       // It stays in the outbox, because later sequences cannot be applied without it.

@@ -1,3 +1,4 @@
+import { reportUnknown } from "./unknown-options.js";
 import { Worker } from "./worker.js";
 
 /** @import { JobHandler, WorkerHost, WorkOptions } from "./worker.js" */
@@ -19,7 +20,8 @@ export class Queue {
   }
 
   /** @param {{private?: boolean, maxAttempts?: number, leaseMs?: number, backoffMs?: number}} [settings] */
-  async create({ private: isPrivate, maxAttempts, leaseMs, backoffMs } = {}) {
+  async create({ private: isPrivate, maxAttempts, leaseMs, backoffMs, ...unknown } = {}) {
+    reportUnknown("create", unknown);
     const [lease, backoff] = [leaseMs, backoffMs].map((ms) => (ms === undefined ? undefined : `${ms}ms`));
     const json = { name: this.name, private: isPrivate, max_attempts: maxAttempts, lease, backoff };
     await this.#host.http.request("POST", "/v1/queues", { json });

@@ -1,11 +1,13 @@
 import { isTransient, PeerLinkError } from "./errors.js";
+import { longPoll } from "./long-poll.js";
 import { fromJson } from "./messages.js";
 import { positive } from "./options.js";
 import { backoff, sleep } from "./time.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @import { Content, SendOptions, Sent, Wire } from "./messages.js" */
 
-/** @typedef {{timeoutMs?: number, contentType?: string, headers?: Record<string, string>}} RequestOptions */
+/** @typedef {{timeoutMs?: number, contentType?: string, headers?: Record<string, string>, idempotencyKey?: string}} RequestOptions */
 
 /**
  * @typedef {object} Host
@@ -40,14 +42,16 @@ export class Requests {
    * @param {string | Uint8Array} content
    * @param {RequestOptions} options
    */
-  async request(to, content, { timeoutMs = 30_000, contentType, headers }) {
+  async request(to, content, { timeoutMs = 30_000, contentType, headers, idempotencyKey, ...unknown }) {
+    reportUnknown("request", unknown);
     const deadline = performance.now() + positive("timeoutMs", timeoutMs);
     const wait = new AbortController();
     const timer = setTimeout(() => wait.abort(), Math.min(timeoutMs + GRACE_MS, 2 ** 31 - 1));
     this.#waits.add(wait);
     let response;
     try {
-      const sending = this.#send(to, content, { contentType, headers, ttlMs: Math.max(timeoutMs, TTL_MIN_MS), receipts: false });
+      const ttlMs = Math.max(timeoutMs, TTL_MIN_MS);
+      const sending = this.#send(to, content, { contentType, headers, idempotencyKey, ttlMs, receipts: false });
       const sent = await Promise.race([sending, abortion(wait.signal)]);
       response = sent && (await this.#poll(sent, deadline, wait.signal));
       if (!response?.reply) throw unanswered(sent?.id, response, wait.signal.reason);
@@ -95,11 +99,14 @@ export class Requests {
    */
   async #poll({ conversation, sequence }, deadline, signal) {
     const path = `/v1/conversations/${conversation}/messages/${sequence}/reply`;
+    const request = (/** @type {number} */ waitMs) =>
+      this.#host.http.request("GET", path, { query: { wait: `${waitMs}ms` }, timeoutMs: waitMs + GRACE_MS, signal });
+    const isFinal = (/** @type {Wire} */ { reply, state }) => Boolean(reply) || ["FAILED", "EXPIRED", "LEFT"].includes(state);
     for (let failures = 0; !signal.aborted; ) {
       const waitMs = Math.ceil(Math.max(0, Math.min(deadline - performance.now(), WAIT_MAX_MS)));
       try {
-        const response = await this.#host.http.request("GET", path, { query: { wait: `${waitMs}ms` }, timeoutMs: waitMs + GRACE_MS, signal });
-        if (response.reply || ["FAILED", "EXPIRED", "LEFT"].includes(response.state) || waitMs < WAIT_MAX_MS) return response;
+        const response = await longPoll(request, { waitMs, signal, isFinal });
+        if (isFinal(response) || waitMs < WAIT_MAX_MS) return response;
       } catch (error) {
         if (!signal.aborted && !isTransient(error)) throw error;
         await sleep(backoff(failures++, 50, 1_000), signal);

@@ -1,5 +1,6 @@
 import { PeerLinkError } from "./errors.js";
 import { number, supportsQueues, toContent } from "./messages.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @import { Content, Wire } from "./messages.js" */
 
@@ -38,13 +39,14 @@ export class Signals {
   }
 
   /** @param {Watch} watch */
-  select(watch) {
-    const presenceOf = [...(watch.presenceOf ?? [])];
+  select({ presenceOf: peers, onPresence, onTyping, onSent, onRead, onSync, ...unknown }) {
+    reportUnknown("watch", unknown);
+    const presenceOf = [...(peers ?? [])];
     // A router ends the session after a bad selection.
     if (presenceOf.length > PRESENCE_MAX || !presenceOf.every((name) => typeof name === "string" && NAME.test(name))) {
       throw new RangeError(`presenceOf must have at most ${PRESENCE_MAX} valid names`);
     }
-    this.#watch = { ...watch, presenceOf };
+    this.#watch = { presenceOf, onPresence, onTyping, onSent, onRead, onSync };
     this.resend();
   }
 

@@ -2,6 +2,7 @@ import { PeerLinkError, reasonOf } from "./errors.js";
 import { number, supportsQueues, toContent, toReceipt } from "./messages.js";
 import { positive } from "./options.js";
 import { backoff } from "./time.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @import { Content, Message, Receipt, Replier, Wire } from "./messages.js" */
 
@@ -72,7 +73,8 @@ export class Subscription {
    * @param {Handler | undefined} handler undefined subscribes to receipts only
    * @param {SubscribeOptions} options
    */
-  constructor(host, handler, { credit = 1_000, maxPrefetchBytes = 8 << 20, retryMinMs = 100, retryMaxMs = 30_000, maxAttempts }) {
+  constructor(host, handler, { credit = 1_000, maxPrefetchBytes = 8 << 20, retryMinMs = 100, retryMaxMs = 30_000, maxAttempts, ...unknown }) {
+    reportUnknown("subscribe", unknown);
     this.#host = host;
     this.#handler = handler;
     this.#options = {

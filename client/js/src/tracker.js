@@ -2,6 +2,7 @@ import { PeerLinkError } from "./errors.js";
 import { parseId } from "./messages.js";
 import { positive } from "./options.js";
 import { backoff } from "./time.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @import { Receipt } from "./messages.js" */
 
@@ -53,7 +54,8 @@ export class Tracker {
    * @param {{timeoutMs?: number}} [options]
    * @returns {Promise<string>} the recipient or the worker
    */
-  wait(id, peer, goal, { timeoutMs } = {}) {
+  wait(id, peer, goal, { timeoutMs, ...unknown } = {}) {
+    reportUnknown("track", unknown);
     return new Promise((resolve, reject) => {
       if (this.#failure) throw this.#failure;
       const target = { id, ...parseId(id), peer: peer?.toLowerCase(), goal };

@@ -1,7 +1,9 @@
 import { isTransient, PeerLinkError, reasonOf } from "./errors.js";
+import { awaitLease } from "./leasing.js";
 import { fromJson } from "./messages.js";
 import { positive } from "./options.js";
 import { backoff, sleep, until } from "./time.js";
+import { reportUnknown } from "./unknown-options.js";
 
 /** @import { Content, Replier, SendOptions, Sent, Wire } from "./messages.js" */
 
@@ -54,7 +56,8 @@ export class Worker {
    * @param {JobHandler} handler
    * @param {WorkOptions} options
    */
-  constructor(host, path, handler, { concurrency = 1 }) {
+  constructor(host, path, handler, { concurrency = 1, ...unknown }) {
+    reportUnknown("work", unknown);
     this.#host = host;
     this.#path = path;
     this.#handler = handler;
@@ -72,7 +75,8 @@ export class Worker {
    * Takes no more jobs, and waits until the running ones are settled. Do not await it inside the handler.
    * @param {{timeoutMs?: number}} [options]
    */
-  async close({ timeoutMs = 10_000 } = {}) {
+  async close({ timeoutMs = 10_000, ...unknown } = {}) {
+    reportUnknown("close", unknown);
     this.#stopped.abort();
     this.#slotFreed();
     await until(() => !this.#leasing && this.#running === 0, performance.now() + timeoutMs);
@@ -96,10 +100,11 @@ export class Worker {
 
   async #leaseNext() {
     const headers = { "Idempotency-Key": crypto.getRandomValues(new Uint32Array(4)).join("-") };
-    const query = { max: this.#concurrency - this.#running, wait: `${WAIT_MS}ms` };
+    const { signal } = this.#stopped;
+    const options = { headers, max: this.#concurrency - this.#running, waitMs: WAIT_MS, graceMs: CALL_TIMEOUT_MS, signal };
     let lease;
     try {
-      lease = await this.#call("", { headers, query, timeoutMs: WAIT_MS + CALL_TIMEOUT_MS }, this.#stopped.signal);
+      lease = await this.#repeat(() => awaitLease(this.#host.http, `${this.#path}/leases`, options), signal);
     } catch (error) {
       if (!this.stopped) throw error;
       // The router may have granted the lease just before the call was aborted. The same key finds it.
@@ -173,14 +178,23 @@ export class Worker {
   }
 
   /**
-   * Repeats a call, which is always safe, until it succeeds, fails for good or is aborted.
    * @param {string} subpath
    * @param {import("./http.js").RequestOptions} options
    */
-  async #call(subpath, options, signal = this.#abandoned.signal) {
+  #call(subpath, options, signal = this.#abandoned.signal) {
+    const path = `${this.#path}/leases${subpath}`;
+    return this.#repeat(() => this.#host.http.request("POST", path, { timeoutMs: CALL_TIMEOUT_MS, ...options, signal }), signal);
+  }
+
+  /**
+   * Repeats a call, which is always safe, until it succeeds, fails for good or is aborted.
+   * @param {() => Promise<any>} call
+   * @param {AbortSignal} signal
+   */
+  async #repeat(call, signal) {
     for (let failures = 0; ; failures++) {
       try {
-        return await this.#host.http.request("POST", `${this.#path}/leases${subpath}`, { timeoutMs: CALL_TIMEOUT_MS, ...options, signal });
+        return await call();
       } catch (error) {
         if (!isTransient(error)) throw error;
       }

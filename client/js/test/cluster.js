@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { connect } from "../src/index.js";
 import { sleep } from "../src/time.js";
 import { eventually } from "./support/fake.js";
-import { leaderPid, peer, urls } from "./support/routers.js";
+import { leaderPid, peer, register, urls } from "./support/routers.js";
 
 test("bodies, headers, groups and errors", async (t) => {
   const [alice, bob] = [await peer(t, urls[1]), await peer(t, urls[0])];
@@ -45,6 +45,22 @@ test("bad input fails only its own send, and a burst fits the frame limits", asy
   const sent = await Promise.all(Array.from({ length: 600 }, (_, index) => alice.send(alice.name, "x", { headers: headers(index % 33) })));
 
   assert.equal(sent.at(-1).sequence, 600);
+});
+
+test("an idempotency key outlives its client", async (t) => {
+  const token = await register(urls);
+  const [first, second, bob] = [await peer(t, urls[0], { token }), await peer(t, urls[1], { token }), await peer(t, urls)];
+  const seen = [];
+  bob.subscribe((message) => message.reply(`answer ${seen.push(message.text)}`));
+
+  const ask = (client) => client.request(bob.name, "ask", { idempotencyKey: "request-1" });
+  const replies = [await ask(first), await ask(second)];
+  const tell = (client, text) => client.send(bob.name, text, { idempotencyKey: "send-1" });
+  const sent = [await tell(first, "tell"), await tell(second, "tell")];
+  await assert.rejects(tell(second, "other"), { code: "IDEMPOTENCY_CONFLICT" });
+  await first.track((await first.send(bob.name, "end")).id).delivered();
+
+  assert.deepEqual([replies.map(({ text }) => text), sent[1], seen], [["answer 1", "answer 1"], sent[0], ["ask", "tell", "end"]]);
 });
 
 test("a message that expires behind a slow handler is not handled", async (t) => {

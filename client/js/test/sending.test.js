@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { sleep } from "../src/time.js";
 import { eventually, FakeCluster } from "./support/fake.js";
 
 test("resends unsettled requests with their sequences at the next router", async (t) => {
@@ -93,17 +94,53 @@ test("leaves a frozen router", async (t) => {
   await eventually(() => cluster.sockets.length > 1);
 });
 
-test("asks for a new token when one expires, and gives up if the new ones are rejected too", async (t) => {
+test("waits longer for each router that falls silent", async (t) => {
   const cluster = new FakeCluster();
-  const error = { code: "BAD_TOKEN" };
-  let issued = 0;
-  const client = await cluster.connect(t, { token: async () => `jwt-${++issued}` });
+  cluster.frozen = true;
 
-  await cluster.breakStream({ error });
-  assert.deepEqual(cluster.socket.sent("attach"), [{ token: "jwt-2", resume_incarnation: "7" }]);
+  await cluster.connect(t, { pingIntervalMs: 1, silenceTimeoutMs: 3 });
 
-  cluster.refusals.push(error, error);
-  await cluster.breakStream({ error });
-  assert.equal(client.state, "closed");
-  assert.deepEqual(cluster.errors.map((each) => each.code), ["BAD_TOKEN"]);
+  await eventually(() => cluster.sockets.length > 4);
+  const pings = cluster.sockets.slice(0, 4).map((socket) => socket.sent("ping").length);
+  assert.deepEqual(pings, [2, 5, 11, 23]);
 });
+
+test("a send outlasts its timeout while its upload moves, but not once it has stalled", async (t) => {
+  const cluster = new FakeCluster();
+  const client = await cluster.connect(t, { requestTimeoutMs: 100 });
+  const heartbeats = setInterval(() => cluster.socket.push({ outcomes: {} }), 1);
+  t.after(() => clearInterval(heartbeats));
+  const [slow, stalled] = [client.send("bob", "a"), client.send("bob", "b")].map((send) => send.then(({ id }) => id, ({ code }) => code));
+
+  await sleep(250);
+  cluster.socket.accept(1);
+  clearInterval(heartbeats);
+
+  assert.deepEqual([await slow, await stalled], ["alice~bob/1", "OUTCOME_UNKNOWN"]);
+});
+
+test("passes an idempotency key to the router", async (t) => {
+  const cluster = new FakeCluster();
+  cluster.attached.supported_format = 14;
+  const client = await cluster.connect(t);
+
+  const calls = Promise.allSettled([client.send("bob", "a", { idempotencyKey: "k1" }), client.request("bob", "b", { idempotencyKey: "k2" })]);
+  await eventually(() => cluster.socket.sends.length === 2);
+  const keys = cluster.socket.sent("requests")[0].requests.map(({ send }) => send.idempotency_key);
+  await client.close({ timeoutMs: 0 });
+  await calls;
+
+  assert.deepEqual(keys, ["k1", "k2"]);
+});
+
+for (const [older, format, splitsFrames] of [["leader", 13, true], ["relay", 14, false]]) {
+  test(`refuses a send with an idempotency key at an older ${older}, and leaves no hole in the sequences`, async (t) => {
+    const cluster = new FakeCluster();
+    Object.assign(cluster, { splitsFrames }).attached.supported_format = format;
+    const client = await cluster.connect(t, { requestTimeoutMs: 1_000 });
+
+    await assert.rejects(client.send("bob", "a", { idempotencyKey: "k" }), { code: "UPGRADE_PENDING" });
+
+    assert.deepEqual(cluster.socket.sent("requests")[0].requests, [{ send: { to: "" } }]);
+  });
+}

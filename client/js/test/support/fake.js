@@ -13,6 +13,10 @@ export class FakeCluster {
   refusals = [];
   attached = { incarnation: "7", term: "1", epoch: "100", body_bytes_max: 1000, unsettled_requests_max: 100 };
   frozen = false;
+  /** False plays a router of release 0.2.0. */
+  splitsFrames = true;
+  /** False plays a proxy that drops the Upgrade header. */
+  upgrades = true;
   status = { recipients: [{ peer: "bob", state: "SENT" }], more: false };
 
   get socket() {
@@ -54,7 +58,7 @@ class FakeSocket {
     this.cluster = cluster;
     this.url = url;
     cluster.sockets.push(this);
-    queueMicrotask(() => this.onopen());
+    queueMicrotask(() => (cluster.upgrades ? this.onopen() : this.onerror()));
   }
 
   send(text) {
@@ -63,7 +67,7 @@ class FakeSocket {
     queueMicrotask(() => {
       const error = frame.attach && this.cluster.refusals.shift();
       if (error) this.push({ error });
-      else if (frame.attach) this.push({ attached: this.cluster.attached });
+      else if (frame.attach) this.push({ attached: this.cluster.attached }, this.cluster.splitsFrames ? "." : "");
       else if (frame.ping && !this.cluster.frozen) this.push({ pong: {} });
       else if (frame.detach) this.onclose();
     });
@@ -71,8 +75,8 @@ class FakeSocket {
 
   close() {}
 
-  push(frame) {
-    this.onmessage({ data: JSON.stringify(frame) });
+  push(frame, prefix = "") {
+    this.onmessage({ data: prefix + JSON.stringify(frame) });
   }
 
   sent(kind) {

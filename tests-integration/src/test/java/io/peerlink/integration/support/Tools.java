@@ -28,7 +28,7 @@ public final class Tools {
     }
 
     /** Skips the test with the notice unless {@code available}. With {@code CI=true} the test fails instead. */
-    static void require(boolean available, String notice) {
+    public static void require(boolean available, String notice) {
         if ("true".equals(System.getenv("CI"))) {
             assertThat(available).as(notice).isTrue();
         }

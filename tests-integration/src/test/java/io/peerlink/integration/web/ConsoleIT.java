@@ -47,6 +47,11 @@ final class ConsoleIT {
     }
 
     @Test
+    void waitingCallsDoNotExhaustTheBrowsersConnections() throws Exception {
+        run("connections.js", CLUSTER.leader());
+    }
+
+    @Test
     void longListsStayResponsive() throws Exception {
         run("scale.js", CLUSTER.leader())
                 .lines()

@@ -51,6 +51,14 @@ final class JavaScriptClientIT {
         runAndExpectLeaderKill("patterns.js", "survive a leader kill");
     }
 
+    @Test
+    void theClientMakesProgressOnASlowLink() throws Exception {
+        assertThat(run("exec node --experimental-websocket --test-reporter=tap \"$PACKAGE/test/slow-link.js\" "
+                        + url(CLUSTER.follower()) + " quick"))
+                .contains("# fail 0")
+                .doesNotContain("# pass 0");
+    }
+
     private void runAndExpectLeaderKill(String file, String lastTest) throws Exception {
         LocalRouter leader = CLUSTER.leader();
         String followers = CLUSTER.routers().stream()
@@ -74,9 +82,8 @@ final class JavaScriptClientIT {
                 .collect(Collectors.joining());
         Files.writeString(
                 directory.resolve("example.mjs"), example.replace("http://localhost:7421", url(CLUSTER.follower())));
-        Files.writeString(directory.resolve("package.json"), "{}");
 
-        run("npm pack --offline \"$PACKAGE\" && npm install --offline --no-audit --no-fund ./peerlink-*.tgz");
+        install();
 
         assertThat(run("exec node --experimental-websocket example.mjs"))
                 .contains(
@@ -84,6 +91,24 @@ final class JavaScriptClientIT {
                         "alice~bob/1 was read",
                         "thumbnail of cat.png",
                         "done by painter");
+    }
+
+    @Test
+    void strictTypeScriptCompilesWithTheInstalledTarball() throws Exception {
+        Path compiler = PACKAGE.resolve("node_modules/.bin/tsc");
+        Tools.require(Files.exists(compiler), "the npm packages are not installed; run npm ci in client/js");
+        Files.copy(PACKAGE.resolve("test/consumer.mts"), directory.resolve("consumer.mts"));
+
+        install();
+
+        assertThat(run(compiler
+                        + " --strict --noEmit --module nodenext --target es2022 --skipDefaultLibCheck consumer.mts"))
+                .isEmpty();
+    }
+
+    private void install() throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("package.json"), "{}");
+        run("npm pack --offline \"$PACKAGE\" && npm install --offline --no-audit --no-fund ./peerlink-*.tgz");
     }
 
     private String run(String script) throws IOException, InterruptedException {

@@ -1,0 +1,61 @@
+/** While frames arrive, a ping only tells the router that this client is alive. */
+const BUSY_PING_INTERVAL_MS = 20_000;
+/** With the default timeout, this covers a body of 1 MiB at 64 kbit/s. */
+const PATIENCE_FACTOR_MAX = 64;
+const PROMPT_INTERVALS_PER_HALVING = 60;
+
+/**
+ * Decides when to ping, and when a silent stream is dead. It counts intervals rather than reading a clock, so that a throttled tab or a
+ * busy event loop is not taken for a frozen router.
+ *
+ * A router of release 0.2.0 shows no sign of life while a large frame is in transit. The timeout therefore doubles after each silent
+ * stream, and returns to its configured value while the router responds promptly.
+ */
+export class Liveness {
+  #limits;
+  #factor = 1;
+  #silentMs = 0;
+  #promptIntervals = 0;
+  #sincePingMs = 0;
+  #buffered = 0;
+  #busy = false;
+
+  /** @param {import("./options.js").Limits} limits */
+  constructor(limits) {
+    this.#limits = limits;
+  }
+
+  /** @param {boolean} busy false for a pong */
+  heard(busy) {
+    this.#silentMs = 0;
+    this.#busy ||= busy;
+  }
+
+  /**
+   * Call it once per ping interval.
+   * @param {number} buffered the socket's unsent bytes
+   * @returns {"dead" | "ping" | "wait"}
+   */
+  tick(buffered) {
+    const { pingIntervalMs, silenceTimeoutMs } = this.#limits;
+    if (buffered < this.#buffered) this.#silentMs = 0;
+    this.#buffered = buffered;
+    this.#promptIntervals = this.#silentMs > pingIntervalMs ? 0 : this.#promptIntervals + 1;
+    if (this.#promptIntervals === PROMPT_INTERVALS_PER_HALVING) {
+      this.#promptIntervals = 0;
+      this.#factor = Math.max(1, this.#factor / 2);
+    }
+    if (this.#silentMs >= silenceTimeoutMs * this.#factor) {
+      this.#factor = Math.min(PATIENCE_FACTOR_MAX, this.#factor * 2);
+      return "dead";
+    }
+    this.#silentMs += pingIntervalMs;
+    this.#sincePingMs += pingIntervalMs;
+    // A router that waits for a slow reader reads few frames, so needless pings would delay confirmations and sends.
+    const skip = this.#busy && this.#sincePingMs < BUSY_PING_INTERVAL_MS && 2 * pingIntervalMs < silenceTimeoutMs;
+    this.#busy = false;
+    if (skip) return "wait";
+    this.#sincePingMs = 0;
+    return "ping";
+  }
+}
