@@ -14,7 +14,7 @@ import { TraceView } from "./trace/trace-view.js";
 import { Icon } from "./ui/icon.js";
 import { Toasts } from "./ui/toasts.js";
 
-/** @import { Site } from "./main.js" */
+/** @import { Site } from "./site.js" */
 
 const VIEWS = { chat: "Chat", cluster: "Cluster", trace: "Trace", queues: "Queues", peers: "Peers" };
 

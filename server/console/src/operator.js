@@ -18,7 +18,7 @@ export class Operator extends Store {
   #saved;
   #api;
 
-  /** @param {import("./main.js").Site} site */
+  /** @param {import("./site.js").Site} site */
   constructor(site) {
     super();
     this.#site = site;

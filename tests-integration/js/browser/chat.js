@@ -142,3 +142,32 @@ test("errors name their cause", async (t) => {
   await startChat(page, "nobody");
   await page.getByText("You cannot write to nobody").waitFor();
 });
+
+test("a queue is not presented as a group", async (t) => {
+  const token = await newToken("dispatcher");
+  const dispatcher = await program(t, "dispatcher", token);
+  await dispatcher.queue("renders").create();
+  await dispatcher.send("renders", "scene 1");
+  const page = await open(t, { path: "#/chat/renders" });
+  await signIn(page, token);
+
+  await eventually(() => texts(page), ["scene 1"]);
+
+  assert.match(await page.locator(".thread .bar").textContent(), /Work queue/);
+  assert.equal(await composer(page).getAttribute("placeholder"), "Add a job to renders");
+  await click(page, "Members");
+  await button(page, "Delete queue").waitFor();
+});
+
+test("a reloaded page keeps trying to resume its session while routers are overloaded", async (t) => {
+  const page = await register(t, "patient");
+  const problem = { code: "OVERLOADED", detail: "no keys yet", retryable: true };
+  await page.clock.install();
+  await page.route("**/v1/me", (route) => route.fulfill({ status: 503, contentType: "application/problem+json", json: problem }));
+  await page.reload();
+  await eventually(async () => (await page.clock.fastForward(31_000), page.getByText("No keys yet").count()), 1);
+
+  await page.unroute("**/v1/me");
+
+  await button(page, "Account of patient").waitFor();
+});

@@ -34,6 +34,9 @@ test("a dead letter is traced and retried, and the operator never receives its b
   await page.getByLabel("Message id").fill(retried.id);
   await click(page, "Trace");
   await page.getByText("Confirmed by painter").waitFor();
+  const steps = await page.getByRole("list", { name: "Timeline" }).locator("b").allTextContents();
+  assert.deepEqual(steps.slice(2, 6), ["Attempt by painter failed", "Became a dead letter", "Dead letter retried", "Leased to painter"]);
+  assert.equal(await page.locator(".facts div", { hasText: "Attempts" }).locator("dd").textContent(), "2");
   await page.getByText(/^Committed at log index [\d,]+ in term \d+$/).waitFor();
   assert.equal((await producer.http.status(purged.id)).job.state, "FAILED");
   assert.ok(responses.some((text) => text.includes("unsupported image format")));
@@ -166,4 +169,19 @@ test("an operator takes a checkpoint and transfers the leadership", async (t) =>
   await click(card, "Make leader");
   await card.getByText("Leader", { exact: true }).waitFor();
   await page.getByRole("list", { name: "Changes" }).getByText(`${id} took over`).waitFor();
+});
+
+test("a link shows only the queue that it names, from any page of the list", async (t) => {
+  const owner = await program(t, "owner");
+  await Promise.all(Array.from({ length: 51 }, (_, index) => owner.queue(`zz-${100 + index}`).create()));
+  const page = await openAsOperator(t);
+  await page.getByText("Healthy").first().waitFor();
+
+  await page.evaluate(() => (location.hash = "#/queues/zz-15"));
+  await page.getByRole("table", { name: "Queues" }).waitFor();
+  assert.deepEqual(await page.getByRole("heading", { level: 2 }).allTextContents(), ["No queue is named zz-15"]);
+  assert.equal(await page.getByText("Dead letters").count(), 0);
+
+  await page.evaluate(() => (location.hash = "#/queues/zz-150"));
+  await page.getByRole("heading", { name: "zz-150", exact: true }).waitFor();
 });

@@ -1,9 +1,12 @@
 import { HttpApi, PeerLinkError } from "peerlink";
+import { isTemporary } from "../lib/refresher.js";
 import { Saved } from "../lib/saved.js";
 import { Store } from "../lib/store.js";
 import { ChatSession } from "./session.js";
 
 /** @typedef {{name: string, token: string}} Account */
+
+const RETRY_MS = 2_000;
 
 /** The peers whose tokens this browser keeps. Each tab chooses one, so two tabs can chat with each other. */
 export class Accounts extends Store {
@@ -15,8 +18,10 @@ export class Accounts extends Store {
   restoring = false;
   #remembered;
   #active;
+  /** Counts the attempts to sign in. Only the latest may change the state. */
+  #attempts = 0;
 
-  /** @param {import("../main.js").Site} site */
+  /** @param {import("../site.js").Site} site */
   constructor(site) {
     super();
     this.site = site;
@@ -44,11 +49,18 @@ export class Accounts extends Store {
   /** @param {string} token */
   async signIn(token) {
     if (!/^[\w.-]+$/.test(token)) throw new PeerLinkError("BAD_TOKEN", "this is not a token", { hint: "an API token starts with plk_" });
-    const session = await ChatSession.open(this.site.urls, token, (error) => this.#leave(error));
+    const attempt = ++this.#attempts;
+    const onObstacle = (/** @type {unknown} */ error) => {
+      if (attempt === this.#attempts) this.error = error;
+      this.changed();
+    };
+    const session = await ChatSession.open(this.site.urls, token, (error) => this.#leave(error), onObstacle);
+    if (attempt !== this.#attempts) return session.close();
     this.#remember({ name: session.name, token });
     this.#active.value = session.name;
     this.session = session;
     this.error = undefined;
+    this.restoring = false;
     this.changed();
   }
 
@@ -63,10 +75,20 @@ export class Accounts extends Store {
     this.#leave();
   }
 
-  /** @param {Account} account */
+  /**
+   * Keeps trying while the cause is temporary, unless the user signs in meanwhile.
+   * @param {Account} account
+   */
   async #restore({ token }) {
     this.restoring = true;
-    await this.signIn(token).catch((error) => (this.error = error));
+    for (let attempt = 1; attempt === this.#attempts + 1; attempt++) {
+      const error = await this.signIn(token).catch((failure) => failure);
+      if (!error || attempt !== this.#attempts) break;
+      this.error = error;
+      this.changed();
+      if (!isTemporary(error)) break;
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    }
     this.restoring = false;
     this.changed();
   }

@@ -3,7 +3,7 @@ import { useStore } from "../lib/hooks.js";
 import { isName } from "../lib/route.js";
 import { Avatar } from "../ui/avatar.js";
 import { IconButton } from "../ui/icon.js";
-import { Empty, Loading, Reconnecting } from "../ui/states.js";
+import { describe, Empty, Loading, Reconnecting } from "../ui/states.js";
 import { AccountDialog } from "./account-dialog.js";
 import { ConversationList } from "./conversation-list.js";
 import { Invitations } from "./invitations.js";
@@ -15,14 +15,15 @@ import { ThreadView } from "./thread-view.js";
 export function ChatView({ accounts, name = "" }) {
   const session = useStore(accounts.session);
   const [dialog, setDialog] = useState("");
-  if (accounts.restoring) return html`<${Loading} />`;
+  if (accounts.restoring && !accounts.error) return html`<${Loading} />`;
   if (!session) return html`<${SignIn} accounts=${accounts} />`;
 
   const open = isName(name.toLowerCase()) ? name.toLowerCase() : "";
+  const obstacle = session.obstacle ? describe(session.obstacle) : "";
   const close = () => setDialog("");
   return html`
     <div class=${open ? "chat has-thread" : "chat"}>
-      ${!session.connected && html`<div class="banner"><${Reconnecting}>Reconnecting. Your messages wait and are sent once.<//></div>`}
+      ${!session.connected && html`<div class="banner"><${Reconnecting}>Reconnecting. Your messages wait and are sent once. ${obstacle}<//></div>`}
       <aside class="chat-side">
         <header class="bar">
           <button class="identity" aria-label=${`Account of ${session.name}`} onClick=${() => setDialog("account")}>

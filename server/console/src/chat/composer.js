@@ -28,7 +28,7 @@ export function Composer({ session, thread, replyTo, endReply }) {
   const onInput = (/** @type {Event} */ event) => {
     const stopped = valueOf(event) === "";
     setText(valueOf(event));
-    if (!session.connected || (!stopped && performance.now() - signalledAt.current < TYPING_REPEAT_MS)) return;
+    if (thread.isQueue || !session.connected || (!stopped && performance.now() - signalledAt.current < TYPING_REPEAT_MS)) return;
     signalledAt.current = stopped ? -Infinity : performance.now();
     // A lost signal needs no report.
     session.http.typing(name, { stopped }).catch(() => {});
@@ -59,8 +59,8 @@ export function Composer({ session, thread, replyTo, endReply }) {
         </div>
       `}
       <div class="row">
-        <textarea ref=${input} rows="1" dir="auto" aria-label="Message" placeholder=${`Message ${name}`} value=${text}
-          onInput=${onInput} onKeyDown=${onKeyDown} />
+        <textarea ref=${input} rows="1" dir="auto" aria-label="Message" placeholder=${`${thread.isQueue ? "Add a job to" : "Message"} ${name}`}
+          value=${text} onInput=${onInput} onKeyDown=${onKeyDown} />
         <button class="button primary send" aria-label="Send" disabled=${!text.trim()}><${Icon} name="send" /></button>
       </div>
     </form>

@@ -11,9 +11,13 @@ import { toast } from "../ui/toasts.js";
 
 const PAGE = 50;
 const ROLES = ["reader", "member", "admin", "owner"];
+const WARNINGS = {
+  group: { delete: "All members are removed, and the name stays taken.", leave: "You no longer receive its messages." },
+  queue: { delete: "Its waiting jobs fail, its dead letters are purged, and the name stays taken.", leave: "You can no longer add or lease its jobs." },
+};
 
-/** @param {{session: import("./session.js").ChatSession, group: string, onClose: () => void}} props */
-export function GroupDialog({ session, group, onClose }) {
+/** @param {{session: import("./session.js").ChatSession, group: string, kind: "group" | "queue", onClose: () => void}} props */
+export function GroupDialog({ session, group, kind, onClose }) {
   const { http, name: self } = session;
   const pages = usePages();
   const members = usePoll(() => http.members(group, { after: pages.after, limit: PAGE }), [pages.after]);
@@ -24,7 +28,7 @@ export function GroupDialog({ session, group, onClose }) {
 
   /** @type {(method: string, path: string, json?: object) => Promise<unknown>} */
   const request = (method, path, json) =>
-    http.request(method, `/v1/groups/${group}${path}`, { json }).finally(members.reload);
+    http.request(method, `/v1/${kind}s/${group}${path}`, { json }).finally(members.reload);
   const change = useAction(request);
   const invite = useAction(async (/** @type {SubmitEvent} */ event) => {
     const { peer } = fieldsOf(event);
@@ -33,7 +37,7 @@ export function GroupDialog({ session, group, onClose }) {
     toast(`You invited ${peer}.`);
   });
   const exit = async (/** @type {string} */ method, /** @type {string} */ path) => {
-    await http.request(method, `/v1/groups/${group}${path}`);
+    await http.request(method, `/v1/${kind}s/${group}${path}`);
     session.conversations.remove(group);
     go("chat");
   };
@@ -48,7 +52,7 @@ export function GroupDialog({ session, group, onClose }) {
               onChange=${(/** @type {Event} */ event) => change.run("PUT", `/members/${peer}`, { role: valueOf(event) })}>
               ${ROLES.map((each) => html`<option value=${each}>${each}</option>`)}
             </select>
-            <${ConfirmButton} title=${`Remove ${peer}?`} label=${`Remove ${peer}`} warning="The peer can join again if the group is public."
+            <${ConfirmButton} title=${`Remove ${peer}?`} label=${`Remove ${peer}`} warning=${`The peer can join again if the ${kind} is public.`}
               action=${() => request("DELETE", `/members/${peer}`)}>Remove<//>
             <${ConfirmButton} title=${`Ban ${peer}?`} label=${`Ban ${peer}`} warning="The peer is removed and cannot join again."
               action=${() => request("PUT", `/bans/${peer}`)}>Ban<//>
@@ -75,9 +79,9 @@ export function GroupDialog({ session, group, onClose }) {
       <${ErrorNote} error=${change.error ?? invite.error} />
       <div class="row end divided">
         ${mayManage &&
-        html`<${ConfirmButton} title=${`Delete ${group}?`} warning="All members are removed, and the name stays taken."
-          action=${() => exit("DELETE", "")}>Delete group<//>`}
-        <${ConfirmButton} title=${`Leave ${group}?`} warning="You no longer receive its messages." action=${() => exit("POST", "/leave")}>Leave group<//>
+        html`<${ConfirmButton} title=${`Delete ${group}?`} warning=${WARNINGS[kind].delete}
+          action=${() => exit("DELETE", "")}>Delete ${kind}<//>`}
+        <${ConfirmButton} title=${`Leave ${group}?`} warning=${WARNINGS[kind].leave} action=${() => exit("POST", "/leave")}>Leave ${kind}<//>
       </div>
     <//>
   `;

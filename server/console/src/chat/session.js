@@ -18,6 +18,8 @@ const WATCHED_MAX = 1_000;
 /** One peer's connection. It passes what arrives to the conversation list and to the open thread. */
 export class ChatSession extends Store {
   connected = true;
+  /** @type {unknown} why the session cannot reconnect, if that is known */
+  obstacle;
   /** @type {Unsent[]} */
   unsent = [];
   /** @type {Map<string, string>} unfinished input, by conversation name */
@@ -38,8 +40,9 @@ export class ChatSession extends Store {
    * @param {string[]} url
    * @param {string} token
    * @param {(error: unknown) => void} onEnded called if the routers end the session for good
+   * @param {(error: unknown) => void} onObstacle called with the cause while the first connection keeps failing
    */
-  static async open(url, token, onEnded) {
+  static async open(url, token, onEnded, onObstacle) {
     /** @type {ChatSession | undefined} */
     let session = undefined;
     const client = await connect({
@@ -49,10 +52,12 @@ export class ChatSession extends Store {
       reconnectMaxMs: 2_000,
       onState: (state) => session && session.#setConnected(state === "connected"),
       onError: (error) => {
-        if (!session || session.#closed) return;
+        if (!session) return onObstacle(error);
+        if (session.#closed) return;
         if (client.state === "closed") onEnded(error);
         else if (error.code === "DELIVERY_GAP") session.#catchUp();
         else if (!isTemporary(error)) toastError(error);
+        else if (client.state === "reconnecting") session.#setConnected(false, error);
       },
     });
     session = new ChatSession(client);
@@ -204,9 +209,13 @@ export class ChatSession extends Store {
     this.#open?.statuses.invalidate();
   }
 
-  /** @param {boolean} connected */
-  #setConnected(connected) {
+  /**
+   * @param {boolean} connected
+   * @param {unknown} [obstacle]
+   */
+  #setConnected(connected, obstacle) {
     this.connected = connected;
+    this.obstacle = obstacle;
     this.changed();
   }
 

@@ -15,7 +15,9 @@ export function ThreadView({ session, name }) {
   const open = useMemo(() => session.openThread(name), [session, name]);
   useEffect(() => open.close, [open]);
   const thread = useStore(open.thread);
-  const group = useStore(session.conversations).get(name)?.group ?? thread.isGroup;
+  const listed = useStore(session.conversations).get(name);
+  const kind = thread.isQueue ? "queue" : (listed?.group ?? thread.isGroup) ? "group" : "peer";
+  const shared = kind !== "peer";
   const [replyTo, setReplyTo] = useState(/** @type {import("./message.js").ChatMessage | undefined} */ (undefined));
   const [showsMembers, setShowsMembers] = useState(false);
 
@@ -23,31 +25,32 @@ export function ThreadView({ session, name }) {
     <section class="thread" aria-label=${`Conversation with ${name}`}>
       <header class="bar">
         <a class="icon-button back" href="#/chat" aria-label="Back to the conversations"><${Icon} name="back" /></a>
-        <${Heading} session=${session} name=${name} group=${group} />
-        ${group && html`<${IconButton} icon="peers" label="Members" onClick=${() => setShowsMembers(true)} />`}
+        <${Heading} session=${session} name=${name} kind=${kind} />
+        ${shared && html`<${IconButton} icon="peers" label="Members" onClick=${() => setShowsMembers(true)} />`}
       </header>
       ${thread.loaded
-        ? html`<${MessageList} session=${session} thread=${thread} statuses=${open.statuses} group=${group} onReply=${setReplyTo} />`
+        ? html`<${MessageList} session=${session} thread=${thread} statuses=${open.statuses} group=${shared} onReply=${setReplyTo} />`
         : html`<${Unavailable} session=${session} thread=${thread} />`}
       ${(thread.loaded || !thread.error) &&
       html`<${Composer} session=${session} thread=${thread} replyTo=${replyTo} endReply=${() => setReplyTo(undefined)} />`}
-      ${showsMembers && html`<${GroupDialog} session=${session} group=${name} onClose=${() => setShowsMembers(false)} />`}
+      ${showsMembers && html`<${GroupDialog} session=${session} group=${name} kind=${kind} onClose=${() => setShowsMembers(false)} />`}
     </section>
   `;
 }
 
-/** @param {{session: ChatSession, name: string, group: boolean}} props */
-function Heading({ session, name, group }) {
+/** @param {{session: ChatSession, name: string, kind: "peer" | "group" | "queue"}} props */
+function Heading({ session, name, kind }) {
+  const group = kind !== "peer";
   const activity = useStore(session.activity);
   const typists = activity.typingIn(name);
   const presence = activity.presenceOf(name);
-  let detail = group ? "Group" : "";
+  let detail = { peer: "", group: "Group", queue: "Work queue: each message is a job for one worker" }[kind];
   if (typists.length > 2) detail = `${typists.length} peers are typing…`;
   else if (typists.length > 0) detail = `${typists.join(" and ")} ${typists.length > 1 ? "are" : "is"} typing…`;
   else if (!group && presence?.state === "ONLINE") detail = "Online";
   else if (!group && presence?.state === "OFFLINE") detail = presence.lastSeen ? `Last seen ${ago(presence.lastSeen)}` : "Offline";
   return html`
-    <${Avatar} name=${name} group=${group} online=${!group && activity.isOnline(name)} />
+    <${Avatar} name=${name} group=${group} icon=${kind === "queue" ? "queues" : undefined} online=${!group && activity.isOnline(name)} />
     <div class="two-lines"><h1>${name}</h1><span class=${typists.length > 0 ? "typing" : undefined}>${detail}</span></div>
   `;
 }
@@ -63,8 +66,8 @@ function Unavailable({ session, thread }) {
   if (code === "UNKNOWN_CONVERSATION") {
     return html`
       <${Empty} icon="search" title=${`You cannot write to ${thread.name}`}>
-        <p>No peer has this name. If it is a group, join it first.</p>
-        <button class="button primary" disabled=${join.busy} onClick=${join.run}>Join the group</button>
+        <p>No peer has this name. If it is a group or a queue, join it first.</p>
+        <button class="button primary" disabled=${join.busy} onClick=${join.run}>Join</button>
         <${ErrorNote} error=${join.error} />
       <//>
     `;

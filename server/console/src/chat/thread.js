@@ -1,5 +1,6 @@
 import { isTemporary, Refresher } from "../lib/refresher.js";
 import { Store } from "../lib/store.js";
+import { findQueue } from "../queues/find.js";
 import { fromJson } from "./message.js";
 
 /** @import { ChatMessage } from "./message.js" */
@@ -15,6 +16,8 @@ export class Thread extends Store {
   /** @type {ChatMessage[]} oldest first */
   messages = [];
   loaded = false;
+  /** @type {boolean | undefined} whether the name is one of the peer's queues; known once the thread is loaded */
+  isQueue;
   hasOlder = false;
   hasNewer = false;
   /** @type {unknown} */
@@ -38,7 +41,7 @@ export class Thread extends Store {
   }
 
   get isGroup() {
-    return this.messages.length > 0 && !this.messages[0].id.includes("~");
+    return this.isQueue === false && this.messages.length > 0 && !this.messages[0].id.includes("~");
   }
 
   refresh() {
@@ -110,6 +113,7 @@ export class Thread extends Store {
   async #loadNewest() {
     try {
       const { messages, more } = await this.#history(undefined);
+      this.isQueue ??= !messages[0]?.id.includes("~") && (await findQueue((page) => this.#http.queues(page), this.name)) !== undefined;
       const first = messages[0]?.sequence ?? 0;
       const last = messages.at(-1)?.sequence ?? 0;
       this.#newest = Math.max(this.#newest, last);

@@ -1,11 +1,13 @@
 import { html, useRef } from "htm/preact";
 import { counted, duration, number } from "../lib/format.js";
 import { usePages, usePoll } from "../lib/hooks.js";
+import { isName } from "../lib/route.js";
 import { Chart } from "../ui/chart.js";
 import { Pager } from "../ui/forms.js";
-import { Empty, polled } from "../ui/states.js";
+import { Empty, Loading, polled } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { DeadLetters } from "./dead-letters.js";
+import { findQueue } from "./find.js";
 import { QueueHistory } from "./history.js";
 
 /** @import { Queue } from "./history.js" */
@@ -14,17 +16,22 @@ const POLL_MS = 1_000;
 const PAGE = 50;
 
 /** @param {{operator: import("../operator.js").Operator, name?: string}} props `name` selects the queue whose details are shown */
-export function QueuesView({ operator, name }) {
+export function QueuesView({ operator, name = "" }) {
+  const wanted = name.toLowerCase();
   const pages = usePages();
   const history = useRef(new QueueHistory()).current;
+  const list = (/** @type {{after?: string, limit: number}} */ query) => operator.get("/v1/cluster/queues", query);
   const load = async () => {
-    const page = await operator.get("/v1/cluster/queues", { after: pages.after, limit: PAGE });
-    history.record(page.queues);
-    return /** @type {{queues: Queue[], more: boolean}} */ (page);
+    /** @type {{queues: Queue[], more: boolean}} */
+    const page = await list({ after: pages.after, limit: PAGE });
+    const elsewhere = isName(wanted) && !page.queues.some(({ queue }) => queue === wanted) && (await findQueue(list, wanted));
+    const known = elsewhere ? [...page.queues, elsewhere] : page.queues;
+    history.record(known);
+    return { ...page, known, searched: wanted };
   };
-  const content = polled(usePoll(load, [pages.after], POLL_MS), ({ queues, more }) => {
-    const selected = queues.find(({ queue }) => queue === name) ?? queues[0];
-    if (!selected) {
+  const content = polled(usePoll(load, [pages.after, wanted], POLL_MS), ({ queues, more, known, searched }) => {
+    const selected = wanted ? known.find(({ queue }) => queue === wanted) : queues[0];
+    if (!selected && !wanted) {
       return html`
         <${Empty} icon="queues" title="No queues yet">
           <p>A queue leases each job to one worker, retries failures and keeps dead letters.</p>
@@ -37,16 +44,22 @@ export function QueuesView({ operator, name }) {
         ${table({ label: "Queues", columns: columns(history, selected), rows: queues, keyOf: ({ queue }) => queue })}
         <${Pager} pages=${pages} next=${more ? queues.at(-1)?.queue : undefined} />
       </section>
-      ${details(selected, history)}
-      <${DeadLetters} key=${selected.queue} operator=${operator} queue=${selected.queue} count=${selected.dead} />
+      ${selected && details(selected, history)}
+      ${selected && html`<${DeadLetters} key=${selected.queue} operator=${operator} queue=${selected.queue} count=${selected.dead} />`}
+      ${!selected && (searched === wanted ? unknown(name) : html`<${Loading} />`)}
     `;
   });
   return html`<div class="page"><header class="page-head"><h1>Queues</h1></header>${content}</div>`;
 }
 
+/** @param {string} name */
+function unknown(name) {
+  return html`<${Empty} icon="search" title=${`No queue is named ${name}`}><p>Check the link, or select a queue from the list.</p><//>`;
+}
+
 /**
  * @param {QueueHistory} history
- * @param {Queue} selected
+ * @param {Queue | undefined} selected
  * @returns {import("../ui/table.js").Column<Queue>[]}
  */
 function columns(history, selected) {
@@ -55,7 +68,7 @@ function columns(history, selected) {
     return value === null ? "–" : number(value);
   };
   const link = (/** @type {Queue} */ { queue }) =>
-    html`<a class="strong" href=${`#/queues/${queue}`} aria-current=${queue === selected.queue ? "true" : undefined}>${queue}</a>`;
+    html`<a class="strong" href=${`#/queues/${queue}`} aria-current=${queue === selected?.queue ? "true" : undefined}>${queue}</a>`;
   return [
     { title: "Queue", cell: link },
     { title: "Ready", kind: "number", cell: ({ ready }) => number(ready) },

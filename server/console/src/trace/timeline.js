@@ -22,6 +22,14 @@ export function stepsOf(status) {
 }
 
 /**
+ * All attempts of a job, including those before it was retried as a dead letter. Retries in release 0.2.0 show only in the history.
+ * @param {Json} job
+ */
+export function attemptsOf({ attempts, earlier_attempts = 0, history }) {
+  return Math.max(attempts + earlier_attempts, history.length);
+}
+
+/**
  * @param {Json} recipient
  * @returns {Step[]}
  */
@@ -53,7 +61,7 @@ function jobSteps({ job, recipients: [end] }) {
     READY: { tone: "", icon: "clock", title: "Waiting for a worker" },
     DELAYED: { tone: "", icon: "clock", title: "Waiting for the next attempt" },
     LEASED: { tone: "", icon: "clock", title: "Waiting for the worker's result" },
-    DEAD: { at: end?.at, tone: "bad", icon: "alert", title: `Dead letter after ${counted(job.attempts, "attempt")}` },
+    DEAD: { at: end?.at, tone: "bad", icon: "alert", title: `Dead letter after ${counted(attemptsOf(job), "attempt")}` },
     FAILED: { at: end?.at, tone: "bad", icon: "alert", title: "Failed, and no longer kept as a dead letter" },
     EXPIRED: { at: end?.at, tone: "warn", icon: "clock", title: "Expired before a worker confirmed it" },
   };
@@ -64,7 +72,7 @@ function jobSteps({ job, recipients: [end] }) {
  * @param {Json} attempt
  * @returns {Step[]}
  */
-function attemptSteps({ worker, started_at, ended_at, result, reason }) {
+function attemptSteps({ worker, started_at, ended_at, result, reason, retried_at }) {
   /** @type {Record<string, Step | undefined>} */
   const ends = {
     CONFIRMED: { tone: "good", icon: "checks", title: `Confirmed by ${worker}` },
@@ -74,5 +82,9 @@ function attemptSteps({ worker, started_at, ended_at, result, reason }) {
   };
   const started = { at: started_at, tone: "info", icon: "work", title: `Leased to ${worker}` };
   const end = ends[result];
-  return end ? [started, { ...end, at: ended_at, detail: reason }] : [started];
+  const retry = [
+    { at: ended_at, tone: "bad", icon: "alert", title: "Became a dead letter" },
+    { at: retried_at, tone: "accent", icon: "reply", title: "Dead letter retried" },
+  ];
+  return end ? [started, { ...end, at: ended_at, detail: reason }, ...(retried_at ? retry : [])] : [started];
 }

@@ -5,7 +5,7 @@ import { go } from "../lib/route.js";
 import { fieldsOf, Pager, VERBATIM } from "../ui/forms.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, polled } from "../ui/states.js";
-import { stepsOf } from "./timeline.js";
+import { attemptsOf, stepsOf } from "./timeline.js";
 
 /** @import { Operator } from "../operator.js" */
 /** @import { ChatSession } from "../chat/session.js" */
@@ -66,9 +66,9 @@ function Trace({ operator, session, id }) {
       Sender: status.sender,
       Sent: dateTime(status.sent_at),
       Expires: status.expires_at ? dateTime(status.expires_at) : "–",
-      [status.job ? "Attempts" : "Recipients"]: status.job?.attempts ?? `${status.recipients.length}${paged ? " on this page" : ""}`,
+      [status.job ? "Attempts" : "Recipients"]: status.job ? attemptsOf(status.job) : `${status.recipients.length}${paged ? " on this page" : ""}`,
     };
-    const omitted = status.job ? status.job.attempts - status.job.history.length : 0;
+    const omitted = status.job ? attemptsOf(status.job) - status.job.history.length : 0;
     return html`
       <section class="card stack">
         <div class="page-head">
