@@ -8,8 +8,8 @@
 #   bin/peerlink --servers n1:7401,n2:7402,n3:7403 --ca ~/peerlink-tls/ca.pem ...
 #   curl --cacert ~/peerlink-tls/ca.pem https://n1:7421/v1/cluster/leader
 x-router: &router
-  build: {context: ../.., dockerfile: ops/container/Containerfile}
   image: peerlink
+  pull_policy: never
   restart: unless-stopped
   stop_grace_period: 60s
   # Docker's default keeps every line for ever, mostly on the disk that the data are on.
@@ -28,6 +28,8 @@ x-router: &router
 services:
   n1:
     <<: *router
+    # Only one service builds the image, because parallel builds of one name can fail.
+    build: {context: ../.., dockerfile: ops/container/Containerfile}
     environment: {PEERLINK_ROUTER_ID: n1}
     ports: ["127.0.0.1:7401:7401", "127.0.0.1:7421:7421", "127.0.0.1:7481:7481"]
     volumes:

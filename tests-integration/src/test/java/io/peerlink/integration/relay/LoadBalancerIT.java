@@ -38,7 +38,10 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -214,6 +217,20 @@ final class LoadBalancerIT {
             }
         }
         assertThat(hal.take().objects("items")).hasSize(2 * CLUSTER.routers().size());
+    }
+
+    @Test
+    void theWebFrontendOffersHttp2() throws Exception {
+        HttpClient http = HttpClient.newBuilder()
+                .sslContext(trusting(proxy().authority()))
+                .build();
+        URI info = URI.create("https://" + proxy().address(WEB) + "/v1/info");
+
+        HttpResponse<Void> response =
+                http.send(HttpRequest.newBuilder(info).build(), HttpResponse.BodyHandlers.discarding());
+
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
     }
 
     /** Each client sends numbers to the next one. */
