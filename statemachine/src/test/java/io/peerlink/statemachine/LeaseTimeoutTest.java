@@ -104,6 +104,17 @@ final class LeaseTimeoutTest {
     }
 
     @Test
+    void aRetriedDeadLetterIsSparedAgain() {
+        queueOf(12, 1);
+        workUntilDone(Set.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L));
+        scenario.one(QueueCommands.changeDead("boss", "jobs", 10, 12, false));
+
+        workUntilDone(Set.of(10L));
+
+        assertThat(deadLetters()).hasSize(10).doesNotContain(11L, 12L);
+    }
+
+    @Test
     void everyTimeoutCountsForAWorkerWithoutPrefetch() {
         queueOf(5, 1);
         Command.Builder allAtOnce = lease("w1", "jobs", 1, 3).toBuilder();
@@ -141,6 +152,20 @@ final class LeaseTimeoutTest {
         scenario.timeMs = backMs + 10_000;
         tick(scenario.timeMs, backMs);
         assertThat(deadLetters()).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void outagesPostponeALeaseThreeTimes() {
+        queueOf(1, 1);
+        scenario.one(lease("w1", "jobs", 1, 1));
+
+        for (int outage = 1; outage <= 4; outage++) {
+            assertThat(deadLetters()).isEmpty();
+            scenario.timeMs += 60_000;
+            tick(scenario.timeMs, scenario.timeMs);
+        }
+
+        assertThat(deadLetters()).containsExactly(1L);
     }
 
     private RequestResult reply(String worker, long job) {

@@ -30,6 +30,9 @@ final class JobLease {
 
     private static final long GRACE_MS_MAX = 60_000;
 
+    /** A cluster that stalls again and again must still end the leases of dead workers. */
+    private static final int GRACES_MAX = 3;
+
     private final EntryState state;
     private final OpenQueue queue;
     private final JobLifecycle lifecycle;
@@ -132,7 +135,7 @@ final class JobLease {
         if (lease == null) {
             return new Outcome.Refused(Rejection.LEASE_LOST);
         }
-        queue.putLease(worker, id, lease.toBuilder().setEndsAtMs(nextEndMs()));
+        queue.putLease(worker, id, lease.toBuilder().setEndsAtMs(nextEndMs()).clearGraces());
         return new Outcome.LeaseExtended(nextEndMs());
     }
 
@@ -224,8 +227,9 @@ final class JobLease {
         }
         long leaseMs = queue.record().getLeaseMs();
         long graceEndsMs = servingSinceMs + Math.max(GRACE_MS_MIN, Math.min(leaseMs, GRACE_MS_MAX));
-        if (lease.getEndsAtMs() - leaseMs < servingSinceMs && graceEndsMs > nowMs) {
-            queue.putLease(worker, id, lease.toBuilder().setEndsAtMs(graceEndsMs));
+        if (lease.getEndsAtMs() - leaseMs < servingSinceMs && graceEndsMs > nowMs && lease.getGraces() < GRACES_MAX) {
+            queue.putLease(
+                    worker, id, lease.toBuilder().setEndsAtMs(graceEndsMs).setGraces(lease.getGraces() + 1));
             checkAt(graceEndsMs);
             return 2;
         }
