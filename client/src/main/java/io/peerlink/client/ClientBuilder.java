@@ -122,14 +122,20 @@ public final class ClientBuilder {
      *
      * <p>The client calls the supplier on the callback executor before every attach. When the JWT expires, the router
      * ends the session, and the client resumes it with the supplier's next JWT; no message is lost or doubled. If the
-     * supplier throws, the client retries. If routers reject three JWTs in a row, the client closes with BAD_TOKEN, so a
-     * supplier that caches must renew its JWT before the expiry.
+     * supplier throws or the routers reject its JWT, the client keeps trying, with a backoff of up to 5 seconds. The third
+     * rejection in a row goes to the {@link ErrorListener}, and {@link PeerLinkClient#connect} fails with it after its timeout.
      *
      * @param name the peer's name, as the JWT states it
      * @param supplier returns a valid JWT; it may block
      */
     public ClientBuilder jwt(String name, Supplier<String> supplier) {
-        credential = new Credential.Jwt(name.toLowerCase(Locale.ROOT), supplier);
+        credential = new Credential.Jwt(name.toLowerCase(Locale.ROOT), supplier, true);
+        return this;
+    }
+
+    /** Like {@link #jwt}, with one JWT that cannot be renewed. The client closes with BAD_TOKEN once the routers reject it. */
+    public ClientBuilder fixedJwt(String name, String jwt) {
+        credential = new Credential.Jwt(name.toLowerCase(Locale.ROOT), () -> jwt, false);
         return this;
     }
 
@@ -158,7 +164,8 @@ public final class ClientBuilder {
 
     /**
      * Sets how long the leader may stay silent while a response is outstanding before the client disconnects from it.
-     * After half of this time, the client starts to look for another leader in parallel. The default is 2 seconds.
+     * After half of this time, the client starts to look for another leader in parallel. Any byte from the leader ends the silence.
+     * The default is 2 seconds.
      */
     public ClientBuilder ackTimeout(Duration limit) {
         ackTimeout = positive(limit);
@@ -167,7 +174,8 @@ public final class ClientBuilder {
 
     /**
      * Sets how long a request or query may wait for its outcome before its future fails. The same timeout limits how
-     * long a send blocks when the send window is full. The default is 60 seconds.
+     * long a send blocks when the send window is full. It does not count {@link PeerLinkClient#slowLinkTime}.
+     * The default is 60 seconds.
      */
     public ClientBuilder requestTimeout(Duration limit) {
         requestTimeout = positive(limit);

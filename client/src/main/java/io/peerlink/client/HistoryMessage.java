@@ -77,7 +77,7 @@ public final class HistoryMessage {
         return opened().body().toByteArray();
     }
 
-    /** Returns the body as UTF-8 text, or an empty string for a sealed message that cannot be decrypted. */
+    /** Returns the body like {@link IncomingMessage#text}, or an empty string for a sealed message that cannot be decrypted. */
     public String text() {
         return opened().text();
     }

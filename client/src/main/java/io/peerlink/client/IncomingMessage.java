@@ -36,7 +36,8 @@ public interface IncomingMessage {
     byte[] body();
 
     /**
-     * Returns the body as UTF-8 text, with U+FFFD in place of malformed bytes. Returns an empty string for a sealed
+     * Returns the body as text in the charset that its content type declares. If it declares none, or the body is not valid in it,
+     * the body is read as UTF-8, with U+FFFD in place of malformed bytes. Returns an empty string for a sealed
      * message that cannot be decrypted.
      */
     String text();

@@ -24,7 +24,7 @@ public interface Job {
     /** Returns a copy of the body. */
     byte[] body();
 
-    /** Returns the body as UTF-8 text. */
+    /** Returns the body like {@link IncomingMessage#text}. */
     String text();
 
     /** Returns the content type, or {@link OutgoingMessage#TEXT} if the sender set none. */
@@ -49,7 +49,7 @@ public interface Job {
 
     /**
      * Sends a direct message to the sender that answers this job, and blocks like {@link PeerLinkClient#send}. The reply has the
-     * job's time to live and no receipts.
+     * job's time to live and no receipts. If the job is {@linkplain #aborted aborted}, it sends nothing and throws the reason.
      */
     SendReceipt reply(byte[] body, String contentType);
 
@@ -68,6 +68,30 @@ public interface Job {
      * @throws IllegalStateException if the handler has ended, or the job already has a result
      */
     void retryAfter(Duration delay);
+
+    /**
+     * Returns the job to the queue when the handler ends, without using up an attempt. Use it when the worker must stop, and not
+     * when the job fails, because nothing limits how often a job is returned.
+     *
+     * @throws IllegalStateException if the handler has ended, or the job already has a result
+     */
+    default void returnToQueue() {
+        retryAfter(Duration.ZERO);
+    }
+
+    /** Returns true once the handler should stop. See {@link #aborted}. */
+    default boolean isAborted() {
+        return false;
+    }
+
+    /**
+     * Returns a future that completes with the reason when the handler should stop, because another worker may get the job:
+     * LEASE_LOST, REQUEST_TIMED_OUT after {@link WorkOptions#timeLimit}, or the error that closed the worker or the client. A
+     * handler that stops early must throw. The future never completes for a job that ends normally.
+     */
+    default CompletableFuture<PeerLinkException> aborted() {
+        return new CompletableFuture<>();
+    }
 
     /**
      * Returns a future that completes once the routers have committed this attempt's result. It fails with LEASE_LOST if the

@@ -321,6 +321,11 @@ public interface PeerLinkClient extends AutoCloseable {
     /** Returns the time at which the last frame from the leader arrived, or empty while the client is not attached. */
     Optional<Instant> lastHeard();
 
+    /** Returns the total time for which large messages have kept a slow link busy. Request timeouts do not count this time. */
+    default Duration slowLinkTime() {
+        return Duration.ZERO;
+    }
+
     /**
      * Acknowledges the handled messages and ends the session. Pending requests fail with OUTCOME_UNKNOWN if they were
      * sent, and with CLIENT_CLOSED otherwise. This method does not wait for outcomes or a running handler; call

@@ -57,12 +57,13 @@ final class RequestReply implements Replies {
         }
         long deadlineNanos = session.nanoTime() + timeout.toNanos();
         long sendDeadline = session.requestDeadline();
+        long replyDeadline = session.requestClock() + timeout.toNanos();
         return pending.request(
                 deadlineNanos,
                 () -> client.submit(
                         message.withTtl(ttl(timeout)).withoutReceipts(),
                         true,
-                        deadlineNanos - sendDeadline < 0 ? deadlineNanos : sendDeadline,
+                        replyDeadline - sendDeadline < 0 ? replyDeadline : sendDeadline,
                         false));
     }
 

@@ -112,6 +112,10 @@ final class SessionClient implements PeerLinkClient {
         try {
             return parts.session().attached().get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
+            Optional<PeerLinkException> rejection = parts.session().jwtRejection();
+            if (rejection.isPresent()) {
+                throw rethrown(new ExecutionException(rejection.get()));
+            }
             throw new PeerLinkException(
                     ErrorCode.UNAVAILABLE,
                     "no leader among " + settings.servers() + " within " + limit.toMillis() + " ms ("
@@ -473,6 +477,11 @@ final class SessionClient implements PeerLinkClient {
     @Override
     public Optional<Instant> lastHeard() {
         return parts.session().lastHeard();
+    }
+
+    @Override
+    public Duration slowLinkTime() {
+        return parts.session().slowLinkTime();
     }
 
     @Override

@@ -1,14 +1,19 @@
 package io.peerlink.client;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /**
  * Options for {@link WorkQueue#work(WorkOptions, JobHandler)}.
  *
  * @param concurrency how many handler calls run at once: 1 to 1,000
  * @param prefetch how many further jobs the worker holds: 0 to 10,000. Prefetch batches leases and results, which multiplies
  *     the rate of short jobs, but idle workers cannot take the jobs that this one holds. The worker stops leasing while 8 MiB
- *     of bodies wait for the handler.
+ *     of bodies wait for the handler. It returns the jobs that it cannot start within a second or two.
+ * @param timeLimit how long one handler call may take: up to 365 days. After that, the worker {@linkplain Job#aborted aborts} the
+ *     job, interrupts the handler and fails the attempt. The call counts towards the concurrency until it ends.
  */
-public record WorkOptions(int concurrency, int prefetch) {
+public record WorkOptions(int concurrency, int prefetch, Optional<Duration> timeLimit) {
     /**
      * Validates the options.
      *
@@ -21,6 +26,17 @@ public record WorkOptions(int concurrency, int prefetch) {
         if (prefetch < 0 || prefetch > 10_000) {
             throw new IllegalArgumentException("the prefetch must be 0 to 10,000: " + prefetch);
         }
+        if (timeLimit
+                .filter(limit -> limit.isNegative() || limit.isZero() || limit.compareTo(Duration.ofDays(365)) > 0)
+                .isPresent()) {
+            throw new IllegalArgumentException(
+                    "the time limit must be positive and at most 365 days: " + timeLimit.orElseThrow());
+        }
+    }
+
+    /** Creates options without a time limit. */
+    public WorkOptions(int concurrency, int prefetch) {
+        this(concurrency, prefetch, Optional.empty());
     }
 
     /** Returns one job at a time without prefetch, which shares work fairly. */
@@ -30,11 +46,16 @@ public record WorkOptions(int concurrency, int prefetch) {
 
     /** Returns a copy with another concurrency. */
     public WorkOptions withConcurrency(int calls) {
-        return new WorkOptions(calls, prefetch);
+        return new WorkOptions(calls, prefetch, timeLimit);
     }
 
     /** Returns a copy with another prefetch. */
     public WorkOptions withPrefetch(int jobs) {
-        return new WorkOptions(concurrency, jobs);
+        return new WorkOptions(concurrency, jobs, timeLimit);
+    }
+
+    /** Returns a copy with a time limit for each job. */
+    public WorkOptions withTimeLimit(Duration limit) {
+        return new WorkOptions(concurrency, prefetch, Optional.of(limit));
     }
 }

@@ -1,5 +1,6 @@
 package io.peerlink.client;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** Takes jobs from a queue until it is closed. Obtain it from {@link WorkQueue#work}. It survives failovers. Thread-safe. */
@@ -17,4 +18,12 @@ public interface Worker extends AutoCloseable {
      */
     @Override
     void close();
+
+    /**
+     * Like {@link #close()}, but waits at most {@code limit} for the running handler calls. It then {@linkplain Job#aborted aborts}
+     * their jobs, interrupts them, and returns the jobs to the queue without using up an attempt.
+     */
+    default void close(Duration limit) {
+        close();
+    }
 }

@@ -2,6 +2,8 @@ package io.peerlink.client.encryption;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.client.Encryption;
+import io.peerlink.text.DeclaredCharset;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A message's content, as far as it could be read.
@@ -13,8 +15,14 @@ import io.peerlink.client.Encryption;
  */
 public record Opened(
         Encryption encryption, String contentType, ByteString body, boolean again, ContentMetadata metadata) {
-    /** As text; none if it cannot be read. */
+    /** As text in the declared charset, or else as UTF-8; empty if it cannot be read. */
     public String text() {
-        return encryption.isReadable() ? body.toStringUtf8() : "";
+        if (!encryption.isReadable()) {
+            return "";
+        }
+        return DeclaredCharset.of(contentType)
+                .filter(charset -> !charset.equals(StandardCharsets.UTF_8))
+                .flatMap(other -> DeclaredCharset.decode(body.toByteArray(), contentType))
+                .orElseGet(body::toStringUtf8);
     }
 }

@@ -43,6 +43,7 @@ final class Lease {
     private final Session session;
     private final long id;
     private final int maxAttempts;
+    private final boolean afterTimeout;
     /** The lease time, less a tenth for the difference between the clocks. */
     private final long trustedNanos;
 
@@ -68,6 +69,7 @@ final class Lease {
         this.session = session;
         this.id = granted.getLeaseId();
         this.maxAttempts = granted.getMaxAttempts();
+        this.afterTimeout = granted.getAfterTimeout();
         this.trustedNanos = TimeUnit.MILLISECONDS.toNanos(granted.getLeaseMs()) / 10 * 9;
         this.grantedAtMs = granted.getEndsAtMs() - granted.getLeaseMs();
         this.receivedNanos = session.nanoTime();
@@ -79,6 +81,20 @@ final class Lease {
 
     int maxAttempts() {
         return maxAttempts;
+    }
+
+    /** Returns true if the previous lease of this lease's only job timed out. */
+    boolean isAfterTimeout() {
+        return afterTimeout;
+    }
+
+    long receivedNanos() {
+        return receivedNanos;
+    }
+
+    /** Blocks a handler while it is unknown whether the lease still holds its job, as after a pause or during an outage. */
+    void awaitCertainty(LeasedJob job) {
+        worker.await(() -> job.isAborted() || job.isFinished() || validUntilNanos - session.nanoTime() > 0);
     }
 
     boolean isLost() {
@@ -106,7 +122,7 @@ final class Lease {
         if (ended) {
             return;
         }
-        CompletableFuture<ExtendLeaseResponse> call = session.calls().call(Rpc.EXTEND_LEASE, () -> {
+        CompletableFuture<ExtendLeaseResponse> call = session.calls().urgentCall(Rpc.EXTEND_LEASE, () -> {
             extensionSentNanos = session.nanoTime();
             return ExtendLeaseRequest.newBuilder()
                     .setQueue(queue)
@@ -131,6 +147,10 @@ final class Lease {
         // Otherwise the lease may have ended because its last result was committed.
         if (unfinished > 0 && failure instanceof PeerLinkException error && error.code() != ErrorCode.CLIENT_CLOSED) {
             reportLoss();
+            // After another refusal, such as NOT_A_MEMBER, results still count until the lease ends.
+            long leftNanos = error.code() == ErrorCode.LEASE_LOST ? 0 : validUntilNanos - session.nanoTime();
+            extension = session.timer(
+                    Math.max(0, leftNanos), () -> worker.update(() -> worker.abortJobsOf(this, lossError())));
         }
     }
 

@@ -3,6 +3,7 @@ package io.peerlink.client.queue;
 import io.peerlink.client.Job;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.SendReceipt;
 import io.peerlink.client.encryption.Opened;
 import io.peerlink.client.encryption.Opener;
@@ -29,7 +30,10 @@ final class LeasedJob implements Job {
     private final int attempt;
     private final Replies replies;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
+    private final CompletableFuture<PeerLinkException> aborted = new CompletableFuture<>();
     private JobResult.@Nullable Builder result;
+    private volatile @Nullable PeerLinkException abortReason;
+    private volatile boolean finished;
 
     LeasedJob(Lease lease, LeasedJobs jobs, int place, Replies replies) {
         this.lease = lease;
@@ -53,18 +57,48 @@ final class LeasedJob implements Job {
                 ? result
                 : JobResult.newBuilder().setAction(error == null ? JobAction.JOB_CONFIRM : JobAction.JOB_RELEASE);
         result = chosen;
+        finished = true;
         if (error != null && chosen.getAction() == JobAction.JOB_RELEASE) {
             chosen.setReason(Failures.reason(error));
         }
         return new Lease.Result(run.getFirstSequence() + place, chosen.build(), settled);
     }
 
-    /** Returns the result of a job that was not started. */
-    Lease.Result unstarted() {
+    /** Returns the result of a job that goes back to the queue without using up an attempt. */
+    Lease.Result giveBack() {
+        finished = true;
         return new Lease.Result(
                 run.getFirstSequence() + place,
                 JobResult.newBuilder().setAction(JobAction.JOB_RETURN).build(),
                 settled);
+    }
+
+    /** Returns true once the job has its result, which can be before its handler ends. */
+    boolean isFinished() {
+        return finished;
+    }
+
+    /** Called with the worker's lock. The callback executor may have no thread beside the handler's, so it is not used. */
+    void abort(PeerLinkException reason) {
+        if (abortReason == null) {
+            abortReason = reason;
+            aborted.completeAsync(() -> reason);
+        }
+    }
+
+    @Override
+    public boolean isAborted() {
+        return abortReason != null;
+    }
+
+    @Override
+    public CompletableFuture<PeerLinkException> aborted() {
+        return aborted;
+    }
+
+    @Override
+    public void returnToQueue() {
+        choose(JobResult.newBuilder().setAction(JobAction.JOB_RETURN));
     }
 
     @Override
@@ -121,7 +155,7 @@ final class LeasedJob implements Job {
 
     @Override
     public String text() {
-        return run.getBodies(place).toStringUtf8();
+        return opened().text();
     }
 
     @Override
@@ -151,6 +185,12 @@ final class LeasedJob implements Job {
 
     @Override
     public SendReceipt reply(byte[] body, String contentType) {
+        lease.awaitCertainty(this);
+        PeerLinkException reason = abortReason;
+        if (reason != null) {
+            throw new PeerLinkException(
+                    reason.code(), "the reply was not sent: " + reason.getMessage(), reason.hint(), false, reason);
+        }
         return replies.send(run, place, body, contentType);
     }
 

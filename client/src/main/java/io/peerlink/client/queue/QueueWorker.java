@@ -11,6 +11,7 @@ import io.peerlink.client.inbox.MessageForm;
 import io.peerlink.client.inbox.Replies;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.client.session.Session;
+import io.peerlink.protocol.v1.ExtendLeaseRequest;
 import io.peerlink.protocol.v1.JobAction;
 import io.peerlink.protocol.v1.JobResult;
 import io.peerlink.protocol.v1.LeaseJobsRequest;
@@ -21,13 +22,17 @@ import io.peerlink.protocol.v1.SettleJobsResponse;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,6 +57,7 @@ public final class QueueWorker implements Worker {
     private static final int RESULTS_PER_SLOT_MAX = 4;
 
     private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
+    private static final Duration ARRIVAL_EXTENSION_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     /**
@@ -68,6 +74,10 @@ public final class QueueWorker implements Worker {
             Consumer<PeerLinkException> report,
             Replies replies) {}
 
+    /** One handler call. */
+    private record Run(
+            LeasedJob job, long startedNanos, @Nullable Future<?> timeLimit) {}
+
     private final String queue;
     private final WorkOptions options;
     private final JobHandler handler;
@@ -79,7 +89,8 @@ public final class QueueWorker implements Worker {
     private final ArrayDeque<LeasedJob> ready = new ArrayDeque<>();
     private final Set<Lease> leases = new HashSet<>();
     private final ArrayDeque<Lease> toFlush = new ArrayDeque<>();
-    private final Set<Thread> running = new HashSet<>();
+    private final Map<Thread, Run> running = new HashMap<>();
+    private final PrefetchWindow prefetch;
     private long readyBytes;
     private int results;
     /** Tasks on the callback executor that run jobs, started or not. */
@@ -94,10 +105,14 @@ public final class QueueWorker implements Worker {
     private Runnable unregister = () -> {};
     private boolean pausing;
     private boolean closing;
+    private boolean abandonedHandlers;
+    private boolean watchingPrefetch;
+    private boolean extendingArrival;
 
     private QueueWorker(String queue, WorkOptions options, JobHandler handler, Context context) {
         this.queue = queue;
         this.options = options;
+        this.prefetch = new PrefetchWindow(options.prefetch());
         this.handler = handler;
         this.context = context;
         this.session = context.session();
@@ -111,19 +126,51 @@ public final class QueueWorker implements Worker {
     }
 
     private void stopWithSession() {
-        unregister = session.calls().onClose(cause -> update(() -> failed(cause)));
+        unregister = session.calls()
+                .onClose(cause -> update(() -> {
+                    failed(cause);
+                    running.values().forEach(run -> run.job().abort(cause));
+                }));
     }
 
     /** Applies a change under the lock, and then starts whatever it has made possible. */
     synchronized void update(Runnable change) {
         change.run();
         advance();
+        notifyAll();
+    }
+
+    /** Blocks until a change makes the condition true, for at most the request timeout. */
+    synchronized void await(BooleanSupplier condition) {
+        long deadline = session.requestDeadline();
+        while (!condition.getAsBoolean()) {
+            long leftNanos = deadline - session.requestClock();
+            if (leftNanos <= 0) {
+                throw new PeerLinkException(
+                        ErrorCode.UNAVAILABLE,
+                        "no leader confirmed the lease within the request timeout",
+                        "Try again later.",
+                        true);
+            }
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new PeerLinkException(ErrorCode.INTERRUPTED, "interrupted while waiting", "", true, e);
+            }
+        }
     }
 
     private void advance() {
         while (!ready.isEmpty() && mustReturn(ready.element())) {
             LeasedJob job = take();
-            job.lease().finish(job.unstarted());
+            job.lease().finish(job.giveBack());
+        }
+        int capacity = options.concurrency() + prefetch.size();
+        while (!ready.isEmpty() && ready.size() + running.size() > capacity) {
+            LeasedJob job = ready.removeLast();
+            readyBytes -= job.bytes();
+            job.lease().finish(job.giveBack());
         }
         for (Lease lease = toFlush.poll(); lease != null; lease = toFlush.poll()) {
             lease.flush();
@@ -136,26 +183,50 @@ public final class QueueWorker implements Worker {
             runners++;
             context.callbacks().execute(this::runJobs);
         }
-        int capacity = options.concurrency() + options.prefetch();
+        watchPrefetch();
         int room = capacity - ready.size() - running.size();
         if (leasing == null
                 && !pausing
-                && room >= Math.max(1, options.prefetch() / 2)
+                && room >= Math.max(1, prefetch.size() / 2)
                 && readyBytes < READY_BYTES_MAX
                 && results < RESULTS_PER_SLOT_MAX * capacity) {
             lease(Math.min(room, LEASE_JOBS_MAX));
         }
     }
 
+    /** Shrinks the prefetch if a job waits for long, so that an idle worker can have it. */
+    private void watchPrefetch() {
+        if (watchingPrefetch || ready.isEmpty() || prefetch.size() == 0) {
+            return;
+        }
+        watchingPrefetch = true;
+        prefetch.beginPeriod();
+        long beganNanos = session.nanoTime();
+        session.after(
+                Duration.ofNanos(PrefetchWindow.PERIOD_NANOS),
+                () -> update(() -> {
+                    watchingPrefetch = false;
+                    if (!ready.isEmpty() && ready.element().lease().receivedNanos() - beganNanos <= 0) {
+                        prefetch.shrink();
+                    }
+                }));
+    }
+
     private boolean mustReturn(LeasedJob job) {
         return closing || job.lease().isLost() || job.lease().isPast(job.expiresAt());
     }
 
-    /** A job whose lease is in doubt waits for the outcome of the extension, which is due by then. */
+    /**
+     * A job whose lease is in doubt waits for the outcome of the extension, which is due by then. A job that may have crashed
+     * another worker waits for the earlier results, which a crash would lose.
+     */
     private boolean canStart() {
         return !ready.isEmpty()
                 && !mustReturn(ready.element())
-                && ready.element().lease().isValid();
+                && ready.element().lease().isValid()
+                && (results == 0
+                        || options.prefetch() == 0
+                        || !ready.element().lease().isAfterTimeout());
     }
 
     private LeasedJob take() {
@@ -171,13 +242,34 @@ public final class QueueWorker implements Worker {
                 .setLeaseId(leaseId)
                 .setJobsMax(jobs)
                 .setWaitMs(WAIT_MILLIS)
+                .setNoPrefetch(options.prefetch() == 0)
                 .build();
-        CompletableFuture<LeaseJobsResponse> call = session.calls().call(Rpc.LEASE_JOBS, () -> {
-            requestedNanos = session.nanoTime();
-            return request;
-        });
+        CompletableFuture<LeaseJobsResponse> call = session.calls()
+                .call(
+                        Rpc.LEASE_JOBS,
+                        () -> {
+                            requestedNanos = session.nanoTime();
+                            return request;
+                        },
+                        () -> update(this::extendArrivingLease));
         leasing = call;
         call.whenComplete((response, failure) -> update(() -> leased(response, failure)));
+    }
+
+    /** On a slow link, the jobs can take longer to arrive than their lease lasts. */
+    private void extendArrivingLease() {
+        if (extendingArrival) {
+            return;
+        }
+        extendingArrival = true;
+        ExtendLeaseRequest request = ExtendLeaseRequest.newBuilder()
+                .setQueue(queue)
+                .setLeaseId(leaseId)
+                .build();
+        session.calls()
+                .urgentCall(Rpc.EXTEND_LEASE, () -> request)
+                .whenComplete((response, failure) ->
+                        session.after(ARRIVAL_EXTENSION_INTERVAL, () -> update(() -> extendingArrival = false)));
     }
 
     private void leased(@Nullable LeaseJobsResponse response, @Nullable Throwable failure) {
@@ -242,7 +334,7 @@ public final class QueueWorker implements Worker {
     }
 
     private void runJobs() {
-        for (LeasedJob job = next(null, null); job != null; ) {
+        for (LeasedJob job = next(null); job != null; ) {
             Throwable failure = null;
             try {
                 handler.onJob(job);
@@ -250,24 +342,61 @@ public final class QueueWorker implements Worker {
                 failure = e;
                 reportHandler(job, e);
             }
-            job = next(job, failure);
+            job = next(failure);
         }
     }
 
     /** Records the result of the previous job, and takes the next one. Returns null if the calling runner must end. */
-    private synchronized @Nullable LeasedJob next(@Nullable LeasedJob previous, @Nullable Throwable failure) {
+    private synchronized @Nullable LeasedJob next(@Nullable Throwable failure) {
+        Thread thread = Thread.currentThread();
+        Run previous = running.remove(thread);
         if (previous != null) {
-            previous.lease().finish(previous.finish(failure));
+            finish(previous, failure);
         }
         LeasedJob job = canStart() ? take() : null;
         if (job == null) {
             runners--;
-            running.remove(Thread.currentThread());
         } else {
-            running.add(Thread.currentThread());
+            Future<?> timeLimit = options.timeLimit()
+                    .map(limit -> session.timer(limit.toNanos(), () -> update(() -> timeOut(thread, job, limit))))
+                    .orElse(null);
+            running.put(thread, new Run(job, session.nanoTime(), timeLimit));
         }
         advance();
         return job;
+    }
+
+    private void finish(Run run, @Nullable Throwable failure) {
+        if (run.timeLimit() != null) {
+            run.timeLimit().cancel(false);
+        }
+        prefetch.finished(session.nanoTime() - run.startedNanos(), ready.isEmpty());
+        if (run.job().isFinished()) {
+            // This worker interrupted the handler, which must not affect the thread's next task.
+            Thread.interrupted();
+        } else {
+            run.job().lease().finish(run.job().finish(failure));
+        }
+    }
+
+    private void timeOut(Thread handlerThread, LeasedJob job, Duration limit) {
+        if (!job.isFinished()) {
+            PeerLinkException reason = new PeerLinkException(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "the job exceeded its time limit of " + limit.toMillis() + " ms",
+                    "",
+                    false);
+            job.abort(reason);
+            job.lease().finish(job.finish(reason));
+            handlerThread.interrupt();
+        }
+    }
+
+    void abortJobsOf(Lease lease, PeerLinkException reason) {
+        running.values().stream()
+                .map(Run::job)
+                .filter(job -> job.lease().equals(lease))
+                .forEach(job -> job.abort(reason));
     }
 
     private void reportHandler(Job job, Throwable failure) {
@@ -296,7 +425,7 @@ public final class QueueWorker implements Worker {
     }
 
     private void finishClosing() {
-        if (!running.isEmpty() || finished.getCount() == 0) {
+        if ((!running.isEmpty() && !abandonedHandlers) || finished.getCount() == 0) {
             return;
         }
         if (leasing != null || returning != null || !leases.isEmpty()) {
@@ -334,21 +463,44 @@ public final class QueueWorker implements Worker {
 
     @Override
     public void close() {
+        close(Long.MAX_VALUE);
+    }
+
+    @Override
+    public void close(Duration limit) {
+        close(TimeUnit.NANOSECONDS.convert(limit));
+    }
+
+    private void close(long limitNanos) {
         synchronized (this) {
             closing = true;
             if (leasing != null) {
                 leasing.cancel(false);
             }
             advance();
-            if (running.contains(Thread.currentThread())) {
+            if (running.containsKey(Thread.currentThread())) {
                 return;
             }
         }
         try {
-            finished.await();
+            if (!finished.await(limitNanos, TimeUnit.NANOSECONDS)) {
+                update(this::abandonHandlers);
+                finished.await();
+            }
         } catch (InterruptedException e) {
             // The worker still stops; only the wait ends.
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void abandonHandlers() {
+        abandonedHandlers = true;
+        running.forEach((thread, run) -> {
+            if (!run.job().isFinished()) {
+                run.job().abort(new PeerLinkException(ErrorCode.CLIENT_CLOSED, "the worker was closed", "", false));
+                run.job().lease().finish(run.job().giveBack());
+                thread.interrupt();
+            }
+        });
     }
 }

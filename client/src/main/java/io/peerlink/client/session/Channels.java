@@ -17,6 +17,7 @@ import javax.net.ssl.SSLException;
 /** How channels to routers are made. Thread-safe. */
 public final class Channels {
     private static final int FLOW_CONTROL_WINDOW_BYTES = 1 << 20;
+    private static final int INITIAL_WINDOW_BYTES = 64 << 10;
     private static final int INBOUND_BYTES_MAX = 8 << 20;
     /** gRPC's least, and more than the least that routers permit. */
     private static final long SILENCE_SECONDS = 10;
@@ -65,10 +66,10 @@ public final class Channels {
      * @param address host:port
      */
     ManagedChannel open(String address, EventLoop loop) {
-        return builder(address)
+        return new RouterChannel(activity -> builder(address)
                 .eventLoopGroup(loop)
-                .channelType(NetworkLoops.channelType())
-                .build();
+                .channelFactory(() -> NetworkLoops.newChannel(activity))
+                .build());
     }
 
     /**
@@ -76,7 +77,10 @@ public final class Channels {
      * call ends with UNAVAILABLE.
      */
     public ManagedChannel openWatched(String address) {
+        // The window grows with the link's speed. A fixed one would queue minutes of data in front of the router's
+        // pings.
         return builder(address)
+                .initialFlowControlWindow(INITIAL_WINDOW_BYTES)
                 .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(SILENCE_SECONDS, TimeUnit.SECONDS)
                 .build();

@@ -49,6 +49,8 @@ final class Connection {
     private final Stream stream = new Stream();
     private volatile long heardNanos;
     private volatile long heardMillis;
+    private @Nullable LinkActivity activity;
+    private long sentNanos;
     private Events events;
     private boolean finished;
     private boolean failed;
@@ -60,7 +62,9 @@ final class Connection {
         this.events = events;
         this.platform = platform;
         this.channel = platform.channels().apply(address);
-        this.call = channel.newCall(RouterGrpc.getSessionMethod(), CallOptions.DEFAULT);
+        this.call = channel.newCall(
+                RouterGrpc.getSessionMethod(),
+                CallOptions.DEFAULT.withOption(RouterChannel.ACTIVITY, link -> activity = link));
         noteHeard();
     }
 
@@ -99,6 +103,16 @@ final class Connection {
         return heardNanos;
     }
 
+    /** When bytes last came in, for this stream or for another call on its connection. */
+    long activeNanos(long now) {
+        return activity == null ? heardNanos : now - activity.quietNanos();
+    }
+
+    /** When the last frame was sent. */
+    long sentNanos() {
+        return sentNanos;
+    }
+
     /** When the last frame came in, milliseconds since 1970. Any thread. */
     long heardMillis() {
         return heardMillis;
@@ -114,6 +128,7 @@ final class Connection {
         if (closed || finished || requests == null) {
             return;
         }
+        sentNanos = platform.nanoTime().getAsLong();
         try {
             requests.onNext(frame);
         } catch (IllegalStateException e) {

@@ -8,6 +8,11 @@ import java.util.function.Supplier;
 public sealed interface Credential {
     String name();
 
+    /** Whether a rejected credential can be replaced by a new one. */
+    default boolean isRenewable() {
+        return false;
+    }
+
     /** By signing the router's challenge. */
     record Key(Identity identity) implements Credential {
         @Override
@@ -17,7 +22,7 @@ public sealed interface Credential {
     }
 
     /** By presenting a JWT, which the application supplies for each attach. The supplier may block. */
-    record Jwt(String name, Supplier<String> supplier) implements Credential {}
+    record Jwt(String name, Supplier<String> supplier, boolean isRenewable) implements Credential {}
 
     /** By presenting an API token. */
     record Token(ApiToken token) implements Credential {

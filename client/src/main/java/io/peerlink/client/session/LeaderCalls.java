@@ -1,6 +1,9 @@
 package io.peerlink.client.session;
 
 import io.grpc.ClientCall;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
@@ -15,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +36,21 @@ public final class LeaderCalls {
     private static final long RETRY_MILLIS_MIN = 25;
     private static final long RETRY_MILLIS_MAX = 1_000;
 
+    private final Credential credential;
+    private final LongSupplier requestClock;
     private final SessionThread thread;
     private final Supplier<Optional<LiveStream>> stream;
     private final Set<Call<?, ?>> open = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Set<Consumer<PeerLinkException>> closeListeners = ConcurrentHashMap.newKeySet();
     private volatile @Nullable PeerLinkException closed;
 
-    LeaderCalls(SessionThread thread, Supplier<Optional<LiveStream>> stream) {
+    LeaderCalls(
+            Credential credential,
+            SessionThread thread,
+            Supplier<Optional<LiveStream>> stream,
+            LongSupplier requestClock) {
+        this.credential = credential;
+        this.requestClock = requestClock;
         this.thread = thread;
         this.stream = stream;
     }
@@ -49,7 +61,20 @@ public final class LeaderCalls {
      * @param request called just before each attempt
      */
     public <Q, R> CompletableFuture<R> call(Rpc<Q, R> rpc, Supplier<Q> request) {
-        Call<Q, R> call = new Call<>(rpc.method(), request);
+        return call(rpc, request, () -> {});
+    }
+
+    /** Like {@link #call(Rpc, Supplier)}. {@code arriving} runs a few times per second while the response has arrived in part. */
+    public <Q, R> CompletableFuture<R> call(Rpc<Q, R> rpc, Supplier<Q> request, Runnable arriving) {
+        return start(new Call<>(rpc.method(), request, arriving, false));
+    }
+
+    /** Like {@link #call(Rpc, Supplier)}, for a small call that must not wait behind a large message on a slow link. */
+    public <Q, R> CompletableFuture<R> urgentCall(Rpc<Q, R> rpc, Supplier<Q> request) {
+        return start(new Call<>(rpc.method(), request, () -> {}, true));
+    }
+
+    private <R> CompletableFuture<R> start(Call<?, R> call) {
         open.add(call);
         call.future.whenComplete((response, failure) -> {
             open.remove(call);
@@ -73,6 +98,12 @@ public final class LeaderCalls {
         return () -> closeListeners.remove(listener);
     }
 
+    void tick() {
+        if (!open.isEmpty()) {
+            stream.get().ifPresent(live -> List.copyOf(open).forEach(call -> call.tick(live)));
+        }
+    }
+
     void repeatAll() {
         for (Call<?, ?> call : List.copyOf(open)) {
             call.abandon();
@@ -92,6 +123,8 @@ public final class LeaderCalls {
     private final class Call<Q, R> {
         private final MethodDescriptor<Q, R> method;
         private final Supplier<Q> request;
+        private final Runnable arriving;
+        private final boolean urgent;
         private final CompletableFuture<R> future = new CompletableFuture<>() {
             @Override
             public boolean cancel(boolean interrupt) {
@@ -106,8 +139,13 @@ public final class LeaderCalls {
         private int generation;
 
         private int failures;
+        private long attemptNanos;
+        private boolean onBypass;
+        private volatile int respondingAttempt = -1;
 
-        Call(MethodDescriptor<Q, R> method, Supplier<Q> request) {
+        Call(MethodDescriptor<Q, R> method, Supplier<Q> request, Runnable arriving, boolean urgent) {
+            this.arriving = arriving;
+            this.urgent = urgent;
             this.method = method;
             this.request = request;
         }
@@ -117,9 +155,43 @@ public final class LeaderCalls {
             if (current != null || live.isEmpty() || future.isDone()) {
                 return;
             }
-            ClientCall<Q, R> call = live.get().newCall(method, TimeUnit.SECONDS.toNanos(ATTEMPT_SECONDS_MAX));
+            // The second connection may be what failed, so the attempts alternate.
+            onBypass = urgent && live.get().needsBypass() && failures % 2 == 0;
+            attemptNanos = requestClock.getAsLong();
+            ClientCall<Q, R> call = live.get().newCall(method, onBypass);
             current = call;
-            ClientCalls.asyncUnaryCall(call, request.get(), new Response(generation));
+            ClientCalls.asyncUnaryCall(notingHeaders(call, generation), request.get(), new Response(generation));
+        }
+
+        private ClientCall<Q, R> notingHeaders(ClientCall<Q, R> call, int attempt) {
+            return new SimpleForwardingClientCall<>(call) {
+                @Override
+                public void start(Listener<R> listener, Metadata headers) {
+                    super.start(
+                            new SimpleForwardingClientCallListener<>(listener) {
+                                @Override
+                                public void onHeaders(Metadata received) {
+                                    respondingAttempt = attempt;
+                                    super.onHeaders(received);
+                                }
+                            },
+                            headers);
+                }
+            };
+        }
+
+        void tick(LiveStream live) {
+            if (current == null) {
+                return;
+            }
+            boolean overdue = requestClock.getAsLong() - attemptNanos > TimeUnit.SECONDS.toNanos(ATTEMPT_SECONDS_MAX);
+            if (overdue || (urgent && !onBypass && live.isSlow() && failures % 2 == 0)) {
+                failures += overdue ? 1 : 0;
+                abandon();
+                attempt();
+            } else if (respondingAttempt == generation) {
+                arriving.run();
+            }
         }
 
         void abandon() {
@@ -144,7 +216,8 @@ public final class LeaderCalls {
             PeerLinkException error = failure == null
                     ? new PeerLinkException(ErrorCode.INTERNAL, "the router returned an empty response", "", true)
                     : ErrorMapper.of(failure);
-            if (Queries.RETRIED.contains(error.code()) || (error.retryable() && error.code() != ErrorCode.INTERNAL)) {
+            if (Queries.isRetried(error.code(), credential)
+                    || (error.retryable() && error.code() != ErrorCode.INTERNAL)) {
                 long millis = Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN << Math.min(failures++, 10));
                 thread.schedule(TimeUnit.MILLISECONDS.toNanos(millis), this::attempt);
             } else {

@@ -33,7 +33,13 @@ import org.slf4j.LoggerFactory;
 final class LeaderSearch implements Connection.Events {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderSearch.class);
     private static final int CANDIDATES_MAX = 8;
-    private static final int JWT_REFUSALS_MAX = 3;
+
+    /** A JWT can expire on its way to the router, so the first rejections are not reported. */
+    private static final int JWT_REJECTIONS_REPORTED = 3;
+
+    private static final long JWT_PAUSE_NANOS_MIN = 125_000_000;
+    private static final int JWT_PAUSE_DOUBLINGS_MAX = 5;
+
     /** RFC 8305 (Happy Eyeballs) recommends as much. */
     private static final long HEAD_START_NANOS = 250_000_000;
     /** How long the configured addresses have to work before advertised ones are tried, too. */
@@ -55,6 +61,9 @@ final class LeaderSearch implements Connection.Events {
 
         /** Attached; the search is over and the connection is the owner's. */
         void onAttached(Connection connection, String clusterId, Attached attached);
+
+        /** The routers keep rejecting the supplier's JWTs; the search continues. */
+        void onRouterError(PeerLinkException error);
 
         /** Refused for good; the search is over. */
         void onRefused(PeerLinkException error);
@@ -83,7 +92,10 @@ final class LeaderSearch implements Connection.Events {
     private String exceptRouter = "";
     private boolean active;
     private boolean awaitingJwt;
-    private int jwtRefusals;
+    private int jwtRejections;
+    private int jwtFailures;
+    private long jwtPauseEndsNanos;
+    private volatile @Nullable PeerLinkException jwtRejection;
     private boolean headStart;
     private boolean redirected;
     /** Whether a configured address has ever led to this cluster. It stays set across searches. */
@@ -177,6 +189,10 @@ final class LeaderSearch implements Connection.Events {
         return errors.text();
     }
 
+    Optional<PeerLinkException> jwtRejection() {
+        return Optional.ofNullable(jwtRejection);
+    }
+
     private void schedule(long nanos) {
         if (timer != null) {
             timer.cancel(false);
@@ -258,6 +274,7 @@ final class LeaderSearch implements Connection.Events {
 
     private void openIfAbsent(String address) {
         if (active
+                && (jwtFailures == 0 || platform.nanoTime().getAsLong() - jwtPauseEndsNanos >= 0)
                 && mayTry(address)
                 && !candidates.containsKey(address)
                 && !untrusted.contains(address)
@@ -327,8 +344,12 @@ final class LeaderSearch implements Connection.Events {
         candidate.challenge = challenge;
         configuredHasWorked |= endpoints.isConfigured(candidate.connection.address());
         if (isProbe() && (candidate.isUndecided() || challenge.getRouterId().equals(exceptRouter))) {
-            // Asked again in the next round. The router in doubt may have another address, too.
+            // Asked again later. The router in doubt may have another address, too.
             drop(candidate);
+            if (!candidate.isUndecided()) {
+                // That router is alive, and frequent probes would take a slow link's bandwidth.
+                endpointBackoff.add(candidate.connection.address());
+            }
             return;
         }
         if (attaching != null && attaching.isUndecided() && !candidate.isUndecided()) {
@@ -388,8 +409,15 @@ final class LeaderSearch implements Connection.Events {
                         : "threw " + cause.getClass().getName());
         LOGGER.warn("{}: {}; retrying", settings.credential().name(), problem);
         errors.record(candidate.connection.address(), problem);
-        drop(candidate);
-        endpointBackoff.add(candidate.connection.address());
+        pauseForJwt();
+    }
+
+    /** Pauses the whole search, because every other router would cost another call of the supplier. */
+    private void pauseForJwt() {
+        long nanos = JWT_PAUSE_NANOS_MIN << Math.min(jwtFailures++, JWT_PAUSE_DOUBLINGS_MAX);
+        jwtPauseEndsNanos = platform.nanoTime().getAsLong()
+                + (long) (nanos * (0.75 + platform.chance().getAsDouble() / 2));
+        List.copyOf(candidates.values()).forEach(this::drop);
     }
 
     private void onAttached(Candidate candidate, Attached attached) {
@@ -410,7 +438,9 @@ final class LeaderSearch implements Connection.Events {
             return;
         }
         history.attached(attached);
-        jwtRefusals = 0;
+        jwtRejections = 0;
+        jwtFailures = 0;
+        jwtRejection = null;
         clusterId = challenge.getClusterId();
         endpoints.learn(attached.getRouterAddressesList());
         candidates.remove(candidate.connection.address());
@@ -430,18 +460,21 @@ final class LeaderSearch implements Connection.Events {
             failedConfigured.remove(candidate.connection.address());
             owner.onIncarnationForgotten();
             openIfAbsent(candidate.connection.address());
-        } else if (Handshake.isFinal(failure.code()) && !triesAnotherJwt(failure.code())) {
+        } else if (failure.code() == ErrorCode.BAD_TOKEN
+                && settings.credential().isRenewable()) {
+            jwtRejection = failure;
+            if (++jwtRejections == JWT_REJECTIONS_REPORTED) {
+                owner.onRouterError(failure);
+            }
+            pauseForJwt();
+        } else if (failure.code() == ErrorCode.OVERLOADED && settings.credential() instanceof Credential.Jwt) {
+            // The routers may lack the issuer's keys for a while.
+            pauseForJwt();
+        } else if (Handshake.isFinal(failure.code())) {
             refuse(failure);
         } else {
             followHint(error.getLeaderAddress());
         }
-    }
-
-    /** A JWT can expire on its way to the router, and the supplier's next one may be valid. */
-    private boolean triesAnotherJwt(ErrorCode code) {
-        return code == ErrorCode.BAD_TOKEN
-                && settings.credential() instanceof Credential.Jwt
-                && ++jwtRefusals < JWT_REFUSALS_MAX;
     }
 
     private void followHint(String leaderAddress) {

@@ -25,7 +25,6 @@ import io.peerlink.protocol.v1.Watch;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +41,9 @@ final class LiveStream implements Connection.Events {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);
     private static final Logger LOGGER = LoggerFactory.getLogger(LiveStream.class);
+    /** Routers close a connection that sends nothing for 40 s, and their own pings can queue behind a download. */
+    private static final long KEEP_ALIVE_NANOS = 10_000_000_000L;
+
     /** After so many frames other tasks of the session thread get their turn. */
     private static final int FRAMES_PER_TURN = 16;
     /** Refusals that leave the request unsettled: the same sequence must go out again. */
@@ -80,10 +82,18 @@ final class LiveStream implements Connection.Events {
     private final LivenessMonitor liveness;
     private final int unsettledMax;
     private boolean subscribed;
+    private boolean fellSilent;
+    private boolean bypass;
     private boolean doubtful;
     private long pings;
 
-    LiveStream(Connection connection, String clusterId, Attached attached, Parts parts, long ackTimeoutNanos) {
+    LiveStream(
+            Connection connection,
+            String clusterId,
+            Attached attached,
+            Parts parts,
+            long ackTimeoutNanos,
+            long patienceNanos) {
         this.connection = connection;
         this.clusterId = clusterId;
         this.attached = attached;
@@ -93,7 +103,7 @@ final class LiveStream implements Connection.Events {
         this.nanoTime = parts.nanoTime();
         long now = nanoTime.getAsLong();
         this.acker = new CursorAcker(attached.getCursor(), now);
-        this.liveness = new LivenessMonitor(ackTimeoutNanos, now);
+        this.liveness = new LivenessMonitor(ackTimeoutNanos, patienceNanos, now);
         this.unsettledMax = Math.max(1, attached.getUnsettledRequestsMax());
         outbox.limitBodies(attached.getBodyBytesMax());
         outbox.routerSupports(attached.getSupportedFormat());
@@ -125,12 +135,12 @@ final class LiveStream implements Connection.Events {
         return attached.getSessionToken();
     }
 
-    /** Creates a unary call that is authenticated as this session. */
-    <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, long timeoutNanos) {
+    /** Creates a unary call that is authenticated as this session. It has no deadline, because its response may arrive slowly. */
+    <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, boolean onBypass) {
         Metadata headers = new Metadata();
         headers.put(TOKEN, sessionToken());
         return ClientInterceptors.intercept(connection.channel(), MetadataUtils.newAttachHeadersInterceptor(headers))
-                .newCall(method, CallOptions.DEFAULT.withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS));
+                .newCall(method, CallOptions.DEFAULT.withOption(RouterChannel.BYPASS, onBypass));
     }
 
     /** Selects this stream's signals, unless the router is too old to send any. */
@@ -220,7 +230,7 @@ final class LiveStream implements Connection.Events {
         inbox.goOn();
         long now = nanoTime.getAsLong();
         boolean doubtfulNow = false;
-        switch (liveness.check(now, connection.heardNanos(), outbox.onStream() > 0)) {
+        switch (liveness.check(now, connection.heardNanos(), connection.activeNanos(now), outbox.onStream() > 0)) {
             case HEALTHY -> {}
             case PING -> {
                 liveness.pinged(now);
@@ -230,14 +240,34 @@ final class LiveStream implements Connection.Events {
             }
             case PROBE -> doubtfulNow = true;
             case DISCONNECT -> {
+                fellSilent = true;
                 lose(new PeerLinkException(ErrorCode.UNAVAILABLE, "the leader stopped responding", "", true), "");
                 return;
             }
         }
+        if (now - connection.sentNanos() > KEEP_ALIVE_NANOS) {
+            send(ClientFrame.newBuilder().setPing(Ping.newBuilder().setNonce(++pings)));
+        }
+        bypass |= liveness.isSlow();
         if (doubtful != doubtfulNow) {
             doubtful = doubtfulNow;
             owner.onDoubt(this, doubtful);
         }
+    }
+
+    /** Returns true while a large message occupies a slow link. */
+    boolean isSlow() {
+        return liveness.isSlow();
+    }
+
+    /** Returns true if the link has been slow, so that urgent calls need a connection of their own. */
+    boolean needsBypass() {
+        return bypass;
+    }
+
+    /** Returns true if the stream was closed because the leader did not respond. */
+    boolean fellSilent() {
+        return fellSilent;
     }
 
     boolean isDoubtful() {

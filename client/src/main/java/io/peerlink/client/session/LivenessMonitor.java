@@ -1,5 +1,7 @@
 package io.peerlink.client.session;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Detects an unresponsive leader by timeout, since a frozen leader keeps its connections open.
  *
@@ -7,6 +9,9 @@ package io.peerlink.client.session;
  * session pings only after a full timeout, so that thousands of idle sessions cost a router almost nothing. A leader
  * that responds to Pings but completes no requests may have lost its majority; the session then probes for another
  * leader and keeps the stream.
+ *
+ * <p>On a slow link, a large message delays every frame behind it. The stream is therefore kept while bytes arrive on its connection.
+ * During an upload, those bytes are the router's heartbeats.
  *
  * <p>Session thread only. Times are {@link System#nanoTime} values.
  */
@@ -23,7 +28,14 @@ final class LivenessMonitor {
         DISCONNECT
     }
 
+    /** Longer than a full flow control window takes at 64 kbit/s. Other calls' bytes must not hide a stuck stream for ever. */
+    private static final long TRANSFER_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+    private static final long LATE_PONG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final long timeoutNanos;
+    private final long patienceNanos;
+    private boolean slow;
     private boolean pinged;
     private long pingNanos;
     private boolean pending;
@@ -31,7 +43,9 @@ final class LivenessMonitor {
     private long progressNanos;
     private long checkedNanos;
 
-    LivenessMonitor(long timeoutNanos, long nowNanos) {
+    /** {@code patienceNanos} is the silence after which the stream is closed, and at least the timeout. */
+    LivenessMonitor(long timeoutNanos, long patienceNanos, long nowNanos) {
+        this.patienceNanos = patienceNanos;
         this.timeoutNanos = timeoutNanos;
         this.checkedNanos = nowNanos;
         this.progressNanos = nowNanos;
@@ -57,13 +71,19 @@ final class LivenessMonitor {
         pingNanos = now;
     }
 
+    /** Returns true if the last check found a Ping delayed by a transfer that is making progress. */
+    boolean isSlow() {
+        return slow;
+    }
+
     /**
      * Decides what the session must do now.
      *
      * @param lastFrameNanos when the last frame arrived
+     * @param lastByteNanos when the last byte arrived on the connection
      * @param outcomesPending whether any request awaits an outcome
      */
-    Verdict check(long now, long lastFrameNanos, boolean outcomesPending) {
+    Verdict check(long now, long lastFrameNanos, long lastByteNanos, boolean outcomesPending) {
         long sinceCheck = now - checkedNanos;
         checkedNanos = now;
         if (sinceCheck > timeoutNanos / 4) {
@@ -85,8 +105,10 @@ final class LivenessMonitor {
         } else if (pinged) {
             silent = Math.min(silent, now - pingNanos);
         }
+        boolean transferring = now - lastByteNanos <= patienceNanos && silent < TRANSFER_NANOS_MAX;
+        slow = pinged && transferring && lastByteNanos - pingNanos > 0 && now - pingNanos > LATE_PONG_NANOS;
         if (pending || pinged) {
-            if (silent > timeoutNanos) {
+            if (silent > patienceNanos && !transferring) {
                 return Verdict.DISCONNECT;
             }
             if (silent > timeoutNanos / 2) {

@@ -1,6 +1,7 @@
 package io.peerlink.client.session;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
@@ -28,9 +29,11 @@ final class NetworkLoops {
         return LOOPS.next();
     }
 
-    /** Of connections on these threads. */
-    static Class<? extends Channel> channelType() {
-        return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
+    /** Creates a socket for these threads, whose bytes pass {@code first} before any other handler. */
+    static Channel newChannel(ChannelHandler first) {
+        Channel channel = Epoll.isAvailable() ? new EpollSocketChannel() : new NioSocketChannel();
+        channel.pipeline().addFirst(first);
+        return channel;
     }
 
     private static IoHandlerFactory handlers() {

@@ -59,7 +59,7 @@ public final class Queries {
 
     private static final long RETRY_NANOS = 50_000_000;
     /** What another attempt may cure. */
-    static final Set<ErrorCode> RETRIED = EnumSet.of(
+    private static final Set<ErrorCode> RETRIED = EnumSet.of(
             ErrorCode.NOT_LEADER,
             ErrorCode.UNAVAILABLE,
             ErrorCode.UNAUTHENTICATED,
@@ -93,6 +93,11 @@ public final class Queries {
         this.stream = stream;
         this.answers = answers;
         this.nanoTime = nanoTime;
+    }
+
+    /** Whether another attempt may cure an error. A JWT can expire during a call, and the session then attaches with a new one. */
+    static boolean isRetried(ErrorCode code, Credential credential) {
+        return RETRIED.contains(code) || (code == ErrorCode.BAD_TOKEN && credential.isRenewable());
     }
 
     /** {@code Queries.GetStatus}. */
@@ -213,6 +218,7 @@ public final class Queries {
         for (Query<?, ?> query : List.copyOf(open)) {
             if (now - query.deadlineNanos >= 0) {
                 query.end(query.lastError);
+                query.cancel();
             }
         }
     }
@@ -230,7 +236,7 @@ public final class Queries {
         private final CompletableFuture<R> future = new CompletableFuture<>();
         private PeerLinkException lastError = new PeerLinkException(
                 ErrorCode.UNAVAILABLE, "no leader responded within the request timeout", "Try again later.", true);
-        private boolean underWay;
+        private @Nullable ClientCall<Q, R> underWay;
         private boolean sent;
 
         Query(MethodDescriptor<Q, R> method, Function<LiveStream, Q> request, long deadlineNanos, Executor completeOn) {
@@ -243,7 +249,7 @@ public final class Queries {
         /** Asks the present leader; without one it waits for {@link #retryAll}. */
         private void attempt() {
             Optional<LiveStream> live = stream.get();
-            if (underWay || live.isEmpty() || !open.contains(this)) {
+            if (underWay != null || live.isEmpty() || !open.contains(this)) {
                 return;
             }
             if (asked == ASKED_MAX) {
@@ -251,14 +257,15 @@ public final class Queries {
                 return;
             }
             asked++;
-            underWay = true;
+
             sent = true;
-            ClientCall<Q, R> call = live.get().newCall(method, Math.max(1, deadlineNanos - nanoTime.getAsLong()));
+            ClientCall<Q, R> call = live.get().newCall(method, false);
+            underWay = call;
             ClientCalls.asyncUnaryCall(call, request.apply(live.get()), new Answer());
         }
 
         private void answered(@Nullable R answer, @Nullable Throwable failure) {
-            underWay = false;
+            underWay = null;
             asked--;
             settle(answer, failure);
             while (asked < ASKED_MAX && !held.isEmpty()) {
@@ -276,10 +283,16 @@ public final class Queries {
             lastError = failure == null
                     ? new PeerLinkException(ErrorCode.INTERNAL, "the router returned an empty response", "", true)
                     : ErrorMapper.of(failure);
-            if (RETRIED.contains(lastError.code())) {
+            if (isRetried(lastError.code(), settings.credential())) {
                 thread.schedule(RETRY_NANOS, this::attempt);
             } else {
                 fail(lastError);
+            }
+        }
+
+        private void cancel() {
+            if (underWay != null) {
+                underWay.cancel("timed out", null);
             }
         }
 

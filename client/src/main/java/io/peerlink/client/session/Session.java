@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +44,11 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private static final long QUICK_NANOS = 1_000_000_000;
     /** So many holes in a row without progress, and the routers cannot be remembering this incarnation. */
     private static final int GAPS_MAX = 5;
+
+    private static final int PATIENCE_FACTOR_MAX = 16;
+
+    /** A stream that lasted this long shows that an earlier silence is no longer typical of the link. */
+    private static final long STEADY_NANOS = 600_000_000_000L;
 
     private final SessionSettings settings;
     private final Outbox outbox;
@@ -65,6 +71,10 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private long incarnation;
     private int gaps;
     private int quickLosses;
+    private int patienceFactor = 1;
+    private boolean lostToSilence;
+    private long tickedNanos;
+    private final AtomicLong slowNanos = new AtomicLong();
     private long attachedNanos;
     private boolean flushScheduled;
     private boolean pausing;
@@ -79,8 +89,8 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         this.thread =
                 new SessionThread(platform.threads().apply(settings.credential().name()));
         this.search = new LeaderSearch(settings, thread, this, platform, answers);
-        this.queries = new Queries(settings, thread, this::liveStream, answers, platform.nanoTime());
-        this.calls = new LeaderCalls(thread, this::liveStream);
+        this.queries = new Queries(settings, thread, this::liveStream, answers, this::requestClock);
+        this.calls = new LeaderCalls(settings.credential(), thread, this::liveStream, this::requestClock);
     }
 
     /** Begins to look for the leader; deliveries go to {@code deliveries}. Once. */
@@ -234,9 +244,24 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         return closed;
     }
 
-    /** When a request that is made now is overdue, in the platform's nanoseconds. Any thread. */
+    /** When a request that is made now is overdue, on the {@link #requestClock}. Any thread. */
     public long requestDeadline() {
-        return now() + settings.requestTimeout().toNanos();
+        return requestClock() + settings.requestTimeout().toNanos();
+    }
+
+    /** The nanoseconds that request timeouts count. They stand still while a large message crosses a slow link. Any thread. */
+    public long requestClock() {
+        return now() - slowNanos.get();
+    }
+
+    /** How long the {@link #requestClock} has stood still in total. Any thread. */
+    public Duration slowLinkTime() {
+        return Duration.ofNanos(slowNanos.get());
+    }
+
+    /** The routers' reason for rejecting the supplier's JWT, unless they have accepted one since. Any thread. */
+    public Optional<PeerLinkException> jwtRejection() {
+        return search.jwtRejection();
     }
 
     private long now() {
@@ -262,8 +287,14 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
             // First, so that no fault below can end the time-outs.
             thread.schedule(LivenessMonitor.tickNanos(settings.ackTimeout().toNanos(), busy), this::tick);
         }
-        outbox.expire(now());
+        long now = now();
+        if (liveStream().filter(LiveStream::isSlow).isPresent()) {
+            slowNanos.addAndGet(now - tickedNanos);
+        }
+        tickedNanos = now;
+        outbox.expire(requestClock());
         queries.expire();
+        calls.tick();
         liveStream().ifPresent(LiveStream::tick);
         // What a fault, such as want of memory, left undone.
         searchUnlessPausing("", "");
@@ -341,12 +372,16 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
             outbox.startIncarnation();
             incarnation = reply.getIncarnation();
         }
+        // The same leader again was not dead, so the link delivers in bursts or has long queues.
+        boolean wasAlive = lostToSilence && attachment != null && attachment.term() == reply.getTerm();
+        patienceFactor = wasAlive ? Math.min(PATIENCE_FACTOR_MAX, 2 * patienceFactor) : 1;
         LiveStream stream = new LiveStream(
                 connection,
                 clusterId,
                 reply,
                 new LiveStream.Parts(outbox, deliveries, this, platform.nanoTime()),
-                settings.ackTimeout().toNanos());
+                settings.ackTimeout().toNanos(),
+                patienceFactor * settings.ackTimeout().toNanos());
         connection.handTo(stream);
         Attachment now = Handshake.attachment(settings.credential().name(), connection.address(), clusterId, reply);
         attachment = now;
@@ -385,6 +420,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
             onIncarnationForgotten();
         }
         lost(why);
+        lostToSilence = stream.fellSilent() && now() - attachedNanos < STEADY_NANOS;
         // A stream that ends right after each attach must not become a loop at full speed.
         quickLosses = now() - attachedNanos < QUICK_NANOS ? quickLosses + 1 : 0;
         if (quickLosses <= 1) {
@@ -406,6 +442,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
 
     private void lost(PeerLinkException why) {
         LOGGER.info("{} lost its leader: {}", settings.credential().name(), why.getMessage());
+        lostToSilence = false;
         state = new SessionState.Searching();
         attached = new CompletableFuture<>();
         listener.onEvent(new ConnectionEvent.Lost(why.getMessage() == null ? "" : why.getMessage()));

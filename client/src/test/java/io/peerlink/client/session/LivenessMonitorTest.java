@@ -9,14 +9,14 @@ class LivenessMonitorTest {
     private static final long TIMEOUT = 1_600;
     private static final long TICK = 100;
 
-    private final LivenessMonitor liveness = new LivenessMonitor(TIMEOUT, 0);
+    private final LivenessMonitor liveness = new LivenessMonitor(TIMEOUT, TIMEOUT, 0);
     private long now;
 
     /** Ticks until a verdict other than FINE; answers it, at {@link #now}. */
     private Verdict next(long heard, boolean owed) {
         for (int i = 0; i < 100; i++) {
             now += TICK;
-            Verdict verdict = liveness.check(now, heard, owed);
+            Verdict verdict = liveness.check(now, heard, heard, owed);
             if (verdict != Verdict.HEALTHY) {
                 return verdict;
             }
@@ -49,18 +49,34 @@ class LivenessMonitorTest {
         Verdict verdict = Verdict.HEALTHY;
         for (int i = 0; i < 50; i++) {
             now += TICK;
-            verdict = liveness.check(now, now - 1, true);
+            verdict = liveness.check(now, now - 1, now - 1, true);
             assertThat(verdict).isNotEqualTo(Verdict.DISCONNECT);
         }
         assertThat(verdict).isEqualTo(Verdict.PROBE);
         liveness.progressed(now);
-        assertThat(liveness.check(now + 1, now, true)).isEqualTo(Verdict.HEALTHY);
+        assertThat(liveness.check(now + 1, now, now, true)).isEqualTo(Verdict.HEALTHY);
     }
 
     @Test
     void forgivesItsOwnSleep() {
-        liveness.check(100, 50, true);
+        liveness.check(100, 50, 50, true);
 
-        assertThat(liveness.check(10_000, 50, true)).isNotEqualTo(Verdict.DISCONNECT);
+        assertThat(liveness.check(10_000, 50, 50, true)).isNotEqualTo(Verdict.DISCONNECT);
+    }
+
+    @Test
+    void arrivingBytesKeepASilentStreamUntilTheyStop() {
+        assertThat(next(0, true)).isEqualTo(Verdict.PING);
+        liveness.pinged(now);
+        for (; now < 20 * TIMEOUT; now += TICK) {
+            assertThat(liveness.check(now, 0, now, true)).isNotEqualTo(Verdict.DISCONNECT);
+        }
+        long lastByte = now;
+
+        while (liveness.check(now, 0, lastByte, true) != Verdict.DISCONNECT) {
+            now += TICK;
+        }
+
+        assertThat(now - lastByte).isEqualTo(TIMEOUT + TICK);
     }
 }

@@ -127,6 +127,7 @@ final class RouterFrameFuzzTest {
                 "fuzz",
                 Attached.newBuilder().setUnsettledRequestsMax(100).build(),
                 new LiveStream.Parts(outbox, inbox, new Owner(), System::nanoTime),
+                FAR_NANOS,
                 FAR_NANOS);
     }
 

@@ -140,7 +140,7 @@ public final class ConnectionGate implements AutoCloseable {
             };
             OutboundFrameMonitor outboundFrames = new OutboundFrameMonitor(observer::turnedAway, observer::callRefused);
             FrameGuard guard = new FrameGuard(bucket, callsMax, half, onFlood, outboundFrames);
-            channel.pipeline().addFirst(new FrameGuard.Entry(guard));
+            channel.pipeline().addFirst(new UploadHeartbeat(), new FrameGuard.Entry(guard));
             long since = System.nanoTime();
             channel.closeFuture().addListener(closed -> {
                 half.close();
