@@ -60,8 +60,8 @@ export async function agent(t, name, ...options) {
     async state(id) {
       return (await invoke("status", { id }, false)).recipients[0].state;
     },
-    async kill() {
-      process.kill(transport.pid, "SIGKILL");
+    async kill(signal = "SIGKILL") {
+      process.kill(transport.pid, signal);
       await closed;
     },
   };

@@ -59,4 +59,14 @@ test("jobs", async (t) => {
     await eventually(async () => (await progress(id)).attempts[1].result, "RELEASED");
     assert.match((await progress(id)).attempts[0].untrusted_reason, /did not finish the job within 1 s/);
   });
+
+  await t.test("SIGTERM returns a job without using up an attempt", async () => {
+    const stopped = await agent(t, "stopped");
+    await stopped.call("create_queue", { name: "once", max_attempts: 1 });
+    await owner.call("join_group", { name: "once" });
+    const { id } = await owner.call("send", { to: "once", text: "review 45" });
+    await take(stopped, "once");
+    await stopped.kill("SIGTERM");
+    assert.deepEqual(await progress(id), { state: "READY", attempts: [] });
+  });
 });

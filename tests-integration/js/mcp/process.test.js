@@ -15,6 +15,9 @@ test("standard output holds only protocol, and the process exits when its input 
   write({ id: 1, method: "initialize", params: { protocolVersion: "2025-11-25", capabilities: {}, clientInfo: { name: "raw", version: "1" } } });
   write({ method: "notifications/initialized" });
   server.stdin.write("not JSON\n");
+  const send = (id, text) => `{"jsonrpc":"2.0","id":${id},"method":"tools/call","params":{"name":"send","arguments":{"to":"raw","text":"${text}"}}}\n`;
+  server.stdin.write(Buffer.from(send(4, "K\u00f6ln"), "latin1"));
+  server.stdin.write(send(5, "\\ud83d"));
   write({ id: 2, method: "tools/call", params: { name: "receive", arguments: { wait_seconds: 50 } } });
   write({ id: 3, method: "tools/call", params: { name: "whoami" } });
 
@@ -30,6 +33,8 @@ test("standard output holds only protocol, and the process exits when its input 
   assert.equal(responses.get(undefined).error.code, -32700);
   assert.equal(responses.get(3).result.structuredContent.name, "raw");
   assert.equal(responses.has(2), false);
+  assert.match(responses.get(undefined).error.message, /not valid UTF-8/);
+  assert.equal(responses.get(5).result.structuredContent.code, "BAD_ARGUMENT");
 });
 
 test("without a router, the server lists the documented tools and reports the outage", async (t) => {

@@ -401,7 +401,7 @@ public final class CommonOptions {
     private ClientBuilder holderOf(String text) {
         if (JwtText.isJwt(text)) {
             String name = id.isEmpty() ? JwtText.subject(text).orElseGet(this::requireId) : id;
-            return client().jwt(name, () -> text);
+            return client().fixedJwt(name, text);
         }
         ApiToken token = ApiToken.of(text);
         if (!id.isEmpty() && !id.equalsIgnoreCase(token.name())) {
@@ -438,14 +438,19 @@ public final class CommonOptions {
      * @param settings what this client needs beyond what the options say
      */
     public PeerLinkClient connect(UnaryOperator<ClientBuilder> settings) {
-        PeerLinkClient client = settings.apply(
-                        tokenHolder().orElseGet(() -> existingPeer(requireId())).requestTimeout(timeout))
-                .build();
+        PeerLinkClient client = start(settings);
         try {
             return client.connect();
         } catch (RuntimeException e) {
             client.close();
             throw e;
         }
+    }
+
+    /** Like {@link #connect}, but returns at once and attaches in the background. */
+    public PeerLinkClient start(UnaryOperator<ClientBuilder> settings) {
+        return settings.apply(
+                        tokenHolder().orElseGet(() -> existingPeer(requireId())).requestTimeout(timeout))
+                .build();
     }
 }

@@ -158,6 +158,11 @@ public final class PeerLinkCli {
                 .setExpandAtFiles(false)
                 .registerConverter(Duration.class, PeerLinkCli::time)
                 .setExecutionStrategy(parsed -> {
+                    if (!Arguments.areDecoded(args)) {
+                        Failure failure = Failure.of(Arguments.malformed());
+                        tell(failure, root.options.format(), root.options);
+                        return failure.exitCode().number();
+                    }
                     root.options.apply();
                     return new CommandLine.RunLast().execute(parsed);
                 })

@@ -43,7 +43,10 @@ public final class DemoCommand implements Callable<Integer> {
         Path directory = Files.createTempDirectory("peerlink-demo-");
         LocalCluster cluster = LocalCluster.prepare(LocalCluster.home(), directory, 3, "");
         if (web) {
-            return StopSignal.run(stop -> runWeb(cluster, new Narrator(theme, System.out), stop));
+            return runWeb(
+                    cluster,
+                    new Narrator(theme, System.out),
+                    StopSignal.install("stopping the demo", "already stopping").first());
         }
         // Ctrl-C must not leave routers behind.
         Thread cleanUp = new Thread(cluster::close, "demo-clean-up");

@@ -1,6 +1,7 @@
 package io.peerlink.cli.exec;
 
 import io.peerlink.cli.output.OutputFormat;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,16 +27,28 @@ public final class ExecOptions {
     @Option(names = "--pass-token", description = "let the program inherit PEERLINK_TOKEN")
     private boolean passToken;
 
+    @Option(
+            names = "--job-time",
+            paramLabel = "TIME",
+            description = "stop a program after this time, and fail the attempt (default: no limit)")
+    private @Nullable Duration jobTime;
+
     /** Returns the program, or empty if none was given. */
     public Optional<Program> program(List<String> arguments, OutputFormat format) {
         if (program == null) {
             if (reply || passToken || !arguments.isEmpty()) {
                 throw new IllegalArgumentException("--reply, --pass-token and program arguments need --exec PROGRAM");
             }
+            if (jobTime != null) {
+                throw new IllegalArgumentException("--job-time needs --exec PROGRAM");
+            }
             return Optional.empty();
+        }
+        if (jobTime != null && (jobTime.isZero() || jobTime.compareTo(Duration.ofDays(365)) > 0)) {
+            throw new IllegalArgumentException("--job-time must be 1ms to 365d");
         }
         Program.Output visible =
                 format == OutputFormat.JSON ? Program.Output.STANDARD_ERROR : Program.Output.STANDARD_OUTPUT;
-        return Optional.of(new Program(program, arguments, reply ? Program.Output.REPLY : visible, passToken));
+        return Optional.of(new Program(program, arguments, reply ? Program.Output.REPLY : visible, passToken, jobTime));
     }
 }

@@ -11,6 +11,7 @@ import io.peerlink.client.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,7 @@ public final class JobRunner implements AutoCloseable {
 
     private final Program program;
     private final Printer printer;
+    private final StopSignal stop;
     private final List<Worker> workers = new ArrayList<>();
     private final Map<Job, CompletableFuture<?>> reports = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -30,7 +32,8 @@ public final class JobRunner implements AutoCloseable {
     /** The runs that no worker has reserved yet. */
     private final AtomicLong unreserved = new AtomicLong(Long.MAX_VALUE);
 
-    public JobRunner(Program program, Printer printer) {
+    public JobRunner(Program program, Printer printer, StopSignal stop) {
+        this.stop = stop;
         this.program = program;
         this.printer = printer;
     }
@@ -45,7 +48,7 @@ public final class JobRunner implements AutoCloseable {
         if (count == null) {
             startWorker(queue, options);
         } else {
-            // A started job cannot be returned, so each slot is a worker that reserves a run before it leases a job.
+            // Each slot is a worker that reserves a run before it leases a job.
             long slots = Math.min(options.concurrency(), count);
             unreserved.set(count - slots);
             for (int i = 0; i < slots; i++) {
@@ -63,7 +66,7 @@ public final class JobRunner implements AutoCloseable {
             try {
                 run(job);
             } finally {
-                if (ended.isDone() || unreserved.decrementAndGet() < 0) {
+                if (ended.isDone() || stop.first().isDone() || unreserved.decrementAndGet() < 0) {
                     self.join().close();
                 }
             }
@@ -77,14 +80,33 @@ public final class JobRunner implements AutoCloseable {
     }
 
     private void run(Job job) throws AttemptFailedException, InterruptedException {
-        Program.Outcome outcome;
+        if (stop.first().isDone()) {
+            job.returnToQueue();
+            return;
+        }
+        CompletableFuture<Void> stopped = new CompletableFuture<>();
+        job.aborted().thenRun(() -> stopped.complete(null));
+        Optional<Program.Outcome> ran;
         try {
-            outcome = program.run(ProgramInput.of(job), job::reply);
+            ran = program.run(ProgramInput.of(job), job::reply, CompletableFuture.anyOf(stopped, stop.second()));
         } catch (CliException e) {
             ended.completeExceptionally(e);
-            outcome = Program.Outcome.failed(String.valueOf(e.getMessage()));
+            ran = Optional.of(Program.Outcome.failed(String.valueOf(e.getMessage())));
+        } finally {
+            // Detaches this run from the signal's future, which lives as long as the process.
+            stopped.complete(null);
         }
-        report(job, outcome);
+        if (ran.isEmpty() && !job.isAborted()) {
+            report(job, () -> System.err.println("note: returned " + job.id() + " to the queue"));
+            job.returnToQueue();
+            return;
+        }
+        Program.Outcome outcome = ran.orElseGet(() -> Program.Outcome.failed(
+                "the program was stopped: " + job.aborted().join().getMessage()));
+        report(
+                job,
+                () -> printer.print(
+                        new OutputEvent.Handled(job.id(), outcome.result(), job.attempt(), outcome.reason())));
         switch (outcome.result()) {
             case CONFIRMED -> {}
             case REJECTED -> job.reject(outcome.reason());
@@ -92,10 +114,10 @@ public final class JobRunner implements AutoCloseable {
         }
     }
 
-    private void report(Job job, Program.Outcome outcome) {
+    private void report(Job job, Runnable counted) {
         CompletableFuture<?> printed = job.settled().whenComplete((done, error) -> {
             if (error == null) {
-                printer.print(new OutputEvent.Handled(job.id(), outcome.result(), job.attempt(), outcome.reason()));
+                counted.run();
             } else {
                 Failure failure = Failure.of(error);
                 printer.print(new OutputEvent.Failed(new Failure(

@@ -3,23 +3,27 @@ package io.peerlink.cli.exec;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.IncomingMessage;
+import java.util.Optional;
 
 /** Runs a program for the messages of an inbox, and acknowledges or rejects them. Needs manual acknowledgement. */
 public final class MessageRunner {
     private final Program program;
     private final Printer printer;
     private final int maxAttempts;
+    private final StopSignal signal;
     private volatile boolean stopped;
 
     /** A {@code maxAttempts} of 0 means no limit. */
-    public MessageRunner(Program program, Printer printer, int maxAttempts) {
+    public MessageRunner(Program program, Printer printer, int maxAttempts, StopSignal signal) {
+        this.signal = signal;
         this.program = program;
         this.printer = printer;
         this.maxAttempts = maxAttempts;
     }
 
     /**
-     * Makes one attempt. Returns false, and leaves the message in the inbox, after {@link #stop}.
+     * Makes one attempt. Returns false, and leaves the message in the inbox, after {@link #stop} or if a signal stops the
+     * program.
      *
      * @throws CliException if the program cannot be started
      * @throws Exception if the attempt failed and the client must retry it
@@ -28,7 +32,10 @@ public final class MessageRunner {
         if (stopped) {
             return false;
         }
-        Program.Outcome outcome = run(message);
+        Program.Outcome outcome = run(message).orElse(null);
+        if (outcome == null) {
+            return false;
+        }
         OutputEvent.Handled.Result result = outcome.result();
         // Ctrl-C also interrupts the program, which is no reason to give up on the message.
         if (result == OutputEvent.Handled.Result.ATTEMPT_FAILED
@@ -46,17 +53,20 @@ public final class MessageRunner {
         return true;
     }
 
-    private Program.Outcome run(IncomingMessage message) throws InterruptedException {
+    private Optional<Program.Outcome> run(IncomingMessage message) throws InterruptedException {
         if (!message.encryption().isReadable()) {
-            return new Program.Outcome(
-                    OutputEvent.Handled.Result.REJECTED, "cannot decrypt the message: " + message.encryption());
+            return Optional.of(new Program.Outcome(
+                    OutputEvent.Handled.Result.REJECTED, "cannot decrypt the message: " + message.encryption()));
         }
-        return program.run(ProgramInput.of(message), (body, contentType) -> {
-            // Otherwise two listeners would answer each other for ever.
-            if (message.inReplyTo().isEmpty()) {
-                message.reply(body, contentType);
-            }
-        });
+        return program.run(
+                ProgramInput.of(message),
+                (body, contentType) -> {
+                    // Otherwise two listeners would answer each other for ever.
+                    if (message.inReplyTo().isEmpty()) {
+                        message.reply(body, contentType);
+                    }
+                },
+                signal.second());
     }
 
     /** Waits for the running program, and starts no other. */

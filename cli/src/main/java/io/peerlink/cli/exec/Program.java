@@ -12,15 +12,18 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An external program that runs once for each job or message. No shell interprets its arguments. Thread-safe. */
 public final class Program {
@@ -66,13 +69,16 @@ public final class Program {
     private final List<String> command;
     private final Output output;
     private final boolean passToken;
+    private final @Nullable Duration timeLimit;
 
     /**
      * Finds the program, using PATH if its name has no slash.
      *
      * @throws CliException if there is no such executable file
      */
-    public Program(String name, List<String> arguments, Output output, boolean passToken) {
+    public Program(
+            String name, List<String> arguments, Output output, boolean passToken, @Nullable Duration timeLimit) {
+        this.timeLimit = timeLimit;
         this.command =
                 Stream.concat(Stream.of(locate(name)), arguments.stream()).toList();
         this.output = output;
@@ -96,12 +102,14 @@ public final class Program {
     }
 
     /**
-     * Runs the program to its end.
+     * Runs the program to its end or its time limit. Returns empty if it was stopped.
      *
      * @param reply sends a body with a content type; called after a successful run if the output is the reply
+     * @param stop stops the program and its children when it completes
      * @throws CliException if the program cannot be started
      */
-    public Outcome run(ProgramInput input, BiConsumer<byte[], String> reply) throws InterruptedException {
+    public Optional<Outcome> run(ProgramInput input, BiConsumer<byte[], String> reply, CompletableFuture<?> stop)
+            throws InterruptedException {
         Process process = start(input);
         OutputTail errors = new OutputTail(REASON_BYTES_MAX);
         OutputTail captured = new OutputTail(REPLY_BYTES_MAX);
@@ -109,13 +117,30 @@ public final class Program {
         CompletableFuture<Void> copied = CompletableFuture.allOf(
                 copy(process.getErrorStream(), List.of(errors, System.err)),
                 copy(process.getInputStream(), List.of(output == Output.REPLY ? captured : System.err)));
-        int status = process.waitFor();
+        CompletableFuture<Object> ended = CompletableFuture.anyOf(process.onExit(), stop);
+        if (timeLimit != null) {
+            ended.completeOnTimeout(timeLimit, timeLimit.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        ended.join();
+        if (process.isAlive()) {
+            ProcessTree.stop(process);
+            return stop.isDone() || timeLimit == null
+                    ? Optional.empty()
+                    : Optional.of(
+                            Outcome.failed("the program exceeded its time limit of " + timeLimit.toMillis() + " ms"));
+        }
+        int status = process.exitValue();
         if (status == INTERRUPTED_STATUS || status == TERMINATED_STATUS) {
             // A signal to the process group reaches the program first. The command must notice its own before it takes
             // more work.
             Thread.sleep(SIGNAL_GRACE_MILLIS);
         }
         copied.completeOnTimeout(null, OUTPUT_GRACE_SECONDS, TimeUnit.SECONDS).join();
+        // A second Ctrl-C reaches the program as well.
+        return status != 0 && stop.isDone() ? Optional.empty() : Optional.of(outcome(status, errors, captured, reply));
+    }
+
+    private Outcome outcome(int status, OutputTail errors, OutputTail captured, BiConsumer<byte[], String> reply) {
         if (status != 0) {
             String tail = new String(errors.bytes(), StandardCharsets.UTF_8)
                     .replace("\uFFFD", "?")

@@ -1,48 +1,34 @@
 package io.peerlink.cli.exec;
 
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.Failure;
-import io.peerlink.cli.output.TerminalText;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jline.utils.Signals;
 
-/** Lets a command finish its work after SIGTERM or SIGINT, and then exits with the command's code. */
-public final class StopSignal {
-    /** A command that returns its exit code soon after {@code stop} completes. */
-    public interface Stoppable {
-        int run(CompletableFuture<Void> stop) throws Exception;
+/**
+ * Turns SIGTERM, SIGINT and SIGHUP into futures, so that a command can end in order. A shutdown hook would not see a second signal.
+ *
+ * @param first completes with the first signal
+ * @param second completes with the second signal
+ */
+public record StopSignal(CompletableFuture<Void> first, CompletableFuture<Void> second) {
+    /** Replaces the JVM's handlers for the rest of the process. The notes go to standard error. */
+    public static StopSignal install(String firstNote, String secondNote) {
+        StopSignal stop = new StopSignal(new CompletableFuture<>(), new CompletableFuture<>());
+        for (String name : List.of("TERM", "INT", "HUP")) {
+            Signals.register(name, () -> stop.signalled(firstNote, secondNote));
+        }
+        return stop;
     }
 
-    private StopSignal() {}
+    /** Installs the handlers of a command that runs programs. */
+    public static StopSignal installForPrograms() {
+        return install(
+                "stopping: waiting for the running programs; signal again to stop them",
+                "stopping the running programs");
+    }
 
-    public static int run(Stoppable command) throws Exception {
-        CompletableFuture<Void> stop = new CompletableFuture<>();
-        CompletableFuture<Integer> exitCode = new CompletableFuture<>();
-        Thread hook = new Thread(
-                () -> {
-                    stop.complete(null);
-                    Runtime.getRuntime().halt(exitCode.join());
-                },
-                "graceful-stop");
-        Runtime.getRuntime().addShutdownHook(hook);
-        int code = ExitCode.FAILED.number();
-        try {
-            code = command.run(stop);
-            return code;
-        } catch (Exception e) {
-            Failure failure = Failure.of(e);
-            code = failure.exitCode().number();
-            if (stop.isDone()) {
-                // The hook halts the process before the usual error report.
-                System.err.println("error: " + failure.code() + " " + TerminalText.neutralise(failure.message()));
-            }
-            throw e;
-        } finally {
-            exitCode.complete(code);
-            try {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException ignored) {
-                // The hook is running.
-            }
-        }
+    private synchronized void signalled(String firstNote, String secondNote) {
+        System.err.println("note: " + (first.isDone() ? secondNote : firstNote));
+        (first.isDone() ? second : first).complete(null);
     }
 }

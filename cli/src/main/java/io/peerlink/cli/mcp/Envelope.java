@@ -5,9 +5,8 @@ import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.Job;
 import io.peerlink.client.MessageId;
-import java.nio.charset.StandardCharsets;
+import io.peerlink.text.DeclaredCharset;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,7 +14,7 @@ import java.util.Optional;
  * What received messages, stored messages and jobs have in common.
  *
  * @param size the body's size in bytes
- * @param text the body; empty unless it is readable and valid UTF-8 without NUL characters
+ * @param text the body; empty unless it is readable and valid in its charset, without NUL characters
  */
 record Envelope(
         MessageId id,
@@ -41,7 +40,7 @@ record Envelope(
                 message.headers(),
                 message.encryption(),
                 body.length,
-                text(body, message.encryption()));
+                text(body, message.contentType(), message.encryption()));
     }
 
     static Envelope of(HistoryMessage message) {
@@ -56,7 +55,7 @@ record Envelope(
                 message.headers(),
                 message.encryption(),
                 body.length,
-                text(body, message.encryption()));
+                text(body, message.contentType(), message.encryption()));
     }
 
     static Envelope of(Job job) {
@@ -71,14 +70,12 @@ record Envelope(
                 job.headers(),
                 Encryption.NONE,
                 body.length,
-                text(body, Encryption.NONE));
+                text(body, job.contentType(), Encryption.NONE));
     }
 
-    private static Optional<String> text(byte[] body, Encryption encryption) {
-        String text = new String(body, StandardCharsets.UTF_8);
-        boolean isText = encryption.isReadable()
-                && text.indexOf(0) < 0
-                && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), body);
-        return isText ? Optional.of(text) : Optional.empty();
+    private static Optional<String> text(byte[] body, String contentType, Encryption encryption) {
+        return DeclaredCharset.decode(body, contentType)
+                .or(() -> DeclaredCharset.decode(body, ""))
+                .filter(text -> encryption.isReadable() && text.indexOf(0) < 0);
     }
 }

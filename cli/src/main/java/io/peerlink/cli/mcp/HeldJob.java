@@ -38,6 +38,7 @@ final class HeldJob {
                 retry("the agent did not finish the job within " + limit.toSeconds() + " s"),
                 limit.toMillis(),
                 TimeUnit.MILLISECONDS);
+        job.aborted().thenAccept(reason -> finish(retry(String.valueOf(reason.getMessage()))));
     }
 
     static Outcome retry(String reason) {
@@ -60,7 +61,7 @@ final class HeldJob {
     }
 
     boolean isOpen() {
-        return !outcome.isDone();
+        return !outcome.isDone() && !job.isAborted();
     }
 
     /** Returns false if the job already has an outcome. */
@@ -68,8 +69,12 @@ final class HeldJob {
         return outcome.complete(chosen);
     }
 
-    /** Blocks until the job has an outcome, and applies it. */
-    void hold() throws AttemptFailedException {
+    /** Blocks until the job has an outcome or the server ends, and applies the outcome. */
+    void hold(CompletableFuture<Outcome> ending) throws AttemptFailedException {
+        CompletableFuture.anyOf(outcome, ending).join();
+        if (ending.isDone()) {
+            finish(shown.get() ? ending.join() : Job::returnToQueue);
+        }
         outcome.join().apply(job);
     }
 }

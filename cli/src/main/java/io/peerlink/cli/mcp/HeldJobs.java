@@ -1,19 +1,23 @@
 package io.peerlink.cli.mcp;
 
+import io.peerlink.client.Job;
 import io.peerlink.client.MessageId;
+import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.WorkQueue;
 import io.peerlink.client.Worker;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Leases jobs for the agent, one per queue at a time, and only while a tool call asks for one. Thread-safe. */
-final class HeldJobs implements AutoCloseable {
+final class HeldJobs {
     private static final int QUEUES_MAX = 16;
 
     /** How long a call that does not wait allows for the round trip to the leader. */
@@ -21,13 +25,17 @@ final class HeldJobs implements AutoCloseable {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
+    private final PeerLinkClient client;
     private final Duration jobTime;
+    private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<HeldJob.Outcome> ending = new CompletableFuture<>();
     private final Map<String, HeldJob> held = new HashMap<>();
 
     /** The queues on which a call is waiting. */
     private final Set<String> leasing = new HashSet<>();
 
-    HeldJobs(Duration jobTime) {
+    HeldJobs(PeerLinkClient client, Duration jobTime) {
+        this.client = client;
 
         this.jobTime = jobTime;
     }
@@ -73,15 +81,25 @@ final class HeldJobs implements AutoCloseable {
             self.join().close();
             HeldJob offered = new HeldJob(job, jobTime);
             if (call.isCancelled() || !offer.complete(Optional.of(offered))) {
-                offered.finish(HeldJob.retry("the agent stopped waiting for the job"));
+                offered.finish(Job::returnToQueue);
             }
-            offered.hold();
+            offered.hold(ending);
         });
         self.complete(worker);
+        workers.add(worker);
+        worker.stopped().whenComplete((done, failure) -> workers.remove(worker));
+        Duration slow = client.slowLinkTime();
         Duration wait = call.waitLeft();
         call.pause(wait.compareTo(WAIT_MIN) < 0 ? WAIT_MIN : wait, offer, worker.stopped());
-        if (!offer.isDone()) {
-            // If a job arrives at this moment, close blocks until the agent has finished it.
+        // The job may be on its way over a slow link.
+        while (!offer.isDone()
+                && !worker.stopped().isDone()
+                && call.timeLeft().compareTo(STOP_TIMEOUT.plus(WAIT_MIN)) > 0
+                && client.slowLinkTime().compareTo(slow) > 0) {
+            slow = client.slowLinkTime();
+            call.pause(WAIT_MIN, offer, worker.stopped());
+        }
+        if (!offer.isDone()) { // If a job arrives at this moment, close blocks until the agent has finished it.
             new Thread(worker::close, "mcp-worker-stop").start();
             call.pause(STOP_TIMEOUT, offer, worker.stopped());
         }
@@ -97,12 +115,12 @@ final class HeldJobs implements AutoCloseable {
                 .filter(job -> job.isOpen() && job.job().id().equals(id));
     }
 
-    /** Releases the unfinished jobs, so that other workers need not wait for the leases to end. */
-    @Override
-    public synchronized void close() {
-        held.values().forEach(job -> job.finish(HeldJob.retry("the agent exited before it finished the job")));
-        CompletableFuture.allOf(
-                        held.values().stream().map(job -> job.job().settled()).toArray(CompletableFuture<?>[]::new))
+    /** Ends the unfinished jobs with this outcome, so that other workers need not wait for the leases to end. */
+    void close(HeldJob.Outcome unfinished) {
+        ending.complete(unfinished);
+        List<Worker> open = List.copyOf(workers);
+        open.forEach(worker -> new Thread(worker::close, "mcp-worker-stop").start());
+        CompletableFuture.allOf(open.stream().map(Worker::stopped).toArray(CompletableFuture<?>[]::new))
                 .exceptionally(failure -> null)
                 .completeOnTimeout(null, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();

@@ -98,7 +98,7 @@ record JobTools(PeerLinkClient client, HeldJobs jobs, MessageViews views, SendLi
         return new ToolException(
                 "JOB_NOT_HELD",
                 "you do not hold " + id
-                        + ": it is finished, its finish_by time has passed, or this process did not take it",
+                        + ": it is finished, its finish_by time has passed, its lease was lost, or this process did not take it",
                 "Call status to see the job's state, or take_job for another job.");
     }
 }

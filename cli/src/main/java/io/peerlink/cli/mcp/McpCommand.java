@@ -1,18 +1,23 @@
 package io.peerlink.cli.mcp;
 
+import io.peerlink.cli.ClusterWait;
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.client.ClientBuilder;
-import io.peerlink.client.ErrorCode;
+import io.peerlink.client.Job;
 import io.peerlink.client.PeerLinkClient;
-import io.peerlink.client.PeerLinkException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,12 +32,13 @@ import picocli.CommandLine.Spec;
         description = {
             "An MCP client starts this command. The agent acts as the peer of --id, which is registered on first use.",
             "A received message stays in the inbox until a later tool call confirms it. The command exits when its",
-            "standard input closes.%n",
+            "standard input closes, and on SIGTERM, which returns its jobs to their queues.%n",
             "  peerlink mcp --id reviewer"
         })
 public final class McpCommand implements Callable<Integer> {
     private static final Duration REQUEST_TIMEOUT_MAX = Duration.ofSeconds(20);
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Executor THREADS = task -> new Thread(task, "mcp").start();
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -53,21 +59,52 @@ public final class McpCommand implements Callable<Integer> {
     private Duration jobTime = Duration.ofMinutes(30);
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         validate();
         CommandSpec command = Objects.requireNonNull(spec);
         // Stray output from a library must not corrupt the protocol.
         System.setOut(System.err);
+        StopSignal stop = StopSignal.install("stopping: returning unfinished jobs", "already stopping");
         try (PeerLinkClient client = client(CommonOptions.of(command))) {
-            awaitFirstAttach(client, CommonOptions.of(command).timeout());
-            try (HeldJobs jobs = new HeldJobs(jobTime)) {
-                String version = String.join(" ", command.root().version());
-                new ToolServer(client.name(), version.substring(version.indexOf(' ') + 1), tools(client, jobs))
-                        .serve(System.in, new FileOutputStream(FileDescriptor.out));
+            // A rejected identity ends the command. An outage does not, because few MCP clients restart a server.
+            CompletableFuture<Void> ended = new CompletableFuture<>();
+            CompletableFuture<Void> attached =
+                    CompletableFuture.runAsync(() -> ClusterWait.untilAttached(client, ended), THREADS);
+            attached.copy()
+                    .completeOnTimeout(null, ClusterWait.QUIET.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            attached.exceptionally(refusal -> {
+                ended.completeExceptionally(refusal);
+                return null;
+            });
+            HeldJobs jobs = new HeldJobs(client, jobTime);
+            try {
+                CompletableFuture.anyOf(
+                                ended,
+                                stop.first(),
+                                CompletableFuture.runAsync(() -> serve(command, client, jobs), THREADS))
+                        .join();
+            } finally {
+                ended.complete(null);
+                // An agent that exits may have crashed on its job, so only a signal spares the attempt.
+                jobs.close(
+                        stop.first().isDone()
+                                ? Job::returnToQueue
+                                : HeldJob.retry("the agent exited before it finished the job"));
             }
             client.drain(EXIT_TIMEOUT);
         }
         return ExitCode.OK.number();
+    }
+
+    private void serve(CommandSpec command, PeerLinkClient client, HeldJobs jobs) {
+        String version = String.join(" ", command.root().version());
+        try {
+            new ToolServer(client.name(), version.substring(version.indexOf(' ') + 1), tools(client, jobs))
+                    .serve(System.in, new FileOutputStream(FileDescriptor.out));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void validate() {
@@ -89,18 +126,6 @@ public final class McpCommand implements Callable<Integer> {
                 .credit(Mailbox.CAPACITY)
                 .agent("peerlink-mcp")
                 .build();
-    }
-
-    /** A rejected identity ends the command. An outage does not, because few MCP clients restart a server. */
-    private static void awaitFirstAttach(PeerLinkClient client, Duration timeout) {
-        try {
-            client.awaitAttached(capped(timeout));
-        } catch (PeerLinkException e) {
-            if (e.code() != ErrorCode.UNAVAILABLE) {
-                throw e;
-            }
-            System.err.println("note: no router is reachable; tools fail with UNAVAILABLE until one is");
-        }
     }
 
     private static Duration capped(Duration timeout) {

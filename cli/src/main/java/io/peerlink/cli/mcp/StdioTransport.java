@@ -6,6 +6,7 @@ import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpServerSession;
 import io.modelcontextprotocol.spec.McpServerTransport;
 import io.modelcontextprotocol.spec.McpServerTransportProvider;
+import io.peerlink.text.DeclaredCharset;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -70,7 +71,12 @@ final class StdioTransport implements McpServerTransportProvider, McpServerTrans
             refuse("the message is longer than " + LINE_BYTES_MAX + " bytes");
             return;
         }
-        String text = line.toString(StandardCharsets.UTF_8);
+        String text =
+                DeclaredCharset.decode(line.toByteArray(), "application/json").orElse(null);
+        if (text == null) {
+            refuse("the line is not valid UTF-8");
+            return;
+        }
         if (text.isBlank()) {
             return;
         }

@@ -1,6 +1,7 @@
 package io.peerlink.cli.mcp;
 
 import io.peerlink.client.MessageId;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,10 @@ final class ToolCall {
             Object value = arguments.get(parameter.name());
             if (value == null ? parameter.required() : !parameter.accepts().test(value)) {
                 throw ToolException.badArgument("'" + parameter.name() + "' must be " + parameter.expected());
+            }
+            if (value != null && !StandardCharsets.UTF_8.newEncoder().canEncode(value.toString())) {
+                throw ToolException.badArgument(
+                        "'" + parameter.name() + "' has half of a surrogate pair, which is not text");
             }
         }
     }
@@ -91,6 +96,11 @@ final class ToolCall {
     /** Returns the rest of {@code wait_seconds}, counted from the start of the call. It is zero after a cancellation. */
     Duration waitLeft() {
         return left(Duration.ofSeconds(number("wait_seconds", WAIT_SECONDS_DEFAULT)));
+    }
+
+    /** Returns the time until the MCP client may give up. It is zero after a cancellation. */
+    Duration timeLeft() {
+        return left(DURATION_MAX);
     }
 
     private Duration left(Duration total) {

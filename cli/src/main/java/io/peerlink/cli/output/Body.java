@@ -5,6 +5,7 @@ import io.peerlink.client.Encryption;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.MessageId;
+import io.peerlink.text.DeclaredCharset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -16,7 +17,7 @@ import java.util.Optional;
  *
  * @param contentType as its sender gave it
  * @param text for people; of bytes that are no text, their type and number. Empty if it is sealed and cannot be read
- * @param base64 the bytes, if they are no text: it could not be made into them again
+ * @param base64 the bytes, unless they are UTF-8 text
  */
 public record Body(
         String contentType,
@@ -26,6 +27,13 @@ public record Body(
         Optional<MessageId> inReplyTo) {
     Body(String contentType, String text, Optional<String> base64) {
         this(contentType, text, base64, Map.of(), Optional.empty());
+    }
+
+    /** The text, unless it only describes binary data. */
+    Optional<String> exactText() {
+        return base64.isEmpty()
+                ? Optional.of(text)
+                : DeclaredCharset.decode(Base64.getDecoder().decode(base64.get()), contentType);
     }
 
     /** The headers as a JSON object; empty if there are none. */
@@ -55,7 +63,8 @@ public record Body(
                 ? new Body(contentType, text, Optional.empty())
                 : new Body(
                         contentType,
-                        "[" + contentType + ", " + bytes.length + " bytes]",
+                        DeclaredCharset.decode(bytes, contentType)
+                                .orElse("[" + contentType + ", " + bytes.length + " bytes]"),
                         Optional.of(Base64.getEncoder().encodeToString(bytes)));
     }
 }

@@ -201,11 +201,8 @@ public final class Printer {
             received.body().headersAsJson().ifPresent(headers -> object.add("headers", headers));
             received.body().inReplyTo().ifPresent(id -> object.addProperty("in_reply_to", id.toString()));
             object.addProperty("content_type", received.body().contentType());
-            received.body()
-                    .base64()
-                    .ifPresentOrElse(
-                            bytes -> object.addProperty("body_base64", bytes),
-                            () -> object.addProperty("text", received.body().text()));
+            received.body().exactText().ifPresent(text -> object.addProperty("text", text));
+            received.body().base64().ifPresent(bytes -> object.addProperty("body_base64", bytes));
         } else if (event instanceof Sent sent) {
             object.addProperty("id", sent.id().toString());
             object.addProperty("to", sent.to());

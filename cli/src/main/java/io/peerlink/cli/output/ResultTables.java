@@ -130,12 +130,7 @@ public final class ResultTables {
     }
 
     static List<Object> values(Body body, boolean json) {
-        return json
-                ? List.of(
-                        body.contentType(),
-                        Optional.of(body.text()).filter(text -> body.base64().isEmpty()),
-                        body.base64())
-                : List.of(body.text());
+        return json ? List.of(body.contentType(), body.exactText(), body.base64()) : List.of(body.text());
     }
 
     /** A peer's keys: for people a row for each thing to know, for programs one. */

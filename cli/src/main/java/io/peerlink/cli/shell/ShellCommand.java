@@ -87,6 +87,7 @@ public final class ShellCommand implements Callable<Integer> {
                     line.execute(words.toArray(String[]::new));
                 }
             }
+            session.requireCluster();
         }
         return session.exitCode().number();
     }

@@ -1,6 +1,7 @@
 package io.peerlink.cli.shell;
 
 import io.peerlink.cli.CliException;
+import io.peerlink.cli.ClusterWait;
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ConversationName;
 import io.peerlink.cli.ExitCode;
@@ -31,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * messages and receipts arrive on the client's callback thread and are printed as they come.
  */
 final class ShellSession implements AutoCloseable {
+    private static final Duration ATTACH_PAUSE = Duration.ofMillis(200);
+
     private final PeerSource peers;
     private final Duration patience;
     private final Printer printer;
@@ -56,6 +60,10 @@ final class ShellSession implements AutoCloseable {
     private volatile @Nullable MessageId lastSent;
     private volatile ExitCode firstFailure = ExitCode.OK;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    /** The attach at the start, and its first attempt. Commands wait for that attempt, and afterwards fail at once during an outage. */
+    private volatile CompletableFuture<Void> attaching = CompletableFuture.completedFuture(null);
+
+    private volatile CompletableFuture<Void> firstAttempt = attaching;
     private volatile boolean closing;
     private volatile boolean encrypting;
     private volatile int line;
@@ -72,17 +80,55 @@ final class ShellSession implements AutoCloseable {
         this.connections = connections;
     }
 
-    /** Attaches at once if this machine has a key for the name. That the routers do not know it is no failure: REGISTER may come next. */
+    /**
+     * Attaches if this machine has a key for the name. That the routers do not know it is no failure: REGISTER may come next. While the
+     * cluster is down, this method returns after a moment and the attach continues in the background.
+     */
     void attachIfRegistered(String name) {
         if (name.isEmpty() || !peers.hasKey(name)) {
             return;
         }
-        try {
-            attach(name, false);
-        } catch (PeerLinkException e) {
-            if (e.code() != ErrorCode.NOT_REGISTERED) {
-                fail(e);
+        CompletableFuture<Void> firstTry = new CompletableFuture<>();
+        firstAttempt = firstTry;
+        attaching = CompletableFuture.runAsync(() -> keepAttaching(name, firstTry), task -> {
+            Thread thread = new Thread(task, "shell-attach");
+            thread.setDaemon(true);
+            thread.start();
+        });
+        attaching.whenComplete((done, failure) -> firstTry.complete(null));
+        attaching
+                .copy()
+                .completeOnTimeout(null, ClusterWait.QUIET.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (!attaching.isDone()) {
+            System.err.println("note: waiting for the cluster");
+        }
+    }
+
+    private void keepAttaching(String name, CompletableFuture<Void> firstTry) {
+        while (!closing) {
+            try {
+                attach(name, false);
+                return;
+            } catch (PeerLinkException e) {
+                if (e.code() != ErrorCode.UNAVAILABLE) {
+                    if (e.code() != ErrorCode.NOT_REGISTERED) {
+                        fail(e);
+                    }
+                    return;
+                }
             }
+            firstTry.complete(null);
+            LockSupport.parkNanos(ATTACH_PAUSE.toNanos());
+        }
+    }
+
+    /** Fails a script that ends without ever having reached the cluster. */
+    void requireCluster() {
+        firstAttempt.join();
+        PeerLinkException outage = notAttached;
+        if (!attaching.isDone() && client == null && outage != null && firstFailure == ExitCode.OK) {
+            fail(outage);
         }
     }
 
@@ -93,7 +139,7 @@ final class ShellSession implements AutoCloseable {
      */
     String nextStep(String name) {
         PeerLinkException refusal = notAttached;
-        if (client != null) {
+        if (client != null || !attaching.isDone()) {
             return "";
         }
         if (refusal == null) {
@@ -104,7 +150,8 @@ final class ShellSession implements AutoCloseable {
 
     /** Registers the name (again, if it is ours already) and attaches. */
     void register(String name) {
-        PeerLinkClient current = client;
+        firstAttempt.join();
+        PeerLinkClient current = attaching.isDone() ? client : client();
         if (current != null && !current.name().equals(fold(name))) {
             throw new CliException(
                     ExitCode.CONFLICT,
@@ -135,6 +182,10 @@ final class ShellSession implements AutoCloseable {
             throw e;
         }
         client = fresh;
+        if (closing) {
+            fresh.close();
+            return fresh;
+        }
         fresh.onReceipt(this::onReceipt);
         fresh.subscribe(this::onMessage);
         Consumer<String> lines = activity;
@@ -173,6 +224,9 @@ final class ShellSession implements AutoCloseable {
     }
 
     private PeerLinkClient client() {
+        if (client == null) {
+            firstAttempt.join();
+        }
         PeerLinkClient current = client;
         if (current == null) {
             PeerLinkException refusal = notAttached;
@@ -313,7 +367,7 @@ final class ShellSession implements AutoCloseable {
     <T> T ask(Function<PeerLinkClient, CompletableFuture<T>> question) {
         awaitOutcomes();
         try {
-            return question.apply(client()).get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return ClusterWait.forResponse(client(), question.apply(client()), patience);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
@@ -437,11 +491,12 @@ final class ShellSession implements AutoCloseable {
                 .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         PeerLinkClient current = client;
+        if (current != null && !ended.isDone()) {
+            current.drain(patience);
+        }
+        closing = true;
+        current = client;
         if (current != null) {
-            if (!ended.isDone()) {
-                current.drain(patience);
-            }
-            closing = true;
             current.close();
         }
     }

@@ -1,6 +1,7 @@
 package io.peerlink.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
@@ -82,8 +83,8 @@ final class PipedShellTest {
     void onlyWhoIsNotRegisteredIsToldToRegister() throws IOException {
         peer.hasKey = true;
         ShellSession shell = session();
-        for (ErrorCode code : List.of(ErrorCode.NOT_REGISTERED, ErrorCode.UNAVAILABLE, ErrorCode.WRONG_KEY)) {
-            peer.refusal = new PeerLinkException(code, "so it is", "do that", code == ErrorCode.UNAVAILABLE);
+        for (ErrorCode code : List.of(ErrorCode.NOT_REGISTERED, ErrorCode.WRONG_KEY)) {
+            peer.refusal = new PeerLinkException(code, "so it is", "do that", false);
             shell.attachIfRegistered("alice");
             lines.add(shell.nextStep("alice"));
         }
@@ -92,13 +93,34 @@ final class PipedShellTest {
         assertThat(lines)
                 .containsExactly(
                         "Not registered here yet: type REGISTER",
-                        "error: UNAVAILABLE so it is",
-                        "Not attached: type REGISTER to try again",
                         "error: WRONG_KEY so it is",
                         "do that",
                         "error: WRONG_KEY so it is",
                         "error: WRONG_KEY so it is (line 1)");
         assertThat(exit).isEqualTo(7);
+    }
+
+    @Test
+    void aShellThatStartsDuringAnOutageAttachesByItself() {
+        peer.hasKey = true;
+        peer.refusal = new PeerLinkException(ErrorCode.UNAVAILABLE, "no leader", "", true);
+        try (ShellSession shell = session()) {
+            shell.attachIfRegistered("alice");
+
+            peer.refusal = null;
+
+            await().until(() -> shell.attached().isPresent());
+            assertThat(shell.exitCode().number()).isZero();
+        }
+    }
+
+    @Test
+    void aScriptThatNeverReachesTheClusterFails() throws IOException {
+        peer.hasKey = true;
+        peer.refusal = new PeerLinkException(ErrorCode.UNAVAILABLE, "no leader", "", true);
+
+        assertThat(run("alice", "")).isEqualTo(5);
+        assertThat(lines).containsExactly("error: UNAVAILABLE no leader");
     }
 
     @Test
@@ -242,7 +264,7 @@ final class PipedShellTest {
         private final CompletableFuture<ConnectionListener> attached = new CompletableFuture<>();
         private boolean hasKey;
         private boolean closed;
-        private @Nullable PeerLinkException refusal;
+        private volatile @Nullable PeerLinkException refusal;
         private ReceiptListener receipts = receipt -> {};
         private String name = "";
 

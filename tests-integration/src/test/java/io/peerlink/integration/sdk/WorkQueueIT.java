@@ -13,6 +13,7 @@ import io.peerlink.client.MessageStatus;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.QueueInfo;
 import io.peerlink.client.QueueOptions;
 import io.peerlink.client.Receipt;
@@ -188,6 +189,44 @@ final class WorkQueueIT extends SdkFixture {
             worker.close();
             assertThat(runs).extracting(Job::text).containsExactly("running");
             await().until(() -> errors.stream().anyMatch(error -> error.code() == ErrorCode.LEASE_LOST));
+        } finally {
+            thread.shutdownNow();
+        }
+    }
+
+    @Test
+    void aHandlerLearnsThatItsLeaseIsLostAndCannotReply() {
+        PeerLinkClient boss = connect("lost-boss");
+        WorkQueue queue = create(boss, "lost", QueueOptions.defaults().withLease(Duration.ofSeconds(1)));
+        MessageId id = add(boss, queue, "job");
+        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+        Platform system = Platform.system(RouterTrust.plainText(), true);
+        CompletableFuture<Job> started = new CompletableFuture<>();
+        CompletableFuture<Void> resume = new CompletableFuture<>();
+        try (PeerLinkClient paused = builder(Identity.generate("lost-worker"))
+                .build(new Platform(
+                        system.nanoTime(), system.wallClock(), name -> thread, system.channels(), system.chance()))
+                .connect()) {
+            paused.queue("lost").join().join();
+            paused.queue("lost").work(job -> {
+                started.complete(job);
+                job.aborted().join();
+            });
+            assertThat(started).succeedsWithin(WAIT);
+            thread.execute(
+                    () -> resume.orTimeout(WAIT.toSeconds(), TimeUnit.SECONDS).join());
+            queue.work(job -> {});
+            assertThat(boss.track(id).worker()).succeedsWithin(WAIT).isEqualTo("lost-boss");
+
+            CompletableFuture<?> reply =
+                    CompletableFuture.runAsync(() -> started.join().reply("stale"));
+            resume.complete(null);
+
+            assertThat(failureOf(reply)).isEqualTo(ErrorCode.LEASE_LOST);
+            assertThat(started.join().aborted())
+                    .succeedsWithin(WAIT)
+                    .extracting(PeerLinkException::code)
+                    .isEqualTo(ErrorCode.LEASE_LOST);
         } finally {
             thread.shutdownNow();
         }

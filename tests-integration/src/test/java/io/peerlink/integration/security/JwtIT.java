@@ -17,6 +17,9 @@ import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.QueueOptions;
+import io.peerlink.client.WorkQueue;
+import io.peerlink.client.Worker;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.identity.Identity;
@@ -50,6 +53,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -215,10 +219,48 @@ final class JwtIT {
         }
 
         assertThat(received).isEqualTo(sent);
-        try (PeerLinkClient refused = client("sdk", () -> SHOP.expired("sdk")).build()) {
+        try (PeerLinkClient refused = client("sdk", () -> SHOP.expired("sdk"))
+                .connectTimeout(Duration.ofSeconds(3))
+                .build()) {
             assertThatThrownBy(refused::connect)
                     .isInstanceOf(PeerLinkException.class)
                     .hasMessageContaining("expired");
+        }
+    }
+
+    @Test
+    void theSdkKeepsAskingItsSupplierWithBackoff() {
+        List<Long> callNanos = new CopyOnWriteArrayList<>();
+        Supplier<String> supplier = () -> {
+            callNanos.add(System.nanoTime());
+            return callNanos.size() <= 4 ? SHOP.expired("patient") : SHOP.valid("patient");
+        };
+
+        try (PeerLinkClient client = client("patient", supplier).build()) {
+            client.awaitAttached(TestCluster.PATIENCE);
+        }
+
+        assertThat(Duration.ofNanos(callNanos.get(4) - callNanos.get(0))).isGreaterThan(Duration.ofSeconds(1));
+    }
+
+    @Test
+    @Tag("long")
+    void aWorkerOutlivesItsJwts() {
+        AtomicInteger calls = new AtomicInteger();
+        Supplier<String> supplier =
+                () -> SHOP.valid("renewed", Duration.ofSeconds(calls.incrementAndGet() <= 3 ? 3 : 300));
+        try (PeerLinkClient client = client("renewed", supplier).build().connect()) {
+            WorkQueue queue = client.queue("renewed-q");
+            queue.create(QueueOptions.defaults()).join();
+            Worker worker = queue.work(job ->
+                    client.sendAsync(OutgoingMessage.text("renewed-q", "next").withoutReceipts()));
+            Worker idle = queue.work(job ->
+                    client.sendAsync(OutgoingMessage.text("renewed-q", "next").withoutReceipts()));
+            client.send(OutgoingMessage.text("renewed-q", "first"));
+
+            await().atMost(TestCluster.PATIENCE).until(() -> calls.get() > 3);
+
+            assertThat(List.of(worker.stopped(), idle.stopped())).noneMatch(CompletableFuture::isDone);
         }
     }
 

@@ -116,6 +116,21 @@ public final class ShellProcess implements AutoCloseable {
         return process.children().toList();
     }
 
+    /** Sends a signal such as TERM or STOP, to it alone. */
+    public void signal(String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid()))
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    /** Waits until a line on standard error contains this text. */
+    public void awaitError(String text) {
+        await(this + " reports " + text)
+                .atMost(PATIENCE)
+                .until(() -> errors.stream().anyMatch(line -> line.contains(text)));
+    }
+
     /** SIGKILL, to it alone. */
     public void kill() {
         process.destroyForcibly();

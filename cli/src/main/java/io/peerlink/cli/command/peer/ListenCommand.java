@@ -10,6 +10,7 @@ import io.peerlink.cli.exec.Program;
 import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ConnectionState;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.PeerLinkClient;
@@ -24,10 +25,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,7 +103,7 @@ public final class ListenCommand implements Callable<Integer> {
             if (maxAttempts != null || backoff != null) {
                 throw new IllegalArgumentException("--max-attempts and --backoff need --exec PROGRAM");
             }
-            return PeerTask.run(command, PeerTask.opening(peek), task -> {
+            return run(PeerTask.opening(peek), new CompletableFuture<>(), task -> {
                 Printer printer = task.printer();
                 listen(
                         task,
@@ -118,16 +121,32 @@ public final class ListenCommand implements Callable<Integer> {
         SubscribeOptions options = backoff == null
                 ? SubscribeOptions.manual()
                 : SubscribeOptions.manual().withBackoff(backoff);
+        StopSignal stop = StopSignal.installForPrograms();
         MessageRunner runner =
-                new MessageRunner(program.get(), common.printer(), maxAttempts == null ? 0 : maxAttempts);
-        return StopSignal.run(stop -> PeerTask.run(
-                command, builder -> PeerTask.opening(false).apply(builder).errorListener(new HandlerErrors()), task -> {
+                new MessageRunner(program.get(), common.printer(), maxAttempts == null ? 0 : maxAttempts, stop);
+        return run(
+                builder -> PeerTask.opening(false).apply(builder).errorListener(new HandlerErrors()),
+                stop.first(),
+                task -> {
                     try {
-                        listen(task, options, stop.thenRun(runner::stop), runner::handle);
+                        // On its own thread, because it waits for the program, which a second signal must be able to
+                        // stop.
+                        listen(
+                                task,
+                                options,
+                                stop.first()
+                                        .thenRunAsync(runner::stop, work -> new Thread(work, "listen-stop").start()),
+                                runner::handle);
                     } finally {
                         runner.stop();
                     }
-                }));
+                });
+    }
+
+    /** With {@code --waiting} the command ends by itself, so it also fails if the cluster is down. */
+    private int run(UnaryOperator<ClientBuilder> settings, Future<?> stop, PeerTask.Action action) throws Exception {
+        CommandSpec command = Objects.requireNonNull(spec);
+        return waiting ? PeerTask.run(command, settings, action) : PeerTask.serve(command, settings, stop, action);
     }
 
     /** Returns true if it has finished with the message. A {@link CliException} ends the command, and any other causes a retry. */

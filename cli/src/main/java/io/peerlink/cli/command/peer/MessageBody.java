@@ -1,15 +1,13 @@
 package io.peerlink.cli.command.peer;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.peerlink.cli.CliException;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.client.OutgoingMessage;
+import io.peerlink.text.DeclaredCharset;
 import io.peerlink.text.UserText;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.Charset;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +26,10 @@ final class MessageBody {
      */
     static OutgoingMessage ofBytes(String to, byte[] bytes, String source, @Nullable String contentType) {
         if (contentType != null && !DECLARES_UTF_8.matcher(contentType).find()) {
+            // Tools such as file(1) declare charset=binary for other types.
+            if (contentType.regionMatches(true, 0, "text/", 0, "text/".length())) {
+                charset(contentType);
+            }
             return OutgoingMessage.bytes(to, bytes, contentType);
         }
         UserText text = UserText.decode(bytes);
@@ -55,25 +57,29 @@ final class MessageBody {
         return !text.byteOrderMark() || !valid || controls;
     }
 
+    /** Encodes the text in the charset that the content type declares. */
     static OutgoingMessage ofArguments(String to, String text, @Nullable String contentType) {
-        if (text.indexOf(UserText.REPLACEMENT) >= 0 && !commandLineHoldsReplacement()) {
+        if (contentType == null) {
+            return ofText(to, text, null);
+        }
+        Charset charset = charset(contentType);
+        if (!charset.canEncode() || !charset.newEncoder().canEncode(text)) {
             throw new CliException(
                     ExitCode.USAGE,
                     "USAGE",
-                    "the text is not valid " + System.getProperty("native.encoding") + ", the encoding of this locale",
-                    "set the terminal and the locale to the same encoding, or pipe UTF-8 into: send TO -");
+                    "the text cannot be encoded as " + charset.name(),
+                    "declare charset=utf-8");
         }
-        return ofText(to, text, contentType);
+        return OutgoingMessage.bytes(to, text.getBytes(charset), contentType);
     }
 
-    /** The JVM replaces malformed bytes in arguments with U+FFFD. Linux shows whether the user passed that character. */
-    private static boolean commandLineHoldsReplacement() {
-        try {
-            String encoded = new String(String.valueOf(UserText.REPLACEMENT).getBytes(UTF_8), ISO_8859_1);
-            return Files.readString(Path.of("/proc/self/cmdline"), ISO_8859_1).contains(encoded);
-        } catch (IOException e) {
-            return false;
-        }
+    private static Charset charset(String contentType) {
+        return DeclaredCharset.of(contentType)
+                .orElseThrow(() -> new CliException(
+                        ExitCode.USAGE,
+                        "USAGE",
+                        "unknown charset in --content-type " + contentType,
+                        "use a name such as utf-8 or iso-8859-1"));
     }
 
     private static OutgoingMessage ofText(String to, String text, @Nullable String contentType) {

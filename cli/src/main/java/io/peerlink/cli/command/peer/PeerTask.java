@@ -1,6 +1,7 @@
 package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.CliException;
+import io.peerlink.cli.ClusterWait;
 import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.output.Printer;
@@ -10,12 +11,12 @@ import io.peerlink.client.PeerLinkClient;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs a one-shot command as an attached peer: connect, act, close. */
+/** Runs a command as an attached peer: connect, act, close. */
 final class PeerTask {
     private static final Duration CLIENT_GRACE = Duration.ofSeconds(2);
 
@@ -54,6 +55,20 @@ final class PeerTask {
         return ExitCode.OK.number();
     }
 
+    /** Runs a long-running command. It waits for the cluster without a limit, unless {@code stop} completes. */
+    static int serve(CommandSpec spec, UnaryOperator<ClientBuilder> settings, Future<?> stop, Action action)
+            throws Exception {
+        CommonOptions options = CommonOptions.of(spec);
+        CompletableFuture<Void> refusal = new CompletableFuture<>();
+        try (PeerLinkClient client = options.start(
+                builder -> settings.apply(builder).connectionListener(event -> noteRefusal(event, refusal)))) {
+            if (ClusterWait.untilAttached(client, stop)) {
+                action.run(new PeerTask(options, client, refusal));
+            }
+        }
+        return ExitCode.OK.number();
+    }
+
     /** Lets the client open sealed messages, unless it uses a token and so has no key. */
     static UnaryOperator<ClientBuilder> opening(boolean visits) {
         return builder -> CommonOptions.token().isPresent() ? builder : CommonOptions.opening(builder, visits);
@@ -87,13 +102,9 @@ final class PeerTask {
      * that happens, this says that the outcome is unknown.
      */
     <T> T await(CompletableFuture<T> future) throws InterruptedException {
-        return await(future, options.timeout());
-    }
-
-    /** As {@link #await(CompletableFuture)}, of a client whose requests end at {@code limit}. */
-    static <T> T await(CompletableFuture<T> future, Duration limit) throws InterruptedException {
+        Duration limit = options.timeout();
         try {
-            return future.get(limit.plus(CLIENT_GRACE).toMillis(), TimeUnit.MILLISECONDS);
+            return ClusterWait.forResponse(client, future, limit.plus(CLIENT_GRACE));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;

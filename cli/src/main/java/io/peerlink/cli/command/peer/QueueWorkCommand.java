@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
         header = "Run a program for each job of a queue that you have joined.",
         description = {
             ExecOptions.HELP,
-            "On SIGTERM or Ctrl-C, the command takes no more jobs and waits for the running programs.%n",
+            "On SIGTERM or Ctrl-C, the command takes no more jobs and waits for the running programs. A second",
+            "signal stops them and returns their jobs. A program whose lease is lost is stopped too.%n",
             "  peerlink --id w1 queue work thumbnails --exec ./resize.sh -- --width 200"
         })
 final class QueueWorkCommand implements Callable<Integer> {
@@ -59,14 +60,13 @@ final class QueueWorkCommand implements Callable<Integer> {
         WorkOptions options = WorkOptions.defaults().withConcurrency(concurrency);
         Program program = exec.program(arguments, CommonOptions.of(command).format())
                 .orElseThrow(() -> new IllegalArgumentException("queue work needs --exec PROGRAM"));
-        return StopSignal.run(stop ->
-                PeerTask.run(command, builder -> builder.errorListener(new HandlerErrors()), task -> {
-                    try (JobRunner runner = new JobRunner(program, task.printer())) {
-                        CompletableFuture<Void> ended =
-                                runner.start(task.client().queue(queue), options, count);
-                        task.awaitUnlessRefused(
-                                CompletableFuture.anyOf(ended, stop).thenApply(first -> null));
-                    }
-                }));
+        StopSignal stop = StopSignal.installForPrograms();
+        return PeerTask.serve(command, builder -> builder.errorListener(new HandlerErrors()), stop.first(), task -> {
+            try (JobRunner runner = new JobRunner(program, task.printer(), stop)) {
+                CompletableFuture<Void> ended = runner.start(task.client().queue(queue), options, count);
+                task.awaitUnlessRefused(
+                        CompletableFuture.anyOf(ended, stop.first()).thenApply(first -> null));
+            }
+        });
     }
 }

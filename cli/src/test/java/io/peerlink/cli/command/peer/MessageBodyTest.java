@@ -35,4 +35,16 @@ final class MessageBodyTest {
                         () -> MessageBody.ofBytes("bob", HexFormat.of().parseHex("47fc"), "file", OutgoingMessage.TEXT))
                 .hasMessageStartingWith("file: line 1 is not valid UTF-8");
     }
+
+    @Test
+    void textArgumentsAreEncodedInTheDeclaredCharset() {
+        String latin1 = "text/plain; charset=ISO-8859-1";
+
+        assertThat(MessageBody.ofArguments("bob", "G\u00fc", latin1).body())
+                .isEqualTo(HexFormat.of().parseHex("47fc"));
+        assertThatThrownBy(() -> MessageBody.ofArguments("bob", "\u20ac", latin1))
+                .hasMessageContaining("cannot be encoded");
+        assertThatThrownBy(() -> MessageBody.ofBytes("bob", new byte[1], "file", "text/plain; charset=klingon"))
+                .hasMessageContaining("unknown charset");
+    }
 }

@@ -1,0 +1,66 @@
+package io.peerlink.cli;
+
+import io.peerlink.cli.output.TerminalText;
+import io.peerlink.client.ErrorCode;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.PeerLinkException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** How commands wait for a cluster that is down or far away. */
+public final class ClusterWait {
+    /** How long a long-running command waits before it says so. */
+    public static final Duration QUIET = Duration.ofSeconds(2);
+
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private ClusterWait() {}
+
+    /**
+     * Waits without a limit until the client is attached, and reports a long wait on standard error.
+     *
+     * @return false if {@code stop} completed first
+     * @throws PeerLinkException if the routers reject the client
+     */
+    public static boolean untilAttached(PeerLinkClient client, Future<?> stop) {
+        for (boolean told = false; !stop.isDone(); told = true) {
+            try {
+                client.awaitAttached(told ? POLL : QUIET);
+                if (told) {
+                    System.err.println("note: connected to the cluster");
+                }
+                return true;
+            } catch (PeerLinkException e) {
+                if (e.code() != ErrorCode.UNAVAILABLE) {
+                    throw e;
+                }
+                if (!told) {
+                    System.err.println("note: waiting for the cluster: "
+                            + TerminalText.neutralise(String.valueOf(e.getMessage())));
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Waits for a response. Like the client's own timeouts, the limit does not count transfers over a slow link. */
+    public static <T> T forResponse(PeerLinkClient client, CompletableFuture<T> response, Duration limit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        Duration waited = Duration.ZERO;
+        for (Duration left = limit; ; ) {
+            try {
+                return response.get(left.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                waited = waited.plus(left);
+                left = limit.plus(client.slowLinkTime()).minus(waited);
+                if (left.toMillis() <= 0) {
+                    throw e;
+                }
+            }
+        }
+    }
+}
