@@ -11,7 +11,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @typedef {object} JobControls
  * @property {number} attempt starts at 1
  * @property {number} maxAttempts
- * @property {AbortSignal} signal aborts if the lease is lost or abandoned, so that another worker may get the job
+ * @property {AbortSignal} signal aborts if another worker may get the job: after a lost lease, the time limit or `close`
  * @property {(reason: string) => void} reject makes the job a dead letter once the handler ends
  * @property {(delayMs: number, reason?: string) => void} retryAfter releases the job with this delay once the handler ends
  * @property {(content: string | Uint8Array, options?: SendOptions) => Promise<Sent>} reply
@@ -19,7 +19,7 @@ import { reportUnknown } from "./unknown-options.js";
 
 /** @typedef {Content & JobControls} Job */
 /** @typedef {(job: Job) => unknown} JobHandler */
-/** @typedef {{concurrency?: number}} WorkOptions */
+/** @typedef {{concurrency?: number, timeLimitMs?: number}} WorkOptions */
 
 /**
  * @typedef {object} WorkerHost
@@ -31,6 +31,7 @@ import { reportUnknown } from "./unknown-options.js";
 
 const WAIT_MS = 20_000;
 const CALL_TIMEOUT_MS = 10_000;
+const RETURN_TIMEOUT_MS = 2_000;
 const DELAY_MAX_MS = 86_400_000;
 
 /** Leases jobs for its free slots, extends their leases while they run, and settles them. */
@@ -39,6 +40,7 @@ export class Worker {
   #path;
   #handler;
   #concurrency;
+  #timeLimitMs;
   #unregister;
   #running = 0;
   #leasing = true;
@@ -47,8 +49,8 @@ export class Worker {
   #stopped = new AbortController();
   /** Aborts when the worker no longer waits for its running jobs. */
   #abandoned = new AbortController();
-  /** @type {Set<AbortController>} one for each lease with running jobs */
-  #leases = new Set();
+  /** @type {Set<() => void>} for each job without a result, a function that aborts it and returns it to the queue */
+  #unsettled = new Set();
 
   /**
    * @param {WorkerHost} host
@@ -56,12 +58,13 @@ export class Worker {
    * @param {JobHandler} handler
    * @param {WorkOptions} options
    */
-  constructor(host, path, handler, { concurrency = 1, ...unknown }) {
+  constructor(host, path, handler, { concurrency = 1, timeLimitMs, ...unknown }) {
     reportUnknown("work", unknown);
     this.#host = host;
     this.#path = path;
     this.#handler = handler;
     this.#concurrency = positive("concurrency", concurrency, 1_000);
+    this.#timeLimitMs = timeLimitMs === undefined ? undefined : positive("timeLimitMs", timeLimitMs);
     this.#unregister = host.register(this);
     void this.#run();
   }
@@ -72,7 +75,8 @@ export class Worker {
   }
 
   /**
-   * Takes no more jobs, and waits until the running ones are settled. Do not await it inside the handler.
+   * Takes no more jobs, and waits until the running ones are settled. After the timeout, it aborts them and returns them to the queue
+   * without using up an attempt. Do not await it inside the handler.
    * @param {{timeoutMs?: number}} [options]
    */
   async close({ timeoutMs = 10_000, ...unknown } = {}) {
@@ -80,8 +84,9 @@ export class Worker {
     this.#stopped.abort();
     this.#slotFreed();
     await until(() => !this.#leasing && this.#running === 0, performance.now() + timeoutMs);
+    for (const giveBack of this.#unsettled) giveBack();
+    await until(() => this.#unsettled.size === 0, performance.now() + RETURN_TIMEOUT_MS);
     this.#abandoned.abort();
-    for (const lease of this.#leases) lease.abort(new PeerLinkError("CLOSED", "the worker is closed"));
     this.#unregister();
   }
 
@@ -117,36 +122,42 @@ export class Worker {
 
   /** @param {Wire} lease */
   async #hold(lease) {
-    const [lost, settled] = [new AbortController(), new AbortController()];
-    this.#leases.add(lost);
-    lost.signal.addEventListener("abort", () => settled.abort());
-    this.#extend(lease, settled.signal).catch((error) => settled.signal.aborted || lost.abort(error));
-    this.#running += lease.jobs.length;
-    await Promise.all(lease.jobs.map((/** @type {Wire} */ job) => this.#runJob(lease, job, lost.signal)));
-    this.#leases.delete(lost);
-    settled.abort();
-  }
-
-  /**
-   * @param {Wire} lease
-   * @param {AbortSignal} signal
-   */
-  async #extend(lease, signal) {
+    const settled = new AbortController();
+    /** @type {AbortController[]} */
+    const stops = lease.jobs.map(() => new AbortController());
     const intervalMs = Math.ceil(lease.lease_ms / 3);
     const timeoutMs = Math.max(1_000, Math.min(intervalMs, CALL_TIMEOUT_MS));
-    for (await sleep(intervalMs, signal); !signal.aborted; await sleep(intervalMs, signal)) {
-      await this.#call(`/${lease.lease}/extend`, { timeoutMs }, signal);
-    }
+    let renewedAt = performance.now();
+    const extend = async () => {
+      const sentAt = performance.now();
+      try {
+        await this.#call(`/${lease.lease}/extend`, { timeoutMs }, settled.signal);
+        renewedAt = sentAt;
+      } catch (error) {
+        if (!settled.signal.aborted) for (const stop of stops) stop.abort(error);
+        settled.abort();
+      }
+    };
+    // After a pause of the process, only the routers know whether the lease still holds.
+    const verify = async () => (performance.now() - renewedAt > 2 * intervalMs ? extend() : undefined);
+    this.#running += lease.jobs.length;
+    const jobs = stops.map((stop, index) => this.#runJob(lease, lease.jobs[index], stop, verify));
+    void Promise.all(jobs).then(() => settled.abort());
+    for (await sleep(intervalMs, settled.signal); !settled.signal.aborted; await sleep(intervalMs, settled.signal)) await extend();
   }
 
   /**
+   * Resolves once the job is settled, which can be before its handler ends.
    * @param {Wire} lease
    * @param {Wire} json
-   * @param {AbortSignal} signal
+   * @param {AbortController} stop behind the job's signal
+   * @param {() => Promise<void>} verify aborts the signal if the lease has ended
    */
-  async #runJob(lease, json, signal) {
-    /** @type {{action: string, reason?: string, delay?: string} | undefined} */
+  async #runJob(lease, json, stop, verify) {
+    /** @typedef {{action: string, reason?: string, delay?: string}} Result */
+    /** @type {Result | undefined} */
     let result;
+    const { signal } = stop;
     /** @type {JobControls} */
     const controls = {
       attempt: json.attempt,
@@ -157,24 +168,57 @@ export class Worker {
         const delay = `${delayMs === 0 ? 0 : positive("delayMs", Math.ceil(delayMs), DELAY_MAX_MS)}ms`;
         result = { action: "release", reason: reasonOf(reason), delay };
       },
-      reply: (content, options) => this.#host.reply(job, content, options),
+      reply: async (content, options) => {
+        await verify();
+        signal.throwIfAborted();
+        return this.#host.reply(job, content, options);
+      },
     };
     /** @type {Job} */
     const job = Object.assign(fromJson(json), controls);
-    try {
-      await this.#handler(job);
-    } catch (cause) {
-      result ??= { action: "release", reason: reasonOf(cause) };
-      this.#host.report(new PeerLinkError("HANDLER_FAILED", `the handler failed on ${job.id}`, { retryable: true, cause }));
-    }
-    const { action, ...details } = result ?? { action: "confirm" };
+    /** @type {(chosen: Result) => void} */
+    let finish = () => {};
+    /** @type {Promise<Result>} */
+    const finished = new Promise((resolve) => (finish = resolve));
+    const giveBack = () => {
+      finish({ action: "return" });
+      stop.abort(new PeerLinkError("CLOSED", "the worker is closed"));
+    };
+    const timeOut = () => {
+      const reason = `the job exceeded its time limit of ${this.#timeLimitMs} ms`;
+      finish({ action: "release", reason });
+      stop.abort(new PeerLinkError("TIMEOUT", reason));
+    };
+    this.#unsettled.add(giveBack);
+    const timer = this.#timeLimitMs === undefined ? undefined : setTimeout(timeOut, this.#timeLimitMs);
+    const handled = this.#handle(job).then((failure) => finish(result ?? failure ?? { action: "confirm" }));
+
+    const { action, ...details } = await finished;
+    clearTimeout(timer);
     try {
       await this.#call(`/${lease.lease}/${action}`, { json: { jobs: [job.id], ...details } });
     } catch (error) {
       this.#host.report(/** @type {PeerLinkError} */ (error));
     }
-    this.#running--;
-    this.#slotFreed();
+    this.#unsettled.delete(giveBack);
+    void handled.then(() => {
+      this.#running--;
+      this.#slotFreed();
+    });
+  }
+
+  /**
+   * Calls the handler, and returns the result that its exception implies.
+   * @param {Job} job
+   */
+  async #handle(job) {
+    try {
+      await this.#handler(job);
+      return undefined;
+    } catch (cause) {
+      this.#host.report(new PeerLinkError("HANDLER_FAILED", `the handler failed on ${job.id}`, { retryable: true, cause }));
+      return { action: "release", reason: reasonOf(cause) };
+    }
   }
 
   /**

@@ -52,6 +52,33 @@ test("close settles the running job and starts no other", async (t) => {
   assert.deepEqual([confirmed_total, ready, leased], [1, 1, 0]);
 });
 
+test("close returns a job whose handler hangs, and the job can no longer reply", async (t) => {
+  const { sender, worker, name } = await queueOf(t, { maxAttempts: 1 });
+  await sender.send(name, "hangs");
+  let job;
+  const running = worker.queue(name).work((started) => ((job = started), new Promise(() => {})));
+  await eventually(() => job);
+
+  await running.close({ timeoutMs: 10 });
+
+  await eventually(() => job.signal.aborted);
+  await assert.rejects(job.reply("late"), { code: "CLOSED" });
+  const { ready, leased, dead } = await sender.queue(name).info();
+  assert.deepEqual([ready, leased, dead], [1, 0, 0]);
+});
+
+test("a job that exceeds its time limit fails its attempt, although its handler hangs", { timeout: 30_000 }, async (t) => {
+  const { sender, worker, name } = await queueOf(t, { maxAttempts: 1 });
+  let signal;
+  const running = worker.queue(name).work((job) => (({ signal } = job), new Promise(() => {})), { timeLimitMs: 50 });
+
+  const { id } = await sender.send(name, "hangs");
+
+  await assert.rejects(sender.track(id).delivered(), /time limit of 50 ms/);
+  assert.equal(signal.reason.code, "TIMEOUT");
+  await running.close({ timeoutMs: 0 });
+});
+
 test("a request gets its reply or its state, and the subscription does not see the reply", async (t) => {
   const [alice, bob] = [await peer(t, urls[1]), await peer(t, urls, { onError: () => {} })];
   const seen = [];
