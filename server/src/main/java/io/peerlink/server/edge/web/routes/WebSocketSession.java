@@ -146,11 +146,11 @@ final class WebSocketSession implements SessionTransport {
         connection.streamProgressed(Duration.ofSeconds(longestFrameSent / SLOW_LINK_BYTES_PER_SECOND));
     }
 
-    /** The client's pings wait behind a slow upload, so it needs another sign of life. */
+    /** The client's pings wait behind a slow upload, so one that asked for pieces gets heartbeats. */
     private void onBytes() {
         if (nextHeartbeat == null) {
             nextHeartbeat = Deadline.after(HEARTBEAT_INTERVAL);
-        } else if (nextHeartbeat.hasPassed() && attached && !ended && isWritable()) {
+        } else if (nextHeartbeat.hasPassed() && splitsFrames && attached && !ended && isWritable()) {
             nextHeartbeat = Deadline.after(HEARTBEAT_INTERVAL);
             write(HEARTBEAT);
         }
