@@ -21,7 +21,7 @@ test("the console works below a path, over HTTP/2", async (t) => {
 });
 
 test("without the Upgrade header, the page names it", async (t) => {
-  const page = await open(t, { url: withoutUpgrade, expected: /426/, ...profile });
+  const page = await open(t, { url: withoutUpgrade, expected: /WebSocket handshake/, ...profile });
   await page.getByLabel("Name", { exact: true }).fill("cem");
 
   await click(page, "Register");

@@ -2,6 +2,7 @@ package io.peerlink.integration.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.Nginx;
 import io.peerlink.integration.support.NodeTests;
@@ -32,6 +33,7 @@ final class NginxIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne()
             .withTls()
+            .operatedBy(Identity.generate("olive"))
             .withWeb()
             .with("connections.trusted-proxies = [\"127.0.0.1\"]")
             .with("limits.body-bytes = 1 MiB");
