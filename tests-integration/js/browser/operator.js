@@ -158,6 +158,21 @@ test("an operator sees backlogs, invites a peer, and locks and recovers a name",
   await page.getByText("This view is for operators").waitFor();
 });
 
+test("a link shows only the queue that it names, from any page of the list", async (t) => {
+  const owner = await program(t, "owner");
+  for (let number = 100; number <= 150; number++) await owner.queue(`zz-${number}`).create();
+  const page = await openAsOperator(t);
+  await page.getByText("Healthy").first().waitFor();
+
+  await page.evaluate(() => (location.hash = "#/queues/zz-15"));
+  await page.getByRole("table", { name: "Queues" }).waitFor();
+  assert.deepEqual(await page.getByRole("heading", { level: 2 }).allTextContents(), ["No queue is named zz-15"]);
+  assert.equal(await page.getByText("Dead letters").count(), 0);
+
+  await page.evaluate(() => (location.hash = "#/queues/zz-150"));
+  await page.getByRole("heading", { name: "zz-150", exact: true }).waitFor();
+});
+
 test("an operator takes a checkpoint and transfers the leadership", async (t) => {
   const page = await openAsOperator(t);
   const follower = page.getByRole("article").filter({ has: button(page, "Make leader") }).first();
@@ -169,19 +184,4 @@ test("an operator takes a checkpoint and transfers the leadership", async (t) =>
   await click(card, "Make leader");
   await card.getByText("Leader", { exact: true }).waitFor();
   await page.getByRole("list", { name: "Changes" }).getByText(`${id} took over`).waitFor();
-});
-
-test("a link shows only the queue that it names, from any page of the list", async (t) => {
-  const owner = await program(t, "owner");
-  await Promise.all(Array.from({ length: 51 }, (_, index) => owner.queue(`zz-${100 + index}`).create()));
-  const page = await openAsOperator(t);
-  await page.getByText("Healthy").first().waitFor();
-
-  await page.evaluate(() => (location.hash = "#/queues/zz-15"));
-  await page.getByRole("table", { name: "Queues" }).waitFor();
-  assert.deepEqual(await page.getByRole("heading", { level: 2 }).allTextContents(), ["No queue is named zz-15"]);
-  assert.equal(await page.getByText("Dead letters").count(), 0);
-
-  await page.evaluate(() => (location.hash = "#/queues/zz-150"));
-  await page.getByRole("heading", { name: "zz-150", exact: true }).waitFor();
 });
