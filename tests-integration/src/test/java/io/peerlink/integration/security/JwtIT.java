@@ -219,12 +219,11 @@ final class JwtIT {
         }
 
         assertThat(received).isEqualTo(sent);
-        try (PeerLinkClient refused = client("sdk", () -> SHOP.expired("sdk"))
-                .connectTimeout(Duration.ofSeconds(3))
-                .build()) {
-            assertThatThrownBy(refused::connect)
-                    .isInstanceOf(PeerLinkException.class)
-                    .hasMessageContaining("expired");
+        try (PeerLinkClient refused = client("sdk", () -> SHOP.expired("sdk")).build()) {
+            await().atMost(TestCluster.PATIENCE)
+                    .untilAsserted(() -> assertThatThrownBy(() -> refused.awaitAttached(Duration.ofMillis(1)))
+                            .isInstanceOf(PeerLinkException.class)
+                            .hasMessageContaining("expired"));
         }
     }
 
