@@ -1,5 +1,6 @@
 package io.peerlink.cli;
 
+import io.peerlink.text.IssuerNames;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.peerlink.cli.local.CheckoutCluster;
@@ -400,7 +401,12 @@ public final class CommonOptions {
 
     private ClientBuilder holderOf(String text) {
         if (JwtText.isJwt(text)) {
-            String name = id.isEmpty() ? JwtText.subject(text).orElseGet(this::requireId) : id;
+            String name = id.isEmpty()
+                    ? JwtText.subject(text)
+                            .filter(IssuerNames::isPlain)
+                            .orElseGet(
+                                    () -> new ClusterAdmin(servers, timeout, trust(), Optional.empty()).peerName(text))
+                    : id;
             return client().fixedJwt(name, text);
         }
         ApiToken token = ApiToken.of(text);

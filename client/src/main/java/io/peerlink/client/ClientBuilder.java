@@ -125,7 +125,7 @@ public final class ClientBuilder {
      * supplier throws or the routers reject its JWT, the client keeps trying, with a backoff of up to 5 seconds. The third
      * rejection in a row goes to the {@link ErrorListener}, and {@link PeerLinkClient#connect} fails with it after its timeout.
      *
-     * @param name the peer's name, as the JWT states it
+     * @param name the peer's name; {@link io.peerlink.client.identity.JwtNames} computes it from the JWT's name claim
      * @param supplier returns a valid JWT; it may block
      */
     public ClientBuilder jwt(String name, Supplier<String> supplier) {

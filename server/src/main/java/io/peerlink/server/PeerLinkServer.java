@@ -232,6 +232,7 @@ public final class PeerLinkServer implements AutoCloseable {
         each(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
         each(timer, Signals.SWEEP_MS, signals::sweep);
         each(timer, MEET_MS, raiser::poll);
+        each(timer, RELOAD_MS, context.issuers()::refreshKeys);
         if (!embedded) {
             each(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
         }

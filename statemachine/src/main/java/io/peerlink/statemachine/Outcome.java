@@ -1,5 +1,6 @@
 package io.peerlink.statemachine;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 
 /** What became of one command, told to whoever proposed it. Immutable. */
@@ -64,8 +65,19 @@ public sealed interface Outcome {
      */
     record AccessChanged(long atMs) implements Outcome {}
 
-    /** A token was created, on its own or with a new peer. */
-    record TokenCreated(StateView.TokenView token) implements Outcome {}
+    /**
+     * A token was created, on its own or with a new peer.
+     *
+     * @param firstSalt for a repeated registration, the salt of the token that the first one created; otherwise empty
+     */
+    record TokenCreated(StateView.TokenView token, ByteString firstSalt) implements Outcome {
+        public TokenCreated(StateView.TokenView token) {
+            this(token, ByteString.EMPTY);
+        }
+    }
+
+    /** @param done false if rows remain to be deleted, so that the command must be repeated */
+    record NameFreed(boolean done) implements Outcome {}
 
     /** The result of a request without a session. */
     record Executed(RequestResult result) implements Outcome {}

@@ -121,7 +121,13 @@ public enum Rejection {
     /** The sender has used its share of the recipient's inbox. */
     SHARE_FULL(67),
     /** The same, in body bytes. */
-    SHARE_BYTES_FULL(68);
+    SHARE_BYTES_FULL(68),
+    /** The name is reserved for a JWT issuer. */
+    NAME_RESERVED(80),
+    /** The name is in use, or its group or queue held a message, so it cannot be freed. */
+    NAME_IN_USE(81),
+    /** The name is bound to another subject of the JWT's issuer. */
+    OTHER_SUBJECT(82);
 
     private final int number;
 

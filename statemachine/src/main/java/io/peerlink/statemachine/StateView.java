@@ -139,11 +139,14 @@ public interface StateView {
     /** The peer's token with this SHA-256 hash, even if it has expired. Reflects every change whose outcome is known. */
     Optional<TokenView> token(String peer, ByteString hash);
 
+    /** Whose JWTs can act as the peer; empty if there is no such peer. Reflects every lock whose outcome is known. */
+    Optional<JwtOwner> jwtOwner(String peer);
+
     /**
-     * The issuer whose JWTs can act as the peer, which is an empty string if it has none or is locked. Empty if there is
-     * no such peer. Reflects every lock whose outcome is known.
+     * @param issuer empty if the peer has none or is locked
+     * @param subject the SHA-256 of the subject that the name is bound to; empty if it is not bound
      */
-    Optional<String> issuerOf(String peer);
+    record JwtOwner(String issuer, ByteString subject) {}
 
     /** The peer's tokens, including expired ones, in the order of their hashes. */
     List<TokenView> tokens(String peer);

@@ -1,5 +1,6 @@
 package io.peerlink.statemachine;
 
+import io.peerlink.log.v1.AssignPeer;
 import static io.peerlink.statemachine.TokenCommands.createToken;
 import static io.peerlink.statemachine.TokenCommands.submit;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class IssuerTest {
     private static final Outcome BAD_TOKEN = new Outcome.Refused(Rejection.BAD_TOKEN);
     private static final Outcome NAME_TAKEN = new Outcome.Refused(Rejection.NAME_TAKEN);
+    private static final Outcome OTHER_SUBJECT = new Outcome.Refused(Rejection.OTHER_SUBJECT);
     private static final int SCOPES = 5;
 
     private final Scenario scenario;
@@ -69,7 +71,7 @@ final class IssuerTest {
                 .outcomes();
 
         assertThat(outcomes).allMatch(Outcome.Refused.class::isInstance);
-        assertThat(scenario.view().issuerOf("carol")).contains("shop");
+        assertThat(scenario.view().jwtOwner("carol").orElseThrow().issuer()).isEqualTo("shop");
     }
 
     @Test
@@ -99,7 +101,7 @@ final class IssuerTest {
                         .setFormat(Formats.NEWEST)
                         .addCommands(Commands.lock("carol", "code", 1_000))
                         .build(),
-                outcomes -> seen.add(scenario.view().issuerOf("carol").orElseThrow()));
+                outcomes -> seen.add(scenario.view().jwtOwner("carol").orElseThrow().issuer()));
 
         assertThat(seen).containsExactly("");
     }
@@ -155,6 +157,74 @@ final class IssuerTest {
         assertThat(scenario.view().tokens("carol"))
                 .extracting(StateView.TokenView::expiresAtMs)
                 .containsExactly(expiresAtMs, expiresAtMs);
+    }
+
+    @Test
+    void theFirstSubjectBindsAName() {
+        var outcomes = scenario.apply(login("dana", "1"), login("dana", "2"), login("carol", "3"), login("carol", "4"))
+                .outcomes();
+
+        assertThat(outcomes)
+                .containsExactly(
+                        new Outcome.Registered(true), OTHER_SUBJECT, new Outcome.Registered(false), OTHER_SUBJECT);
+        assertThat(scenario.one(login("dana", "1"))).isEqualTo(new Outcome.Registered(false));
+    }
+
+    @Test
+    void theUnlockCodeBindsTheNameToItsHolder() {
+        scenario.apply(login("carol", "wrong"), Commands.lock("carol", "code", 1_000));
+        Command.Builder unlock = login("carol", "right").toBuilder();
+        unlock.getRegisterPeerBuilder().setInvite(Commands.hash("code"));
+
+        scenario.one(unlock.build());
+
+        assertThat(scenario.one(login("carol", "wrong"))).isEqualTo(OTHER_SUBJECT);
+        assertThat(scenario.one(login("carol", "right"))).isEqualTo(new Outcome.Registered(false));
+    }
+
+    @Test
+    void anOlderEntryNeitherBindsNorReserves(@TempDir Path directory) {
+        Command.Builder reserved = login("dana", "1").toBuilder();
+        reserved.getRegisterPeerBuilder().setReserved(true);
+        try (Scenario older = new Scenario(directory)) {
+            older.format = Formats.QUEUES_AND_CHAT;
+
+            assertThat(older.one(reserved.build())).isEqualTo(new Outcome.Registered(true));
+            assertThat(older.view().jwtOwner("dana").orElseThrow().subject()).isEmpty();
+        }
+        assertThat(scenario.one(reserved.build())).isEqualTo(new Outcome.Refused(Rejection.NAME_RESERVED));
+    }
+
+    @Test
+    void anOperatorGivesAPeersNameToAnIssuer() {
+        scenario.ask("alice", send("kept"));
+        scenario.apply(createToken(TokenCommands.byKey("bob"), "t", 7, 0), Commands.lock("alice", "code", 1_000));
+
+        scenario.apply(assign("bob"), assign("alice"));
+
+        assertThat(scenario.one(login("bob", "other"))).isEqualTo(OTHER_SUBJECT);
+        assertThat(scenario.one(open("bob", "shop"))).isInstanceOf(Outcome.SessionOpened.class);
+        assertThat(scenario.one(TokenCommands.open("bob", "t"))).isEqualTo(BAD_TOKEN);
+        assertThat(scenario.one(Commands.open("bob", Commands.key("bob"), 0)))
+                .isEqualTo(new Outcome.Refused(Rejection.WRONG_KEY));
+        assertThat(scenario.bodies("bob")).containsExactly("kept");
+        assertThat(scenario.view().invites(ByteString.EMPTY, 10))
+                .as("the unlock code")
+                .isEmpty();
+        assertThat(scenario.one(assign("nobody"))).isEqualTo(new Outcome.Refused(Rejection.UNKNOWN_NAME));
+    }
+
+    private static Command assign(String peer) {
+        return Command.newBuilder()
+                .setAssignPeer(
+                        AssignPeer.newBuilder().setPeer(peer).setIssuer("shop").setSubject(Commands.hash(peer)))
+                .build();
+    }
+
+    private static Command login(String name, String subject) {
+        Command.Builder command = register(name, "shop", ByteString.EMPTY).toBuilder();
+        command.getRegisterPeerBuilder().setSubject(Commands.hash(subject));
+        return command.build();
     }
 
     private static Command register(String name, String issuer, ByteString code) {

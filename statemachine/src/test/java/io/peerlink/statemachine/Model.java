@@ -159,7 +159,7 @@ final class Model {
             case ADVANCE_CURSOR -> advance(command.getAdvanceCursor());
             case COMPARE_STATE -> new Outcome.Compared();
             case RAISE_FORMAT -> new Outcome.FormatRaised();
-            case CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST, QUEUE_COMMAND ->
+            case FREE_NAME, ASSIGN_PEER, CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST, QUEUE_COMMAND ->
                 throw new AssertionError("the generator makes no " + command.getKindCase());
             case TICK -> new ModelTick(this).apply(command.getTick());
             case KIND_NOT_SET -> throw new IllegalArgumentException("empty command");

@@ -177,4 +177,31 @@ final class TokenTest {
     private static Request send(String body) {
         return Commands.send("bob", body, 60_000);
     }
+
+    @Test
+    void aRegistrationCanBeRepeatedWithItsKeyForAnHour() {
+        Outcome nameTaken = new Outcome.Refused(Rejection.NAME_TAKEN);
+        var first = (Outcome.TokenCreated) scenario.one(repeatable("first", "key"));
+
+        assertThat(scenario.one(repeatable("second", "key")))
+                .isEqualTo(new Outcome.TokenCreated(first.token(), Commands.hash("salt of first")));
+        assertThat(scenario.view().tokens("retry")).containsExactly(first.token());
+        assertThat(scenario.one(repeatable("third", "another key"))).isEqualTo(nameTaken);
+        scenario.timeMs += 3_600_000;
+        assertThat(scenario.one(repeatable("late", "key"))).isEqualTo(nameTaken);
+    }
+
+    @Test
+    void aLockEndsTheRepeatsOfARegistration() {
+        scenario.apply(repeatable("first", "key"), Commands.lock("retry", "code", 1_000));
+
+        assertThat(scenario.one(repeatable("second", "key"))).isEqualTo(new Outcome.Refused(Rejection.NAME_TAKEN));
+    }
+
+    private static Command repeatable(String token, String key) {
+        Command.Builder command =
+                TokenCommands.register("retry", token, Admission.ADMISSION_OPEN, ByteString.EMPTY).toBuilder();
+        command.getRegisterPeerBuilder().setIdempotencyKey(Commands.hash(key)).setSalt(Commands.hash("salt of " + token));
+        return command.build();
+    }
 }

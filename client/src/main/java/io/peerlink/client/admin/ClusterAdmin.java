@@ -1,5 +1,7 @@
 package io.peerlink.client.admin;
 
+import io.peerlink.protocol.v1.AssignPeerRequest;
+import io.peerlink.protocol.v1.FreeNameRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -281,6 +283,39 @@ public final class ClusterAdmin {
         long expiresAtMs = onLeader(leader -> decide(leader, timeout, router -> router.lockPeer(request)))
                 .getExpiresAtMs();
         return new InviteCode(code, Instant.ofEpochMilli(expiresAtMs));
+    }
+
+    /**
+     * Makes the name of a deleted group or queue unused. Does nothing for an unused name. Fails with NAME_TAKEN if the
+     * name is in use or ever held a message.
+     */
+    public void freeName(String name) {
+        FreeNameRequest request = FreeNameRequest.newBuilder().setName(name).build();
+        onLeader(leader -> decide(leader, timeout, router -> router.freeName(request)));
+    }
+
+    /**
+     * Gives a peer's name to a JWT issuer. This revokes the peer's key and tokens and ends its sessions. The peer keeps
+     * its inbox, groups and history. Fails with UNKNOWN_NAME or NOT_A_PEER.
+     *
+     * @param issuer the issuer's {@code name} in the routers' configuration
+     * @param subject the {@code sub} claim of the user who gets the name; if empty, the next JWT for the name decides
+     */
+    public void assignPeer(String peer, String issuer, Optional<String> subject) {
+        AssignPeerRequest request = AssignPeerRequest.newBuilder()
+                .setPeer(peer)
+                .setIssuer(issuer)
+                .setSubject(subject.orElse(""))
+                .build();
+        onLeader(leader -> decide(leader, timeout, router -> router.assignPeer(request)));
+    }
+
+    /**
+     * Returns the name of the peer that an API token or a JWT acts as. Needs no operator key. A JWT's first use registers
+     * its name. Fails with BAD_TOKEN.
+     */
+    public String peerName(String token) {
+        return onLeader(leader -> routers.peerName(leader, token));
     }
 
     /**

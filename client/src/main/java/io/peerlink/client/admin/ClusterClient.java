@@ -1,5 +1,7 @@
 package io.peerlink.client.admin;
 
+import io.peerlink.protocol.v1.GetSelfRequest;
+import io.peerlink.protocol.v1.AccountsGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.peerlink.client.RouterTrust;
@@ -133,6 +135,15 @@ public final class ClusterClient implements AutoCloseable {
         return new WebEndpoint(
                 Optional.of(router.getWebUrl()).filter(url -> !url.isEmpty()),
                 router.getProofNeeded() || router.getWebTokenNeeded());
+    }
+
+    String peerName(String hostPort, String token) {
+        return ask(
+                hostPort,
+                channel -> OperatorCredential.withBearer(AccountsGrpc.newBlockingStub(channel), token)
+                        .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                        .getSelf(GetSelfRequest.getDefaultInstance())
+                        .getName());
     }
 
     private GetChallengeResponse challenge(ManagedChannel channel) {

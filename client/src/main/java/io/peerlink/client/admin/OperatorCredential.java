@@ -26,11 +26,12 @@ record OperatorCredential(Optional<Identity> key, Optional<OperatorToken> token)
         if (key.isPresent()) {
             return stub.withInterceptors(OperatorProofs.challenged(key.get(), channel, timeout));
         }
-        if (token.isEmpty()) {
-            return stub;
-        }
+        return token.isEmpty() ? stub : withBearer(stub, token.get().secret());
+    }
+
+    static <S extends AbstractStub<S>> S withBearer(S stub, String secret) {
         Metadata headers = new Metadata();
-        headers.put(AUTHORIZATION, "Bearer " + token.get().secret());
+        headers.put(AUTHORIZATION, "Bearer " + secret);
         return stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 }

@@ -1,5 +1,7 @@
 package io.peerlink.server.config;
 
+import java.util.Comparator;
+import io.peerlink.text.IssuerNames;
 import io.peerlink.protocol.v1.TokenScope;
 import java.io.IOException;
 import java.net.URI;
@@ -18,6 +20,8 @@ import javax.crypto.spec.SecretKeySpec;
  * @param iss the required {@code iss} claim
  * @param audience must be among the values of the {@code aud} claim
  * @param nameClaim the claim that holds the peer's name
+ * @param deriveNames whether a claim that is not a valid name gets a derived one
+ * @param reservedPrefix only this issuer can create names that start with it; empty for none
  * @param scopeClaim the claim that can narrow {@code scopes}; empty to ignore the JWT's scopes
  * @param scopes the most that a JWT of this issuer can grant
  */
@@ -28,11 +32,28 @@ public record Issuer(
         List<JwtAlgorithm> algorithms,
         Keys keys,
         String nameClaim,
+        boolean deriveNames,
+        String reservedPrefix,
         String scopeClaim,
         List<TokenScope> scopes) {
     public Issuer {
         algorithms = List.copyOf(algorithms);
         scopes = List.copyOf(scopes);
+    }
+
+    /** The issuer that alone may create this name. A derived name takes precedence, and then the longest prefix. */
+    public static Optional<Issuer> reserving(List<Issuer> issuers, String name) {
+        return issuers.stream()
+                .filter(issuer -> issuer.derives(name))
+                .findFirst()
+                .or(() -> issuers.stream()
+                        .filter(issuer -> !issuer.reservedPrefix.isEmpty() && name.startsWith(issuer.reservedPrefix))
+                        .max(Comparator.comparingInt(issuer -> issuer.reservedPrefix.length())));
+    }
+
+    /** Whether the name has the form of this issuer's derived names. */
+    public boolean derives(String peer) {
+        return deriveNames && IssuerNames.hasDerivedForm(name, peer);
     }
 
     /** Where the issuer's verification keys come from. */

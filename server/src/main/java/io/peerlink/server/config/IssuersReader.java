@@ -29,6 +29,8 @@ final class IssuersReader {
             "secret-file",
             "jwks-url",
             "name-claim",
+            "derive-names",
+            "reserved-prefix",
             "scope-claim",
             "scopes");
     private static final List<TokenScope> ALL_SCOPES =
@@ -74,10 +76,25 @@ final class IssuersReader {
         String audience = nonEmpty("audience");
         List<JwtAlgorithm> algorithms = algorithms();
         String nameClaim = entry.hasPath("name-claim") ? nonEmpty("name-claim") : "sub";
+        boolean deriveNames = !entry.hasPath("derive-names") || StrictValues.flag(entry, "derive-names");
+        String prefix = entry.hasPath("reserved-prefix") ? reservedPrefix(earlier) : "";
         String scopeClaim = entry.hasPath("scope-claim") ? entry.getString("scope-claim") : "scope";
         List<TokenScope> scopes = entry.hasPath("scopes") ? scopes() : ALL_SCOPES;
         return keys(algorithms)
-                .map(keys -> new Issuer(name, iss, audience, algorithms, keys, nameClaim, scopeClaim, scopes));
+                .map(keys -> new Issuer(name, iss, audience, algorithms, keys, nameClaim, deriveNames, prefix, scopeClaim, scopes));
+    }
+
+    private String reservedPrefix(List<Issuer> earlier) {
+        String prefix = entry.getString("reserved-prefix");
+        if (prefix.isEmpty()) {
+            return prefix;
+        }
+        if (!ServerConfig.ID.matcher(prefix).matches()) {
+            problem("reserved-prefix \"" + prefix + "\" must be the start of a name in lower case, such as \"u-\"");
+        } else if (earlier.stream().anyMatch(other -> other.reservedPrefix().equals(prefix))) {
+            problem("another issuer has the reserved-prefix \"" + prefix + "\"");
+        }
+        return prefix;
     }
 
     private List<JwtAlgorithm> algorithms() {

@@ -62,6 +62,8 @@ public final class CommandApplier {
             case CREATE_INVITE -> access.invite(command.getCreateInvite());
             case REVOKE_INVITE -> access.revoke(command.getRevokeInvite());
             case LOCK_PEER -> access.lock(command.getLockPeer());
+            case FREE_NAME -> new NameRecoveryApplier(state).free(command.getFreeName());
+            case ASSIGN_PEER -> new NameRecoveryApplier(state).assign(command.getAssignPeer());
             case CREATE_TOKEN -> tokens.create(command.getCreateToken());
             case REVOKE_TOKEN -> tokens.revoke(command.getRevokeToken());
             case PEER_REQUEST -> peerRequest.apply(command.getPeerRequest());

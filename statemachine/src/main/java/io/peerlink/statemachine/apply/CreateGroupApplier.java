@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.apply;
 
+import io.peerlink.statemachine.Formats;
 import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.Role;
@@ -25,6 +26,9 @@ final class CreateGroupApplier {
             case NAME_KIND_UNSPECIFIED -> {
                 if (!Names.isStorable(group)) {
                     yield new RequestResult.Refused(Rejection.BAD_NAME);
+                }
+                if (request.getReserved() && state.entry().supports(Formats.APPLICATIONS)) {
+                    yield new RequestResult.Refused(Rejection.NAME_RESERVED);
                 }
                 if (state.groups().hasMemberships(peer, request.getMembershipsMax())) {
                     yield new RequestResult.Refused(Rejection.TOO_MANY_GROUPS);

@@ -76,8 +76,10 @@ final class LeaveGroupApplier {
 
     /** Who was asked in and does not come. */
     void decline(String peer, String group) {
+        if (state.peers().isInvited(peer, group)) {
+            state.groups().countInvited(group, -1);
+        }
         state.peers().uninvite(peer, group);
-        state.groups().countInvited(group, -1);
     }
 
     /** Also for who is removed. */

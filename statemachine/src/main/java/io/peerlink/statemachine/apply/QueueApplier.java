@@ -161,7 +161,11 @@ final class QueueApplier {
     }
 
     void checkJobs(ScheduledTask task, RowBudget budget) {
-        OpenQueue queue = state.queues().of(task.name());
+        OpenQueue queue = state.queues().find(task.name());
+        if (queue == null) {
+            // An operator freed the name before the tick that follows the deletion.
+            return;
+        }
         JobLifecycle lifecycle = new JobLifecycle(state, queue);
         long next = Math.max(task.number(), state.messages().of(task.name()).firstSequence());
         for (int rows = 0; queue.size() > 0; rows++) {

@@ -1,5 +1,7 @@
 package io.peerlink.statemachine.apply;
 
+import java.time.Duration;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Outcome;
@@ -9,27 +11,41 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Registers an unused name with a key, a first token or a JWT issuer, or recovers a locked name with its code.
- * Registering the same key or issuer again changes nothing.
+ * Registering the same key, issuer or idempotency key again changes nothing.
  */
 final class RegisterPeerApplier {
+    /** Short, because the idempotency key yields the token for this long. */
+    private static final long REPEAT_WINDOW_MS = Duration.ofHours(1).toMillis();
+
     private final EntryState state;
 
     RegisterPeerApplier(EntryState state) {
         this.state = state;
     }
 
-    Outcome apply(RegisterPeer command) {
+    Outcome apply(RegisterPeer logged) {
+        RegisterPeer command = state.entry().supports(Formats.APPLICATIONS)
+                ? logged
+                : logged.toBuilder()
+                        .clearSubject()
+                        .clearReserved()
+                        .clearIdempotencyKey()
+                        .clearSalt()
+                        .build();
         String name = command.getName();
         return switch (state.nameKind(name)) {
             case NAME_KIND_UNSPECIFIED -> {
                 if (!Names.isStorable(name)) {
                     yield new Outcome.Refused(Rejection.BAD_NAME);
                 }
-                Rejection refusal = refusal(command);
+                Rejection refusal = command.getReserved() ? Rejection.NAME_RESERVED : refusal(command);
                 if (refusal != null) {
                     yield new Outcome.Refused(refusal);
                 }
                 state.peers().add(name, command.getPublicKey(), command.getIssuer());
+                if (!command.getSubject().isEmpty()) {
+                    state.peers().bind(name, command.getSubject());
+                }
                 yield registered(command, true);
             }
             case PEER -> command.getIssuer().isEmpty() ? again(command) : againForIssuer(command);
@@ -55,6 +71,11 @@ final class RegisterPeerApplier {
     }
 
     private Outcome again(RegisterPeer command) {
+        Outcome first = state.tokens()
+                .registeredWith(command.getName(), command.getIdempotencyKey(), state.clockMs() - REPEAT_WINDOW_MS);
+        if (first != null) {
+            return first;
+        }
         PeerRecord peer = state.peers().find(command.getName());
         if (!command.hasToken() && peer != null && peer.getPublicKey().equals(command.getPublicKey())) {
             return new Outcome.Registered(false);
@@ -86,7 +107,13 @@ final class RegisterPeerApplier {
             if (!useUnlockCode(peer, command)) {
                 return new Outcome.Refused(Rejection.INVITE_INVALID);
             }
-            state.peers().unlockForIssuer(command.getName());
+            // The operator chose who gets the code, so its holder replaces any earlier subject.
+            state.peers().unlockForIssuer(command.getName(), command.getSubject());
+        } else if (!command.getSubject().isEmpty() && !command.getSubject().equals(peer.getSubject())) {
+            if (!peer.getSubject().isEmpty()) {
+                return new Outcome.Refused(Rejection.OTHER_SUBJECT);
+            }
+            state.peers().bind(command.getName(), command.getSubject());
         }
         return new Outcome.Registered(false);
     }
@@ -98,7 +125,7 @@ final class RegisterPeerApplier {
 
     private Outcome registered(RegisterPeer command, boolean created) {
         return command.hasToken()
-                ? new Outcome.TokenCreated(state.tokens().add(command.getName(), command.getToken(), 0))
+                ? new Outcome.TokenCreated(state.tokens().addFirst(command))
                 : new Outcome.Registered(created);
     }
 }

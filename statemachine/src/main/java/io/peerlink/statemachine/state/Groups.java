@@ -1,5 +1,8 @@
 package io.peerlink.statemachine.state;
 
+import io.peerlink.statemachine.store.Table;
+import io.peerlink.statemachine.store.Rows;
+import com.google.protobuf.MessageLite;
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.BanRecord;
 import io.peerlink.state.v1.GroupRecord;
@@ -51,6 +54,7 @@ public final class Groups {
                         .setCreatedBy(creator)
                         .setCreatedAtMs(clockMs)
                         .setPrivate(isPrivate)
+                        .setGeneration(generation(transaction, group))
                         .build());
         join(group, creator, 0, role);
     }
@@ -133,6 +137,40 @@ public final class Groups {
                 KeyCodec.name(group),
                 NameRecord.newBuilder().setKind(NameKind.DELETED_GROUP).build());
         forgetReaders(group);
+    }
+
+    /** How often the name has been freed. An invitation from an earlier generation is void. */
+    public static int generation(Rows rows, String group) {
+        GroupRecord record = rows.get(Tables.GROUPS, KeyCodec.name(group));
+        return record == null ? 0 : record.getGeneration();
+    }
+
+    /**
+     * Deletes the bans and past memberships of a deleted group, and then makes its name unused.
+     *
+     * @return false if more than {@code rowsMax} rows remained, so that the name is still taken
+     */
+    public boolean free(String group, int rowsMax) {
+        int budget = deleteRows(Tables.TENURES, group, deleteRows(Tables.BANS, group, rowsMax));
+        if (budget == 0) {
+            return false;
+        }
+        store(group, GroupRecord.newBuilder().setGeneration(generation(transaction, group) + 1));
+        transaction.delete(Tables.NAMES, KeyCodec.name(group));
+        return true;
+    }
+
+    /** Deletes up to {@code budget} rows of the group, and returns the unused budget. */
+    private <V extends MessageLite> int deleteRows(Table<V> table, String group, int budget) {
+        int[] left = {budget};
+        byte[] prefix = KeyCodec.prefix(group);
+        if (budget > 0) {
+            transaction.scan(table, prefix, KeyCodec.endOf(prefix), row -> {
+                transaction.delete(table, row.key());
+                return --left[0] > 0;
+            });
+        }
+        return left[0];
     }
 
     /** Notes who left as a reader: else it would get its voice back by joining again. */

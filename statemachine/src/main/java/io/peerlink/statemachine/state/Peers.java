@@ -59,14 +59,32 @@ public final class Peers {
         return peer.getUnlock().isEmpty() ? peer.getIssuer() : "";
     }
 
-    /** Returns a locked name to the issuer that owns it. */
-    public void unlockForIssuer(String name) {
-        store(name, changed(name, ByteString.EMPTY));
+    /** Returns a locked name to the issuer that owns it, bound to this subject. */
+    public void unlockForIssuer(String name, ByteString subject) {
+        store(name, changed(name, ByteString.EMPTY).setSubject(subject));
+    }
+
+    /** Binds the name of an issuer's peer to a subject; an empty one removes the binding. */
+    public void bind(String name, ByteString subject) {
+        store(name, known(name).setSubject(subject));
+        tokens.issuerAccessChanged();
+    }
+
+    /**
+     * Gives the name to an issuer, and revokes the peer's key and tokens.
+     *
+     * @return the invite that would have unlocked the name; empty if it was not locked
+     */
+    public ByteString assign(String name, String issuer, ByteString subject) {
+        ByteString unlock = known(name).getUnlock();
+        store(name, changed(name, ByteString.EMPTY).setIssuer(issuer));
+        bind(name, subject);
+        return unlock;
     }
 
     /** Gives a registered peer another key, and returns how often it has changed. An issuer loses the name. */
     public int setKey(String name, ByteString publicKey) {
-        PeerRecord.Builder record = changed(name, publicKey).clearIssuer();
+        PeerRecord.Builder record = changed(name, publicKey).clearIssuer().clearSubject();
         store(name, record);
         return record.getKeyChanges();
     }
@@ -165,17 +183,25 @@ public final class Peers {
     }
 
     public boolean isInvited(String peer, String group) {
-        return transaction.get(Tables.INVITATIONS, KeyCodec.names(peer, group)) != null;
+        InvitationRecord invitation = transaction.get(Tables.INVITATIONS, KeyCodec.names(peer, group));
+        return invitation != null && invitation.getGeneration() == Groups.generation(transaction, group);
     }
 
-    /** Adds an invitation that the peer does not have. */
+    /** Adds an invitation that the peer does not have. It replaces a void one to an earlier group of that name. */
     public void invite(String peer, String group, String by) {
+        byte[] key = KeyCodec.names(peer, group);
+        if (transaction.get(Tables.INVITATIONS, key) == null) {
+            PeerRecord.Builder record = known(peer);
+            store(peer, record.setInvitations(record.getInvitations() + 1));
+        }
         transaction.put(
                 Tables.INVITATIONS,
-                KeyCodec.names(peer, group),
-                InvitationRecord.newBuilder().setBy(by).setAtMs(clockMs).build());
-        PeerRecord.Builder record = known(peer);
-        store(peer, record.setInvitations(record.getInvitations() + 1));
+                key,
+                InvitationRecord.newBuilder()
+                        .setBy(by)
+                        .setAtMs(clockMs)
+                        .setGeneration(Groups.generation(transaction, group))
+                        .build());
     }
 
     /** Takes back, or uses up, an invitation that the peer has. */

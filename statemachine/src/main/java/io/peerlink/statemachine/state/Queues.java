@@ -23,7 +23,15 @@ public final class Queues {
         transaction.put(Tables.QUEUES, KeyCodec.name(name), settings);
     }
 
-    /** The queue, even if it was deleted; null if the name never was a queue's. */
+    /** Forgets a deleted queue that never held a job, if the name was one. */
+    public void free(String name) {
+        if (find(name) != null) {
+            open.remove(name);
+            transaction.delete(Tables.QUEUES, KeyCodec.name(name));
+        }
+    }
+
+    /** The queue, even if it was deleted; null if the name never was a queue's, or was freed. */
     public @Nullable OpenQueue find(String name) {
         OpenQueue queue = open.get(name);
         if (queue == null && !Conversations.isDirect(name)) {

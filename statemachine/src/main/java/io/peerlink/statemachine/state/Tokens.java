@@ -1,5 +1,7 @@
 package io.peerlink.statemachine.state;
 
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.log.v1.RegisterPeer;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.TokenGrant;
 import io.peerlink.state.v1.TokenRecord;
@@ -52,11 +54,37 @@ public final class Tokens {
      * @param expiresAtMs 0 if it never expires
      */
     public TokenView add(String peer, TokenGrant grant, long expiresAtMs) {
-        TokenRecord record = TokenRecord.newBuilder()
-                .setScopes(grant.getScopes())
+        return add(peer, grant, TokenRecord.newBuilder().setExpiresAtMs(expiresAtMs));
+    }
+
+    /** Stores the token of a registration, which never expires. */
+    public TokenView addFirst(RegisterPeer registration) {
+        return add(
+                registration.getName(),
+                registration.getToken(),
+                TokenRecord.newBuilder()
+                        .setIdempotencyKey(registration.getIdempotencyKey())
+                        .setSalt(registration.getSalt()));
+    }
+
+    /** The outcome of a registration with this idempotency key after {@code sinceMs}; null if its token is gone. */
+    public Outcome.@Nullable TokenCreated registeredWith(String peer, ByteString idempotencyKey, long sinceMs) {
+        if (idempotencyKey.isEmpty()) {
+            return null;
+        }
+        for (TokenView token : all(transaction, peer)) {
+            TokenRecord record = transaction.get(Tables.TOKENS, key(peer, token.hash()));
+            if (record != null && record.getIdempotencyKey().equals(idempotencyKey) && token.createdAtMs() > sinceMs) {
+                return new Outcome.TokenCreated(token, record.getSalt());
+            }
+        }
+        return null;
+    }
+
+    private TokenView add(String peer, TokenGrant grant, TokenRecord.Builder fields) {
+        TokenRecord record = fields.setScopes(grant.getScopes())
                 .setLabel(grant.getLabel())
                 .setCreatedAtMs(clockMs)
-                .setExpiresAtMs(expiresAtMs)
                 .build();
         transaction.put(Tables.TOKENS, key(peer, grant.getHash()), record);
         changed = true;

@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.view;
 
+import io.peerlink.statemachine.state.Groups;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.NameKind;
@@ -60,7 +61,7 @@ final class AccessReader {
         rows.scan(Tables.INVITATIONS, from(peer, afterGroup), KeyCodec.endOf(prefix), row -> {
             String group = KeyCodec.nameAt(row.key(), prefix.length);
             var name = rows.get(Tables.NAMES, KeyCodec.name(group));
-            if (hasMembers(name)) {
+            if (hasMembers(name) && row.value().getGeneration() == Groups.generation(rows, group)) {
                 invitations.add(new InvitationView(
                         group, row.value().getBy(), row.value().getAtMs()));
             }

@@ -235,9 +235,9 @@ public final class SnapshotStateView implements StateView {
     }
 
     @Override
-    public Optional<String> issuerOf(String peer) {
+    public Optional<JwtOwner> jwtOwner(String peer) {
         return askWritten(rows ->
-                Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer))).map(Peers::activeIssuer));
+                Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer))).map(record -> new JwtOwner(Peers.activeIssuer(record), record.getSubject())));
     }
 
     @Override

@@ -33,9 +33,14 @@ public final class TestIssuer {
 
     /** The configuration line that makes routers trust this issuer. */
     public String config() {
+        return config("");
+    }
+
+    /** Like {@link #config()}, with further settings of the issuer. */
+    public String config(String settings) {
         return "access.issuers += { name = " + name + ", iss = \"" + iss() + "\", audience = " + AUDIENCE
                 + ", algorithms = [EdDSA], key = \""
-                + Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()) + "\" }";
+                + Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()) + "\"\n" + settings + " }";
     }
 
     /** A JWT with all scopes, valid for an hour. */
@@ -96,7 +101,8 @@ public final class TestIssuer {
         return all;
     }
 
-    private String with(String peer, String claim, Object value) {
+    /** A valid JWT for this subject, with one more claim. */
+    public String with(String peer, String claim, Object value) {
         Map<String, Object> claims = claims(peer, LIFETIME);
         claims.put(claim, value);
         return sign(claims, keys.getPrivate());

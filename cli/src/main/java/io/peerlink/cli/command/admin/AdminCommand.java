@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink admin}. */
 @Command(
         name = "admin",
-        header = "Manage registration invites and lock compromised peers.",
+        header = "Manage registration invites, lock compromised peers and recover names.",
         description = "For operators (see peerlink operator). A code is shown only once; routers store only its hash.")
 public final class AdminCommand implements Runnable {
     @Spec
@@ -29,7 +29,7 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec().commandLine(), "admin needs a command: invite, invites, revoke or lock");
+        throw new ParameterException(spec().commandLine(), "admin needs a command: invite, invites, revoke, lock, free or assign");
     }
 
     @Command(header = "Create a single-use registration code.")
@@ -76,6 +76,30 @@ public final class AdminCommand implements Runnable {
                     Duration ttl) {
         InviteCode code = options().admin().lockPeer(peer, ttl);
         print(code);
+        return 0;
+    }
+
+    @Command(header = "Free the name of a deleted group or queue that never held a message.")
+    int free(@Parameters(paramLabel = "NAME") String name) {
+        options().admin().freeName(name);
+        options().printer().note("Freed");
+        return 0;
+    }
+
+    @Command(
+            header = "Give a peer's name to a JWT issuer.",
+            description = "Revokes the peer's key and tokens. The name keeps its inbox, groups and history.")
+    int assign(
+            @Parameters(paramLabel = "PEER") String peer,
+            @Option(names = "--issuer", paramLabel = "ISSUER", required = true, description = "its name in access.issuers")
+                    String issuer,
+            @Option(
+                            names = "--subject",
+                            paramLabel = "SUB",
+                            description = "the sub claim of the user who gets the name (default: that of the next JWT)")
+                    @Nullable String subject) {
+        options().admin().assignPeer(peer, issuer, Optional.ofNullable(subject));
+        options().printer().note("Assigned");
         return 0;
     }
 

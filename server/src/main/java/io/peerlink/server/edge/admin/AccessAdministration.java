@@ -1,5 +1,13 @@
 package io.peerlink.server.edge.admin;
 
+import io.peerlink.statemachine.Formats;
+import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.edge.auth.JwtIssuers;
+import io.peerlink.server.config.Issuer;
+import io.peerlink.protocol.v1.AssignPeerResponse;
+import io.peerlink.protocol.v1.AssignPeerRequest;
+import io.peerlink.protocol.v1.FreeNameResponse;
+import io.peerlink.protocol.v1.FreeNameRequest;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.CreateInviteRequest;
 import io.peerlink.protocol.v1.CreateInviteResponse;
@@ -24,7 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Creates, lists and revokes invites, and locks peers. Runs on the work threads of the leader. */
+/** Creates, lists and revokes invites, locks peers, and recovers names. Runs on the work threads of the leader. */
 final class AccessAdministration {
     private static final int INVITES_MAX = 10_000;
     private static final long TTL_MIN_MS = Duration.ofMinutes(1).toMillis();
@@ -69,6 +77,31 @@ final class AccessAdministration {
                             .setExpiresAtMs(done.atMs() + ttlMs)
                             .build();
                 });
+    }
+
+    CompletableFuture<FreeNameResponse> freeName(FreeNameRequest request) {
+        String name = name(request.getName());
+        UnaryAdmission.requireFormat(context, Formats.APPLICATIONS);
+        return changes.free(name).thenApply(done -> FreeNameResponse.getDefaultInstance());
+    }
+
+    CompletableFuture<AssignPeerResponse> assignPeer(AssignPeerRequest request) {
+        String peer = name(request.getPeer());
+        List<String> issuers =
+                context.config().access().issuers().stream().map(Issuer::name).toList();
+        if (!issuers.contains(request.getIssuer())) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "no issuer is named \"" + ErrorMapper.printable(request.getIssuer()) + "\"",
+                    issuers.isEmpty() ? "add it to access.issuers" : "use one of: " + String.join(", ", issuers));
+        }
+        UnaryAdmission.requireFormat(context, Formats.APPLICATIONS);
+        ByteString subject =
+                request.getSubject().isEmpty() ? ByteString.EMPTY : JwtIssuers.hashSubject(request.getSubject());
+        return changes.assign(peer, request.getIssuer(), subject).thenApply(done -> {
+            context.sessions().end(session -> session.peer().equals(peer), Rejection.WRONG_KEY);
+            return AssignPeerResponse.getDefaultInstance();
+        });
     }
 
     CompletableFuture<ListInvitesResponse> listInvites(ListInvitesRequest request) {

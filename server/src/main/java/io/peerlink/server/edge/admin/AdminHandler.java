@@ -1,5 +1,9 @@
 package io.peerlink.server.edge.admin;
 
+import io.peerlink.protocol.v1.AssignPeerResponse;
+import io.peerlink.protocol.v1.AssignPeerRequest;
+import io.peerlink.protocol.v1.FreeNameResponse;
+import io.peerlink.protocol.v1.FreeNameRequest;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
@@ -86,6 +90,14 @@ public final class AdminHandler {
 
     public CompletableFuture<LockPeerResponse> lockPeer(OperatorCall<LockPeerRequest> call) {
         return onLeader(call, operator -> access.lockPeer(call.request(), operator));
+    }
+
+    public CompletableFuture<FreeNameResponse> freeName(OperatorCall<FreeNameRequest> call) {
+        return onLeader(call, operator -> access.freeName(call.request()));
+    }
+
+    public CompletableFuture<AssignPeerResponse> assignPeer(OperatorCall<AssignPeerRequest> call) {
+        return onLeader(call, operator -> access.assignPeer(call.request()));
     }
 
     public CompletableFuture<ChangeMembersResponse> changeMembers(OperatorCall<ChangeMembersRequest> call) {

@@ -163,6 +163,8 @@ public final class LocalApi implements ClientApi, BackupApi {
         operator(Operations.LIST_INVITES, admin::listInvites);
         operator(Operations.REVOKE_INVITE, admin::revokeInvite);
         operator(Operations.LOCK_PEER, admin::lockPeer);
+        operator(Operations.FREE_NAME, admin::freeName);
+        operator(Operations.ASSIGN_PEER, admin::assignPeer);
     }
 
     private void bindInspection(AdminHandler admin, QueueHandler queues, TokenHandler tokens) {

@@ -1,5 +1,9 @@
 package io.peerlink.server.edge.api;
 
+import io.peerlink.protocol.v1.AssignPeerResponse;
+import io.peerlink.protocol.v1.AssignPeerRequest;
+import io.peerlink.protocol.v1.FreeNameResponse;
+import io.peerlink.protocol.v1.FreeNameRequest;
 import static io.peerlink.server.edge.api.Operation.Trait.LEADER_ONLY;
 import static io.peerlink.server.edge.api.Operation.Trait.OPERATOR;
 import static io.peerlink.server.edge.api.Operation.Trait.READ_ONLY;
@@ -355,6 +359,10 @@ public final class Operations {
             LockPeerResponse.getDefaultInstance(),
             LEADER_ONLY,
             OPERATOR);
+    public static final Operation<FreeNameRequest, FreeNameResponse> FREE_NAME = define(
+            "Administration/FreeName", FreeNameRequest.getDefaultInstance(), FreeNameResponse.getDefaultInstance(), LEADER_ONLY, OPERATOR);
+    public static final Operation<AssignPeerRequest, AssignPeerResponse> ASSIGN_PEER = define(
+            "Administration/AssignPeer", AssignPeerRequest.getDefaultInstance(), AssignPeerResponse.getDefaultInstance(), LEADER_ONLY, OPERATOR);
 
     public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_ALL_QUEUES = define(
             "Inspection/ListAllQueues",

@@ -21,6 +21,7 @@ public final class ApiTokens {
     private static final Pattern TOKEN = Pattern.compile("plk_([a-z0-9][a-z0-9._-]{0,63})_[A-Za-z0-9_-]{43}");
     private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{16}");
     private static final int ID_BYTES = 8;
+    private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-registration-v1");
 
     private final LinearizableReads state;
 
@@ -30,8 +31,24 @@ public final class ApiTokens {
 
     /** Returns a new token for a canonical name. {@code random} must be unpredictable. */
     public static String generate(String peer, RandomGenerator random) {
-        byte[] secret = AttachProof.randomBytes(random).toByteArray();
-        return "plk_" + peer + "_" + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+        return format(peer, newSalt(random));
+    }
+
+    public static ByteString newSalt(RandomGenerator random) {
+        return AttachProof.randomBytes(random);
+    }
+
+    /**
+     * Returns the token of a registration that can be repeated. The state stores the salt and only a hash of the key, so
+     * neither the state nor the key alone reveals the token.
+     */
+    public static String derive(String peer, String idempotencyKey, ByteString salt) {
+        byte[] input = Signatures.fields(PURPOSE, salt, ByteString.copyFromUtf8(idempotencyKey));
+        return format(peer, Signatures.sha256(ByteString.copyFrom(input)));
+    }
+
+    private static String format(String peer, ByteString secret) {
+        return "plk_" + peer + "_" + Base64.getUrlEncoder().withoutPadding().encodeToString(secret.toByteArray());
     }
 
     public static ByteString hash(String token) {

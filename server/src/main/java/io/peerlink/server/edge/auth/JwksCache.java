@@ -21,12 +21,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A JWT with a cached key never waits: an old key set is refreshed in the background. Any other JWT waits for a
  * download, without holding a thread. Anyone can present such a JWT, so downloads are spaced and waiters are bounded.
- * Thread-safe.
+ * A key counts as unknown only after a download that started when the JWT arrived. Thread-safe.
  */
 final class JwksCache {
     static final Duration REFRESH_AFTER = Duration.ofMinutes(5);
     static final Duration DISCARD_AFTER = Duration.ofHours(1);
     static final Duration DOWNLOAD_INTERVAL = Duration.ofSeconds(5);
+    static final Duration BACKGROUND_RETRY = Duration.ofSeconds(30);
     static final int WAITERS_MAX = 1_000;
     private static final int KEYS_MAX = 32;
     private static final Logger LOGGER = LoggerFactory.getLogger(JwksCache.class);
@@ -47,7 +48,29 @@ final class JwksCache {
         this.issuer = issuer;
         this.download = download;
         this.nanoTime = nanoTime;
-        this.attemptedNanos = nanoTime.getAsLong() - DOWNLOAD_INTERVAL.toNanos();
+        this.attemptedNanos = nanoTime.getAsLong() - BACKGROUND_RETRY.toNanos();
+    }
+
+    /** Starts a download if the keys are missing or old. */
+    synchronized void refreshIfDue() {
+        long now = nanoTime.getAsLong();
+        if (keys.isEmpty() || isOld(now)) {
+            var unused = startDownload(now, BACKGROUND_RETRY);
+        }
+    }
+
+    private boolean isOld(long now) {
+        return now - loadedNanos >= REFRESH_AFTER.toNanos();
+    }
+
+    /** Returns false if a download is in flight, or the previous one started less than {@code spacing} ago. */
+    private boolean startDownload(long now, Duration spacing) {
+        if (!latest.isDone() || now - attemptedNanos < spacing.toNanos()) {
+            return false;
+        }
+        attemptedNanos = now;
+        latest = download.get().thenApply(JwksCache::parse).handle(this::downloaded);
+        return true;
     }
 
     /** Returns the keys that match, which may be none. Fails with a retryable {@link JwtException} if that is unknown. */
@@ -57,12 +80,7 @@ final class JwksCache {
             keys = List.of();
         }
         List<JwtKey> cached = keys.stream().filter(matches).toList();
-        if ((cached.isEmpty() || now - loadedNanos >= REFRESH_AFTER.toNanos())
-                && latest.isDone()
-                && now - attemptedNanos >= DOWNLOAD_INTERVAL.toNanos()) {
-            attemptedNanos = now;
-            latest = download.get().thenApply(JwksCache::parse).handle(this::downloaded);
-        }
+        boolean started = (cached.isEmpty() || isOld(now)) && startDownload(now, DOWNLOAD_INTERVAL);
         if (!cached.isEmpty()) {
             return CompletableFuture.completedFuture(cached);
         }
@@ -70,15 +88,16 @@ final class JwksCache {
             return CompletableFuture.failedFuture(JwtException.keysUnavailable());
         }
         waiters++;
-        return latest.thenApply(done -> afterDownload(matches));
+        return latest.thenApply(done -> afterDownload(matches, started));
     }
 
-    private synchronized List<JwtKey> afterDownload(Predicate<JwtKey> matches) {
+    private synchronized List<JwtKey> afterDownload(Predicate<JwtKey> matches, boolean startedForThisJwt) {
         waiters--;
-        if (failing) {
+        List<JwtKey> found = keys.stream().filter(matches).toList();
+        if (found.isEmpty() && (failing || !startedForThisJwt)) {
             throw JwtException.keysUnavailable();
         }
-        return keys.stream().filter(matches).toList();
+        return found;
     }
 
     private synchronized boolean downloaded(@Nullable List<JwtKey> loaded, @Nullable Throwable failure) {
@@ -96,18 +115,22 @@ final class JwksCache {
         return failing;
     }
 
-    /** Skips unusable keys, as RFC 7517 recommends. */
+    /** Skips unusable keys, as RFC 7517 recommends. A set without a usable key counts as a failed download. */
     private static List<JwtKey> parse(String json) {
         try {
             Map<String, Object>[] members = JSONObjectUtils.getJSONObjectArray(JSONObjectUtils.parse(json), "keys");
             if (members == null) {
                 throw new ParseException("no keys", 0);
             }
-            return Arrays.stream(members)
+            List<JwtKey> usable = Arrays.stream(members)
                     .filter(Objects::nonNull)
                     .flatMap(member -> JwtKey.of(member).stream())
                     .limit(KEYS_MAX)
                     .toList();
+            if (usable.isEmpty()) {
+                throw new IllegalArgumentException("the key set has no usable signature key");
+            }
+            return usable;
         } catch (ParseException e) {
             throw new IllegalArgumentException("the response is not a JSON Web Key Set", e);
         }

@@ -14,7 +14,7 @@ public final class JwtException extends RuntimeException {
     }
 
     static JwtException keysUnavailable() {
-        return new JwtException("the keys of the JWT's issuer are not available", true);
+        return new JwtException("the key of the JWT is not available from its issuer yet", true);
     }
 
     /** Whether the JWT could not be checked, so that a retry may succeed. */

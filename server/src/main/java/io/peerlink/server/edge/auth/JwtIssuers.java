@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.auth;
 
+import io.peerlink.statemachine.StateView.JwtOwner;
+import com.google.protobuf.ByteString;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.raft.LinearizableReads;
 import java.io.IOException;
@@ -25,7 +27,7 @@ public final class JwtIssuers {
     }
 
     /**
-     * Reads the issuers' secrets. Key sets are downloaded on first use.
+     * Reads the issuers' secrets.
      *
      * @param work verifies signatures after a download
      */
@@ -33,6 +35,21 @@ public final class JwtIssuers {
         return issuers.isEmpty()
                 ? none(state)
                 : new JwtIssuers(state, new JwtVerifier(issuers, work, System::nanoTime));
+    }
+
+    /** The form in which the state stores a JWT's subject. */
+    public static ByteString hashSubject(String subject) {
+        return Signatures.sha256(ByteString.copyFromUtf8(subject));
+    }
+
+    /**
+     * Starts downloading the key sets that are missing or old, and does not wait for them. Followers call it too, so that
+     * a new leader has keys while the issuer is down.
+     */
+    public void refreshKeys() {
+        if (verifier != null) {
+            verifier.refreshKeys();
+        }
     }
 
     /** Whether a bearer token is to be verified as a JWT, and not as an API token. */
@@ -44,20 +61,20 @@ public final class JwtIssuers {
      * Checks a JWT's signature and claims, but not who owns its name. It computes a signature, so never call it on an
      * event loop. It does not block while keys are downloaded. Fails with {@link JwtException}.
      */
-    public CompletableFuture<Principal> verify(String jwt, long nowMs) {
+    public CompletableFuture<VerifiedJwt> verify(String jwt, long nowMs) {
         return verifier == null
                 ? CompletableFuture.failedFuture(JwtException.invalid("no JWT issuer is configured"))
                 : verifier.verify(jwt, nowMs);
     }
 
-    /** See {@link io.peerlink.statemachine.StateView#issuerOf}. Call it only on the leader, and never on an event loop. */
-    public Optional<String> issuerOf(String peer) {
-        return state.read(view -> view.issuerOf(peer));
+    /** See {@link io.peerlink.statemachine.StateView#jwtOwner}. Call it only on the leader, and never on an event loop. */
+    public Optional<JwtOwner> ownerOf(String peer) {
+        return state.read(view -> view.jwtOwner(peer));
     }
 
-    /** Whether the holder's issuer owns the name. See {@link LinearizableReads#find} for the cost and the executor. */
-    public CompletableFuture<Boolean> owns(Principal holder, Executor work) {
-        return state.find(view -> view.issuerOf(holder.peer()).filter(holder.issuer()::equals), work)
+    /** Whether the JWT may act as its name. See {@link LinearizableReads#find} for the cost and the executor. */
+    public CompletableFuture<Boolean> owns(VerifiedJwt jwt, Executor work) {
+        return state.find(view -> view.jwtOwner(jwt.holder().peer()).filter(jwt::isAcceptedBy), work)
                 .thenApply(Optional::isPresent);
     }
 }

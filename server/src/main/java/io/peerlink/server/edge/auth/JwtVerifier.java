@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.auth;
 
+import java.util.ArrayList;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.protobuf.ByteString;
@@ -32,21 +33,19 @@ import java.util.regex.Pattern;
  */
 final class JwtVerifier {
     private static final int LENGTH_MAX = 8_192;
-    /** How far the issuer's clock may be ahead. The expiry has no allowance, so that a session ends on time. */
-    private static final long CLOCK_SKEW_MS = 60_000;
-
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]++\\.[A-Za-z0-9_-]++\\.[A-Za-z0-9_-]++");
-    /** Not folded to lower case, because "Ann" and "ann" may be two users of the issuer. */
-    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
     private final Map<String, Trusted> byIss = new HashMap<>();
+    private final List<JwksCache> keySets = new ArrayList<>();
+    private final List<Issuer> issuers;
     private final Executor work;
     /** By the SHA-256 of the JWT. A client without a session presents the same JWT with every call. */
-    private final Cache<ByteString, Principal> verified;
+    private final Cache<ByteString, VerifiedJwt> verified;
 
     private record Trusted(Issuer issuer, Function<Predicate<JwtKey>, CompletableFuture<List<JwtKey>>> keys) {}
 
     JwtVerifier(List<Issuer> issuers, Executor work, LongSupplier nanoTime) throws IOException {
+        this.issuers = issuers;
         this.work = work;
         this.verified = Caffeine.newBuilder()
                 .maximumSize(10_000)
@@ -59,9 +58,11 @@ final class JwtVerifier {
         }
     }
 
-    private static Trusted trust(Issuer issuer, LongSupplier nanoTime) throws IOException {
+    private Trusted trust(Issuer issuer, LongSupplier nanoTime) throws IOException {
         if (issuer.keys() instanceof Issuer.Jwks jwks) {
-            return new Trusted(issuer, new JwksCache(issuer.name(), new JwksDownload(jwks.url()), nanoTime)::find);
+            JwksCache keySet = new JwksCache(issuer.name(), new JwksDownload(jwks.url()), nanoTime);
+            keySets.add(keySet);
+            return new Trusted(issuer, keySet::find);
         }
         Key key = issuer.keys() instanceof Issuer.SecretFile secret
                 ? secret.read(issuer.algorithms())
@@ -73,27 +74,32 @@ final class JwtVerifier {
                         only.stream().filter(matches).toList()));
     }
 
+    /** See {@link JwtIssuers#refreshKeys}. */
+    void refreshKeys() {
+        keySets.forEach(JwksCache::refreshIfDue);
+    }
+
     /** See {@link JwtIssuers#verify}. */
-    CompletableFuture<Principal> verify(String token, long nowMs) {
+    CompletableFuture<VerifiedJwt> verify(String token, long nowMs) {
         if (token.length() > LENGTH_MAX || !FORM.matcher(token).matches()) {
             return CompletableFuture.failedFuture(malformed());
         }
         ByteString hash = ApiTokens.hash(token);
-        Principal known = verified.getIfPresent(hash);
-        if (known != null && !known.hasExpired(nowMs)) {
+        VerifiedJwt known = verified.getIfPresent(hash);
+        if (known != null && !known.holder().hasExpired(nowMs)) {
             return CompletableFuture.completedFuture(known);
         }
         try {
-            return check(token, nowMs).thenApply(principal -> {
-                verified.put(hash, principal);
-                return principal;
+            return check(token, nowMs).thenApply(jwt -> {
+                verified.put(hash, jwt);
+                return jwt;
             });
         } catch (JwtException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletableFuture<Principal> check(String token, long nowMs) {
+    private CompletableFuture<VerifiedJwt> check(String token, long nowMs) {
         SignedJWT jwt;
         JWTClaimsSet claims;
         try {
@@ -115,62 +121,35 @@ final class JwtVerifier {
         JwtAlgorithm algorithm = JwtAlgorithm.named(header.getAlgorithm().getName())
                 .filter(issuer.algorithms()::contains)
                 .orElseThrow(() -> JwtException.invalid("the JWT's algorithm is not allowed for its issuer"));
-        CompletableFuture<List<JwtKey>> keys = trusted.keys().apply(key -> key.matches(header, algorithm));
-        Function<List<JwtKey>, Principal> finish = candidates -> {
-            if (candidates.stream().noneMatch(key -> key.verifies(jwt))) {
-                throw JwtException.invalid("the JWT's signature does not match a key of its issuer");
-            }
-            return principal(issuer, claims, nowMs);
-        };
-        return keys.isDone() ? keys.thenApply(finish) : keys.thenApplyAsync(finish, work);
+        Predicate<JwtKey> matches = key -> key.matches(header, algorithm);
+        return withKeys(trusted, matches, candidates -> {
+                    if (verifiesAny(candidates, jwt)) {
+                        return CompletableFuture.completedFuture(true);
+                    }
+                    // Without a key id, a wrong signature is the only sign that the issuer has a new key.
+                    return header.getKeyID() != null || candidates.isEmpty()
+                            ? CompletableFuture.completedFuture(false)
+                            : withKeys(
+                                    trusted,
+                                    matches.and(key -> !candidates.contains(key)),
+                                    newer -> CompletableFuture.completedFuture(verifiesAny(newer, jwt)));
+                })
+                .thenApply(valid -> {
+                    if (!valid) {
+                        throw JwtException.invalid("the JWT's signature does not match a key of its issuer");
+                    }
+                    return new JwtClaims(issuer, claims).interpret(issuers, nowMs);
+                });
     }
 
-    @SuppressWarnings("JavaUtilDate") // Nimbus returns Dates
-    private static Principal principal(Issuer issuer, JWTClaimsSet claims, long nowMs) {
-        if (!claims.getAudience().contains(issuer.audience())) {
-            throw JwtException.invalid("the JWT is not for this audience");
-        }
-        Date expiry = claims.getExpirationTime();
-        if (expiry == null) {
-            throw JwtException.invalid("the JWT has no expiry");
-        }
-        if (expiry.getTime() <= nowMs) {
-            throw JwtException.invalid("the JWT has expired");
-        }
-        Date notBefore = claims.getNotBeforeTime();
-        if (notBefore != null && notBefore.getTime() > nowMs + CLOCK_SKEW_MS) {
-            throw JwtException.invalid("the JWT is not valid yet");
-        }
-        if (!(claims.getClaim(issuer.nameClaim()) instanceof String name)
-                || !NAME.matcher(name).matches()) {
-            throw JwtException.invalid("the JWT's claim " + issuer.nameClaim() + " is not a peer name in lower case");
-        }
-        int allowed = issuer.scopes().stream().mapToInt(Scope::bitOf).reduce(0, (a, b) -> a | b);
-        int scopes = allowed & claimedScopes(issuer, claims);
-        if (scopes == 0) {
-            throw JwtException.invalid(
-                    "the JWT's claim " + issuer.scopeClaim() + " has no scope that its issuer may grant");
-        }
-        return Principal.ofJwt(name, issuer.name(), scopes, expiry.getTime());
+    private CompletableFuture<Boolean> withKeys(
+            Trusted trusted, Predicate<JwtKey> matches, Function<List<JwtKey>, CompletableFuture<Boolean>> check) {
+        CompletableFuture<List<JwtKey>> keys = trusted.keys().apply(matches);
+        return keys.isDone() ? keys.thenCompose(check) : keys.thenComposeAsync(check, work);
     }
 
-    /** The claim is a string of words or an array. Other services' scopes are ignored. */
-    private static int claimedScopes(Issuer issuer, JWTClaimsSet claims) {
-        if (issuer.scopeClaim().isEmpty() || !claims.getClaims().containsKey(issuer.scopeClaim())) {
-            return Scope.ALL;
-        }
-        Object claim = claims.getClaim(issuer.scopeClaim());
-        List<?> words = List.of();
-        if (claim instanceof String text) {
-            words = List.of(text.split(" ", -1));
-        } else if (claim instanceof List<?> array) {
-            words = array;
-        }
-        int scopes = 0;
-        for (Scope scope : Scope.values()) {
-            scopes |= words.contains(scope.name().toLowerCase(Locale.ROOT)) ? scope.bit() : 0;
-        }
-        return scopes;
+    private static boolean verifiesAny(List<JwtKey> keys, SignedJWT jwt) {
+        return keys.stream().anyMatch(key -> key.verifies(jwt));
     }
 
     private static JwtException malformed() {

@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.protocol;
 
+import io.peerlink.log.v1.FreeName;
+import io.peerlink.log.v1.AssignPeer;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.CreateInvite;
@@ -70,6 +72,26 @@ public final class AccessChanges {
                                 .setInvite(invite.hash())
                                 .setTtlMs(invite.ttlMs())
                                 .setOperator(invite.operator())));
+    }
+
+    /** Frees a name, with as many commands as its rows need. */
+    public CompletableFuture<Void> free(String name) {
+        Command command = Command.newBuilder()
+                .setFreeName(FreeName.newBuilder().setName(name))
+                .build();
+        return new CommandFuture<>(Outcome.NameFreed.class, ErrorMapper::error, "the request is safe to repeat")
+                .submit(batcher, CommandBatcher.ROUTER, command)
+                .thenCompose(freed -> freed.done() ? CompletableFuture.completedFuture(null) : free(name));
+    }
+
+    public CompletableFuture<Outcome.AccessChanged> assign(String peer, String issuer, ByteString subjectHash) {
+        return submit(
+                CommandBatcher.ROUTER,
+                Command.newBuilder()
+                        .setAssignPeer(AssignPeer.newBuilder()
+                                .setPeer(peer)
+                                .setIssuer(issuer)
+                                .setSubject(subjectHash)));
     }
 
     private CompletableFuture<Outcome.AccessChanged> submit(String source, Command.Builder command) {

@@ -24,11 +24,13 @@ public final class ErrorMapper {
         return error(code(rejection), message(rejection), hint(rejection));
     }
 
-    /** A send is refused with the codes that released clients know. Every other code has its rejection's name. */
+    /** Some rejections get the codes that released clients know. Every other code has its rejection's name. */
     private static ErrorCode code(Rejection rejection) {
         return switch (rejection) {
             case QUEUE_FULL, SHARE_FULL -> ErrorCode.INBOX_FULL;
             case QUEUE_BYTES_FULL, SHARE_BYTES_FULL -> ErrorCode.INBOX_BYTES_FULL;
+            case NAME_RESERVED, NAME_IN_USE -> ErrorCode.NAME_TAKEN;
+            case OTHER_SUBJECT -> ErrorCode.BAD_TOKEN;
             default -> ErrorCode.valueOf(rejection.name());
         };
     }
@@ -71,6 +73,9 @@ public final class ErrorMapper {
     private static String message(Rejection rejection) {
         return switch (rejection) {
             case NAME_TAKEN -> "the name is already taken";
+            case NAME_RESERVED -> "the name is reserved for the users of a JWT issuer (access.issuers)";
+            case NAME_IN_USE -> "only the name of a deleted group or queue that never held a message can be freed";
+            case OTHER_SUBJECT -> "the JWT's name belongs to a user with another sub claim";
             case UNKNOWN_NAME -> "no peer, group or queue has this name";
             case NOT_REGISTERED -> "the name is not registered";
             case WRONG_KEY -> "the name is registered with another key, or an operator locked it";
@@ -133,7 +138,10 @@ public final class ErrorMapper {
 
     private static String hint(Rejection rejection) {
         return switch (rejection) {
-            case NAME_TAKEN -> "choose another name";
+            case NAME_TAKEN, NAME_RESERVED -> "choose another name";
+            case NAME_IN_USE -> "have the owner delete the group, or recover a peer's name with peerlink admin assign or lock";
+            case OTHER_SUBJECT ->
+                "use a name-claim that is unique for each user, or ask an operator to run peerlink admin assign";
             case UNKNOWN_NAME -> "check the spelling; the name must be registered";
             case NOT_REGISTERED -> "register it first";
             case WRONG_KEY ->

@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.protocol;
 
+import java.util.function.Predicate;
+import io.peerlink.server.config.Issuer;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Admission;
 import io.peerlink.log.v1.AdvanceCursor;
@@ -62,6 +64,7 @@ import java.util.function.BooleanSupplier;
 public final class FrameMapper {
     private final RequestMapper form;
     private final Admission admission;
+    private final Predicate<String> reserved;
     private final Map<Rejection, Error> errors = new EnumMap<>(Rejection.class);
 
     /**
@@ -70,7 +73,8 @@ public final class FrameMapper {
      * @param storageLow whether new messages are to be refused for lack of room
      */
     public FrameMapper(ServerConfig config, BooleanSupplier storageLow) {
-        this.form = new RequestMapper(config.limits(), storageLow);
+        this.reserved = name -> Issuer.reserving(config.access().issuers(), name).isPresent();
+        this.form = new RequestMapper(config.limits(), reserved, storageLow);
         for (Rejection rejection : Rejection.values()) {
             errors.put(rejection, ErrorMapper.error(rejection, config.limits()));
         }
@@ -92,10 +96,12 @@ public final class FrameMapper {
                 .build();
     }
 
-    RegisterPeer.Builder registration(String name, ByteString inviteCode) {
+    /** The part of a registration that keys and tokens share. */
+    public RegisterPeer.Builder registration(String name, ByteString inviteCode) {
         return RegisterPeer.newBuilder()
                 .setName(name)
                 .setAdmission(admission)
+                .setReserved(reserved.test(name))
                 .setInvite(inviteCode.isEmpty() ? ByteString.EMPTY : Signatures.sha256(inviteCode));
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.protocol;
 
+import java.util.function.Predicate;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.log.v1.CreateQueue;
@@ -32,7 +33,7 @@ public final class QueueMapper {
 
     private QueueMapper() {}
 
-    static void create(io.peerlink.protocol.v1.Request request, CommandWriter to, ServerConfig.Limits limits) {
+    static void create(io.peerlink.protocol.v1.Request request, CommandWriter to, ServerConfig.Limits limits, Predicate<String> reserved) {
         var wanted = request.getCreateQueue();
         Optional<String> name = Names.canonical(wanted.getQueue());
         long attempts = orDefault(Integer.toUnsignedLong(wanted.getSettings().getMaxAttempts()), ATTEMPTS_DEFAULT);
@@ -50,6 +51,7 @@ public final class QueueMapper {
             CreateGroup.Builder group = CreateGroup.newBuilder()
                     .setGroup(name.get())
                     .setPrivate(wanted.getPrivate())
+.setReserved(reserved.test(name.get()))
                     .setMembershipsMax(limits.groupsPerPeer());
             to.other(
                     Request.newBuilder()

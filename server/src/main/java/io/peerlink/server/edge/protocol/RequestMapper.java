@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.protocol;
 
+import java.util.function.Predicate;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.CreateGroup;
@@ -37,9 +38,12 @@ public final class RequestMapper {
     private static final int EXPIRED_ENTRIES_MAX = 1_000;
 
     private final Limits limits;
+    private final Predicate<String> reserved;
     private final BooleanSupplier storageLow;
 
-    RequestMapper(Limits limits, BooleanSupplier storageLow) {
+    /** @param reserved whether a JWT issuer reserves a name */
+    RequestMapper(Limits limits, Predicate<String> reserved, BooleanSupplier storageLow) {
+        this.reserved = reserved;
         this.limits = limits;
         this.storageLow = storageLow;
     }
@@ -61,7 +65,8 @@ public final class RequestMapper {
                                 .setCreateGroup(CreateGroup.newBuilder()
                                         .setGroup(group)
                                         .setMembershipsMax(limits.groupsPerPeer())
-                                        .setPrivate(request.getCreateGroup().getPrivate())));
+                                        .setReserved(reserved.test(group))
+.setPrivate(request.getCreateGroup().getPrivate())));
             case JOIN_GROUP ->
                 named(
                         request,
@@ -93,7 +98,7 @@ public final class RequestMapper {
                                         .setPeer(peer)
                                         .setBlocked(request.getSetBlocked().getBlocked())
                                         .setBlockedMax(limits.blockedPerPeer())));
-            case CREATE_QUEUE -> QueueMapper.create(request, to, limits);
+            case CREATE_QUEUE -> QueueMapper.create(request, to, limits, reserved);
             case REJECT_DELIVERY ->
                 to.other(
                         FailureMapper.reject(

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.protocol;
 
+import io.peerlink.server.edge.auth.VerifiedJwt;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Admission;
 import io.peerlink.log.v1.Caller;
@@ -28,23 +29,32 @@ public final class TokenMapper {
 
     private TokenMapper() {}
 
-    /** Registers a canonical name with its first token. */
-    public static Command register(FrameMapper mapper, String name, ByteString inviteCode, String token) {
+    /**
+     * Registers a canonical name with its first token.
+     *
+     * @param idempotencyKey empty if the registration cannot be repeated
+     * @param salt from which the token was derived, together with the idempotency key
+     */
+    public static Command register(
+            RegisterPeer.Builder registration, String token, String idempotencyKey, ByteString salt) {
         TokenGrant.Builder grant = TokenGrant.newBuilder()
                 .setHash(ApiTokens.hash(token))
                 .setScopes(Scope.ALL)
                 .setLabel("registration");
-        return Command.newBuilder()
-                .setRegisterPeer(mapper.registration(name, inviteCode).setToken(grant))
-                .build();
+        if (!idempotencyKey.isEmpty()) {
+            registration.setIdempotencyKey(ApiTokens.hash(idempotencyKey)).setSalt(salt);
+        }
+        return Command.newBuilder().setRegisterPeer(registration.setToken(grant)).build();
     }
 
     /** Registers a JWT's name for its issuer, which needs no invite, or recovers the locked name with its code. */
-    public static Command register(Principal jwt, ByteString unlockCode, Registration policy) {
+    public static Command register(VerifiedJwt jwt, ByteString unlockCode, Registration policy) {
         return Command.newBuilder()
                 .setRegisterPeer(RegisterPeer.newBuilder()
-                        .setName(jwt.peer())
-                        .setIssuer(jwt.issuer())
+                        .setName(jwt.holder().peer())
+                        .setIssuer(jwt.holder().issuer())
+.setSubject(jwt.subject())
+.setReserved(jwt.reserved())
                         .setAdmission(
                                 policy == Registration.CLOSED ? Admission.ADMISSION_NOBODY : Admission.ADMISSION_OPEN)
                         .setInvite(unlockCode.isEmpty() ? ByteString.EMPTY : Signatures.sha256(unlockCode)))

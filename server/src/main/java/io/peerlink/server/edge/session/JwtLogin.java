@@ -1,5 +1,8 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.statemachine.StateView.JwtOwner;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.server.edge.auth.VerifiedJwt;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
@@ -19,15 +22,15 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates one call or attach by a JWT, and registers its name on first use.
+ * Authenticates one call or attach by a JWT, and on first use registers its name and binds it to its subject.
  *
- * <p>The leader checks the name's owner here, for queries. The state machine checks it again for every command.
+ * <p>The leader checks the name's owner here, for queries. The state machine checks the issuer again for every command.
  */
 record JwtLogin(EdgeContext context, @Nullable SocketAddress remote) {
     private static final Error NOT_OWNED = ErrorMapper.error(
             ErrorCode.BAD_TOKEN,
             "the JWT's name does not belong to its issuer, or an operator locked it",
-            "use another name, or ask an operator");
+            "use another name, or ask an operator to recover it with peerlink admin assign or free");
 
     /**
      * Returns the JWT's holder. Any thread; the future completes on a work thread or on the replies thread.
@@ -43,47 +46,60 @@ record JwtLogin(EdgeContext context, @Nullable SocketAddress remote) {
                                     .verify(token, context.batcher().clockMs()),
                             context.work())
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(translate(failure)))
-                    .thenCompose(holder -> {
-                        if (!expectedName.orElse(holder.peer()).equals(holder.peer())) {
+                    .thenCompose(verified -> {
+                        String name = verified.holder().peer();
+                        if (!expectedName.orElse(name).equals(name)) {
                             throw new RouterException(
-                                    ErrorCode.BAD_TOKEN,
-                                    "the JWT is for another name",
-                                    "attach with the name in the JWT");
+                                    ErrorCode.BAD_TOKEN, "the JWT is for another name", "attach with the name " + name);
                         }
-                        return requireOwner(holder, unlockCode);
+                        return requireOwner(verified, unlockCode).thenApply(owned -> verified.holder());
                     });
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletableFuture<Principal> requireOwner(Principal holder, ByteString unlockCode) {
+    private CompletableFuture<?> requireOwner(VerifiedJwt jwt, ByteString unlockCode) {
         // Leadership may have moved while the issuer's keys were downloaded.
         context.leadership().requireServing();
-        Optional<String> owner = context.issuers().issuerOf(holder.peer());
-        if (owner.equals(Optional.of(holder.issuer()))) {
-            return CompletableFuture.completedFuture(holder);
+        if (jwt.derived()) {
+            // Only the binding to a subject protects a derived name.
+            UnaryAdmission.requireFormat(context, Formats.APPLICATIONS);
         }
-        if (owner.isPresent() && unlockCode.isEmpty()) {
-            return context.issuers().owns(holder, context.work()).thenApply(owns -> {
-                if (!owns) {
-                    throw new RouterException(NOT_OWNED);
-                }
-                return holder;
-            });
+        Optional<JwtOwner> owner = context.issuers().ownerOf(jwt.holder().peer());
+        if (owner.isEmpty() || !jwt.isAcceptedBy(owner.get())) {
+            return owner.isEmpty() || !unlockCode.isEmpty() ? register(jwt, unlockCode) : confirmOwner(jwt, owner.get());
         }
+        boolean binds = owner.get().subject().isEmpty()
+                && !jwt.subject().isEmpty()
+                && context.format().inForce() >= Formats.APPLICATIONS;
+        return binds ? register(jwt, unlockCode) : CompletableFuture.completedFuture(null);
+    }
+
+    /** A deposed leader must not refuse a JWT for good. */
+    private CompletableFuture<?> confirmOwner(VerifiedJwt jwt, JwtOwner known) {
+        return context.issuers().owns(jwt, context.work()).thenAccept(owns -> {
+            if (!owns) {
+                boolean sameIssuer = known.issuer().equals(jwt.holder().issuer());
+                throw new RouterException(error(sameIssuer ? Rejection.OTHER_SUBJECT : Rejection.NAME_TAKEN));
+            }
+        });
+    }
+
+    private CompletableFuture<?> register(VerifiedJwt jwt, ByteString unlockCode) {
         UnaryAdmission.admitRegistration(context, remote);
         return new CommandFuture<>(Outcome.Registered.class, JwtLogin::error, "the request was not executed; repeat it")
                 .submit(
                         context.batcher(),
                         UnaryAdmission.REGISTRATIONS,
                         TokenMapper.register(
-                                holder, unlockCode, context.config().access().registration()))
-                .thenApply(registered -> holder);
+                                jwt, unlockCode, context.config().access().registration()));
     }
 
     private static Error error(Rejection rejection) {
-        return rejection == Rejection.NAME_TAKEN ? NOT_OWNED : ErrorMapper.error(rejection);
+        return rejection == Rejection.NAME_TAKEN || rejection == Rejection.NAME_RESERVED
+                ? NOT_OWNED
+                : ErrorMapper.error(rejection);
     }
 
     private static Throwable translate(Throwable failure) {

@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.session;
 
+import java.util.regex.Pattern;
+import java.util.function.Function;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.CreateTokenRequest;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * with, {@link RouterException}. Any thread.
  */
 public final class TokenHandler {
+    /** 128 bits in Base64. */
+    private static final int RANDOM_KEY_LENGTH_MIN = 22;
+
     private final EdgeContext context;
     private final FrameMapper mapper;
     private final UnaryAdmission admission;
@@ -47,12 +52,26 @@ public final class TokenHandler {
         String name = Names.canonical(request.getName())
                 .orElseThrow(() -> new RouterException(mapper.error(Rejection.BAD_NAME)));
         UnaryAdmission.admitRegistration(context, remote);
-        String token = ApiTokens.generate(name, context.random());
+        String key = mayBeRandom(request.getIdempotencyKey(), name) ? request.getIdempotencyKey() : "";
+        ByteString salt = ApiTokens.newSalt(context.random());
+        // Without a key, the salt is not stored, so it is the token's secret.
+        Command command = TokenMapper.register(
+                mapper.registration(name, request.getInviteCodeBytes()), ApiTokens.derive(name, key, salt), key, salt);
         return issue(
-                token,
+                created -> ApiTokens.derive(name, key, created.firstSalt().isEmpty() ? salt : created.firstSalt()),
                 UnaryAdmission.REGISTRATIONS,
-                TokenMapper.register(mapper, name, request.getInviteCodeBytes(), token),
-                "retry; if the name is then taken, ask an operator to lock it and give you the code");
+                command,
+                key.isEmpty()
+                        ? "retry; if the name is then taken, ask an operator to lock it and give you the code"
+                        : "repeat the request with the same idempotency key");
+    }
+
+    /** Whoever repeats a registration gets its token, so a key that is short or built from the name is ignored. */
+    private static boolean mayBeRandom(String key, String name) {
+        return key.length() >= RANDOM_KEY_LENGTH_MIN
+                && !Pattern.compile("(?i)(?<![a-z0-9])" + Pattern.quote(name) + "(?![a-z0-9])")
+                        .matcher(key)
+                        .find();
     }
 
     public CompletableFuture<CreateTokenResponse> create(Principal caller, CreateTokenRequest request) {
@@ -62,15 +81,15 @@ public final class TokenHandler {
                 caller, request, token, context.config().limits().tokensPerPeer());
         admission.admit(peer, 0, 1);
         return issue(
-                token, peer, command, "create another token, and revoke any listed token that you did not receive");
+                created -> token, peer, command, "create another token, and revoke any listed token that you did not receive");
     }
 
     private CompletableFuture<CreateTokenResponse> issue(
-            String token, String source, Command command, String retryHint) {
+            Function<Outcome.TokenCreated, String> token, String source, Command command, String retryHint) {
         return new CommandFuture<>(Outcome.TokenCreated.class, mapper::error, retryHint)
                 .submit(context.batcher(), source, command)
                 .thenApply(created -> CreateTokenResponse.newBuilder()
-                        .setToken(token)
+                        .setToken(token.apply(created))
                         .setInfo(TokenMapper.info(created.token()))
                         .build());
     }

@@ -33,7 +33,7 @@ public final class UnaryAdmission {
         requireFormat(context, format);
     }
 
-    private static void requireFormat(EdgeContext context, int format) {
+    public static void requireFormat(EdgeContext context, int format) {
         if (context.format().inForce() < format) {
             throw new RouterException(ErrorMapper.upgradePending(format, context.format()));
         }

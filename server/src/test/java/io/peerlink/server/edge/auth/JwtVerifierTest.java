@@ -149,9 +149,13 @@ final class JwtVerifierTest {
         refused(verifier, with("exp", 0), "expired");
         refused(verifier, with("exp", "never"), "malformed");
         refused(verifier, with("nbf", NOW_S + 61), "not valid yet");
-        refused(verifier, with("user", "Alice"), "lower case");
-        refused(verifier, with("user", "alice~bob"), "peer name");
-        refused(verifier, with("user", 7), "peer name");
+        refused(verifier, with("user", "A".repeat(256)), "at most 255 characters");
+        refused(verifier, with("user", ""), "no claim user");
+        refused(verifier, with("user", List.of("alice")), "no claim user");
+        assertThat(verify(verifier, with("user", 7)).peer()).isEqualTo("7");
+        refused(verifier, with("scp", "openid"), "claim scp has no scope");
+        assertThat(verify(verifier, with("scp", "receive")).scopes()).isEqualTo(2);
+        assertThat(verify(verifier, with("scp", List.of("send", "email"))).scopes()).isEqualTo(1);
         refused(verifier, with("scope", "manage"), "no scope");
         refused(verifier, with("scope", 7), "no scope");
         assertThat(verify(verifier, with("nbf", NOW_S + 60)).peer()).isEqualTo("alice");
@@ -209,13 +213,59 @@ final class JwtVerifierTest {
         verify(verifier, sign(first, claims()));
         publish(second);
 
-        refused(verifier, sign(second, claims()), "signature");
+        refused(verifier, sign(second, claims()), "not available");
         assertThat(downloads).hasValue(1);
 
         advance(JwksCache.DOWNLOAD_INTERVAL);
         assertThat(verify(verifier, sign(second, claims())).peer()).isEqualTo("alice");
-        refused(verifier, sign(first, claims()), "signature");
         assertThat(downloads).hasValue(2);
+
+        advance(JwksCache.DOWNLOAD_INTERVAL);
+        refused(verifier, sign(first, claims()), "signature");
+    }
+
+    @Test
+    void followsARotationWithoutKeyIds() throws Exception {
+        publish(first);
+        JwtVerifier verifier = verifier(jwks(), JwtAlgorithm.ES256);
+        JWSHeader withoutId = new JWSHeader(JWSAlgorithm.ES256);
+        verify(verifier, sign(withoutId, new ECDSASigner(first), claims()));
+        publish(second);
+        advance(JwksCache.DOWNLOAD_INTERVAL);
+
+        assertThat(verify(verifier, sign(withoutId, new ECDSASigner(second), claims()))
+                        .peer())
+                .isEqualTo("alice");
+    }
+
+    @Test
+    void anEmptyKeySetReplacesNoKeys() throws Exception {
+        publish(first);
+        JwtVerifier verifier = verifier(jwks(), JwtAlgorithm.ES256);
+        verify(verifier, sign(first, claims()));
+        publish();
+        advance(JwksCache.DOWNLOAD_INTERVAL);
+
+        refused(verifier, sign(second, claims()), "not available");
+
+        assertThat(downloads).hasValue(2);
+        assertThat(verify(verifier, sign(first, claims())).peer()).isEqualTo("alice");
+    }
+
+    @Test
+    void downloadsKeysBeforeAnyJwtArrives() throws Exception {
+        publish(first);
+        JwtVerifier verifier = verifier(jwks(), JwtAlgorithm.ES256);
+
+        verifier.refreshKeys();
+        await().until(() -> downloads.get() == 1);
+        verify(verifier, sign(first, claims()));
+        verifier.refreshKeys();
+        assertThat(downloads).hasValue(1);
+
+        advance(JwksCache.REFRESH_AFTER);
+        verifier.refreshKeys();
+        await().until(() -> downloads.get() == 2);
     }
 
     @Test
@@ -244,7 +294,7 @@ final class JwtVerifierTest {
         String unknownKey = sign(second, claims());
         String knownKey = sign(first, claims());
 
-        List<CompletableFuture<Principal>> waiters = Stream.generate(() -> verifier.verify(unknownKey, NOW_MS))
+        List<CompletableFuture<VerifiedJwt>> waiters = Stream.generate(() -> verifier.verify(unknownKey, NOW_MS))
                 .limit(JwksCache.WAITERS_MAX + 1)
                 .toList();
 
@@ -304,7 +354,7 @@ final class JwtVerifierTest {
     private JwtVerifier verifier(Issuer.Keys keys, JwtAlgorithm... algorithms) throws IOException {
         List<TokenScope> scopes = List.of(TokenScope.SCOPE_SEND, TokenScope.SCOPE_RECEIVE);
         Issuer issuer = new Issuer(
-                "shop", "https://shop.invalid", "peerlink", List.of(algorithms), keys, "user", "scope", scopes);
+                "shop", "https://shop.invalid", "peerlink", List.of(algorithms), keys, "user", true, "", "scope", scopes);
         return new JwtVerifier(List.of(issuer), Runnable::run, nanos::get);
     }
 
@@ -332,7 +382,7 @@ final class JwtVerifierTest {
     }
 
     private static Principal verify(JwtVerifier verifier, String jwt) {
-        return verifier.verify(jwt, NOW_MS).orTimeout(20, TimeUnit.SECONDS).join();
+        return verifier.verify(jwt, NOW_MS).orTimeout(20, TimeUnit.SECONDS).join().holder();
     }
 
     private static void refused(JwtVerifier verifier, String jwt, String reason) {

@@ -53,6 +53,7 @@ final class AccountRoutes {
         RegisterRequest request = RegisterRequest.newBuilder()
                 .setName(exchange.fields().text("name"))
                 .setInviteCode(exchange.fields().optionalText("invite").orElse(""))
+                .setIdempotencyKey(exchange.header("Idempotency-Key").orElse(""))
                 .build();
         return exchange.call(Operations.REGISTER, request).thenApply(created -> {
             exchange.connection().authenticated(name);

@@ -1,5 +1,7 @@
 package io.peerlink.server.edge.web.routes;
 
+import io.peerlink.protocol.v1.AssignPeerRequest;
+import io.peerlink.protocol.v1.FreeNameRequest;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
@@ -61,7 +63,10 @@ final class OperatorRoutes {
                                 .withFields("name", "ttl"),
                         Route.of("DELETE /v1/invites/{hash}", OperatorRoutes::revokeInvite),
                         Route.of("POST /v1/peers/{peer}/lock", OperatorRoutes::lock)
-                                .withFields("ttl"))
+                                .withFields("ttl"),
+                        Route.of("PUT /v1/peers/{peer}/issuer", OperatorRoutes::assign)
+                                .withFields("issuer", "subject"),
+                        Route.of("DELETE /v1/names/{name}", OperatorRoutes::free))
                 .map(route -> route.withAccess(Route.Access.OPERATOR));
         Route leader =
                 Route.of("GET /v1/cluster/leader", OperatorRoutes::leader).withAccess(Route.Access.PUBLIC);
@@ -172,6 +177,21 @@ final class OperatorRoutes {
                 .setTtlMs(ttlMs(exchange))
                 .build();
         return exchange.call(Operations.LOCK_PEER, request).thenApply(done -> created(code, done.getExpiresAtMs()));
+    }
+
+    private static CompletableFuture<Reply> assign(Exchange exchange) {
+        AssignPeerRequest request = AssignPeerRequest.newBuilder()
+                .setPeer(exchange.path("peer"))
+                .setIssuer(exchange.fields().text("issuer"))
+                .setSubject(exchange.fields().optionalText("subject").orElse(""))
+                .build();
+        return exchange.call(Operations.ASSIGN_PEER, request).thenApply(done -> Reply.NO_CONTENT);
+    }
+
+    private static CompletableFuture<Reply> free(Exchange exchange) {
+        FreeNameRequest request =
+                FreeNameRequest.newBuilder().setName(exchange.path("name")).build();
+        return exchange.call(Operations.FREE_NAME, request).thenApply(done -> Reply.NO_CONTENT);
     }
 
     private static CompletableFuture<Reply> listInvites(Exchange exchange) {

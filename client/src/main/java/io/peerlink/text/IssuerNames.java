@@ -1,0 +1,55 @@
+package io.peerlink.text;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Maps the name claim of a JWT to a peer name. Stored names depend on this function, so it must never change. */
+public final class IssuerNames {
+    /** The limit of OpenID Connect for a subject. */
+    public static final int CLAIM_LENGTH_MAX = 255;
+
+    /** Not folded to lower case, because "Ann" and "ann" may be two users of the issuer. */
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+
+    private static final int HASH_BYTES = 16;
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{32}");
+    /** What a name of 64 characters has left beside the dot and the hash. */
+    private static final int ISSUER_LENGTH_MAX = 31;
+
+    private IssuerNames() {}
+
+    /** Whether the claim is a peer name as it stands. */
+    public static boolean isPlain(String claim) {
+        return NAME.matcher(claim).matches();
+    }
+
+    /** The derived name for a claim; empty if the claim is empty, too long or not valid Unicode. */
+    public static Optional<String> derive(String issuer, String claim) {
+        if (claim.isEmpty()
+                || claim.codePointCount(0, claim.length()) > CLAIM_LENGTH_MAX
+                || !StandardCharsets.UTF_8.newEncoder().canEncode(claim)) {
+            return Optional.empty();
+        }
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(claim.getBytes(StandardCharsets.UTF_8));
+            return Optional.of(prefix(issuer) + HexFormat.of().formatHex(hash, 0, HASH_BYTES));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /** Whether {@link #derive} could return the name for this issuer. */
+    public static boolean hasDerivedForm(String issuer, String name) {
+        String prefix = prefix(issuer);
+        return name.startsWith(prefix)
+                && HASH.matcher(name.substring(prefix.length())).matches();
+    }
+
+    private static String prefix(String issuer) {
+        return issuer.substring(0, Math.min(issuer.length(), ISSUER_LENGTH_MAX)) + ".";
+    }
+}

@@ -1,0 +1,112 @@
+package io.peerlink.server.edge.auth;
+
+import com.google.protobuf.ByteString;
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.peerlink.server.config.Issuer;
+import io.peerlink.text.IssuerNames;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Interprets the claims of a JWT whose signature is valid. Unacceptable claims throw {@link JwtException}. */
+final class JwtClaims {
+    /** How far the issuer's clock may be ahead. The expiry has no allowance, so that a session ends on time. */
+    private static final long CLOCK_SKEW_MS = 60_000;
+
+    private final Issuer issuer;
+    private final JWTClaimsSet claims;
+
+    JwtClaims(Issuer issuer, JWTClaimsSet claims) {
+        this.issuer = issuer;
+        this.claims = claims;
+    }
+
+    /** @param issuers all configured issuers, which may reserve the JWT's name */
+    VerifiedJwt interpret(List<Issuer> issuers, long nowMs) {
+        if (!claims.getAudience().contains(issuer.audience())) {
+            throw JwtException.invalid("the JWT is not for this audience");
+        }
+        long expiresAtMs = expiresAtMs(nowMs);
+        String claim = text(issuer.nameClaim())
+                .orElseThrow(() -> JwtException.invalid("the JWT has no claim " + issuer.nameClaim() + " with a name"));
+        boolean derived = !IssuerNames.isPlain(claim);
+        String name = derived ? derive(claim) : claim;
+        // A user who can choose the name claim must not pass for the user behind a derived name. Such a claim cannot
+        // create the name, and always has a subject that differs.
+        boolean derivedForm = issuer.derives(name);
+        ByteString subject = text("sub")
+                .or(() -> Optional.of(claim).filter(any -> derivedForm))
+                .map(JwtIssuers::hashSubject)
+                .orElse(ByteString.EMPTY);
+        boolean reserved = derivedForm
+                ? !derived
+                : !Issuer.reserving(issuers, name).orElse(issuer).equals(issuer);
+        return new VerifiedJwt(Principal.ofJwt(name, issuer.name(), scopes(), expiresAtMs), subject, derived, reserved);
+    }
+
+    @SuppressWarnings("JavaUtilDate") // Nimbus returns Dates
+    private long expiresAtMs(long nowMs) {
+        Date expiry = claims.getExpirationTime();
+        if (expiry == null) {
+            throw JwtException.invalid("the JWT has no expiry");
+        }
+        if (expiry.getTime() <= nowMs) {
+            throw JwtException.invalid("the JWT has expired");
+        }
+        Date notBefore = claims.getNotBeforeTime();
+        if (notBefore != null && notBefore.getTime() > nowMs + CLOCK_SKEW_MS) {
+            throw JwtException.invalid("the JWT is not valid yet");
+        }
+        return expiry.getTime();
+    }
+
+    /** Some issuers identify users by a number. */
+    private Optional<String> text(String claim) {
+        Object value = claims.getClaim(claim);
+        return value instanceof String || value instanceof Long
+                ? Optional.of(value.toString()).filter(text -> !text.isEmpty())
+                : Optional.empty();
+    }
+
+    private String derive(String claim) {
+        String what = "the JWT's claim " + issuer.nameClaim();
+        if (!issuer.deriveNames()) {
+            throw JwtException.invalid(what + " is not a peer name in lower case, and derive-names is false");
+        }
+        return IssuerNames.derive(issuer.name(), claim)
+                .orElseThrow(() -> JwtException.invalid(
+                        what + " is not valid text of at most " + IssuerNames.CLAIM_LENGTH_MAX + " characters"));
+    }
+
+    private int scopes() {
+        int scopes = issuer.scopes().stream().mapToInt(Scope::bitOf).reduce(0, (a, b) -> a | b);
+        // Entra ID and Okta use scp.
+        List<String> names = issuer.scopeClaim().equals("scope") ? List.of("scope", "scp") : List.of(issuer.scopeClaim());
+        for (String name : names) {
+            if (!name.isEmpty() && claims.getClaims().containsKey(name)) {
+                scopes &= scopesIn(name);
+                if (scopes == 0) {
+                    throw JwtException.invalid("the JWT's claim " + name + " has no scope that its issuer may grant");
+                }
+            }
+        }
+        return scopes;
+    }
+
+    /** The claim is a string of words or an array. Other services' scopes are ignored. */
+    private int scopesIn(String name) {
+        Object claim = claims.getClaim(name);
+        List<?> words = List.of();
+        if (claim instanceof String text) {
+            words = List.of(text.split(" ", -1));
+        } else if (claim instanceof List<?> array) {
+            words = array;
+        }
+        int scopes = 0;
+        for (Scope scope : Scope.values()) {
+            scopes |= words.contains(scope.name().toLowerCase(Locale.ROOT)) ? scope.bit() : 0;
+        }
+        return scopes;
+    }
+}

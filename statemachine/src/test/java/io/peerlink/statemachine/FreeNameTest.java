@@ -1,0 +1,145 @@
+package io.peerlink.statemachine;
+
+import static io.peerlink.statemachine.Scenario.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.CreateQueue;
+import io.peerlink.log.v1.FreeName;
+import io.peerlink.log.v1.Request;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.StateView.RecipientState;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.ColumnFamily;
+import io.peerlink.statemachine.store.KeyCodec;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator frees the name of a deleted group or queue, and its next owner inherits nothing. */
+final class FreeNameTest {
+    private static final Outcome FREED = new Outcome.NameFreed(true);
+
+    private final Scenario scenario;
+
+    FreeNameTest(@TempDir Path directory) {
+        scenario = new Scenario(directory).peers("alice", "bob", "carol", "mallory");
+    }
+
+    @AfterEach
+    void close() {
+        scenario.close();
+    }
+
+    @Test
+    void aPeerCanRegisterAFreedName() {
+        scenario.ask("mallory", Commands.createGroup("newhire"), Commands.delete("newhire"));
+
+        assertThat(scenario.apply(free("newhire"), free("newhire")).outcomes()).containsOnly(FREED);
+
+        scenario.peers("newhire").ask("alice", Commands.send("newhire", "welcome", 60_000));
+        assertThat(scenario.bodies("newhire")).containsExactly("welcome");
+    }
+
+    @Test
+    void aNameThatIsInUseOrHeldAMessageStaysTaken() {
+        scenario.ask(
+                "alice",
+                Commands.createGroup("live"),
+                Commands.createGroup("used"),
+                Commands.send("used", "once", 60_000),
+                Commands.delete("used"));
+
+        assertThat(scenario.apply(free("alice"), free("live"), free("used")).outcomes())
+                .containsOnly(new Outcome.Refused(Rejection.NAME_IN_USE));
+    }
+
+    @Test
+    void theNextGroupInheritsNoInvitationBanOrMembership() {
+        scenario.ask(
+                "mallory",
+                Commands.createPrivateGroup("team"),
+                Commands.invite("team", "bob"),
+                Commands.remove("team", "carol", true),
+                Commands.delete("team"));
+        scenario.one(free("team"));
+        scenario.ask("alice", Commands.createPrivateGroup("team"));
+
+        assertThat(scenario.askOne("bob", Commands.joinGroup("team"))).isEqualTo(refused(Rejection.NOT_INVITED));
+        assertThat(scenario.view().invitationsOf("bob", "", 10)).isEmpty();
+        assertThat(scenario.askOne("mallory", Commands.markRead("team", 0)))
+                .isEqualTo(refused(Rejection.UNKNOWN_CONVERSATION));
+        for (String peer : new String[] {"bob", "carol"}) {
+            scenario.ask("alice", Commands.invite("team", peer));
+            assertThat(scenario.askOne(peer, Commands.joinGroup("team"))).isInstanceOf(RequestResult.Done.class);
+        }
+        assertNoInvitationIsCounted("bob", "team");
+    }
+
+    @Test
+    void aVoidInvitationMakesRoomForANewOne() {
+        scenario.ask("mallory", Commands.createGroup("team"), Commands.invite("team", "bob"), Commands.delete("team"));
+        scenario.one(free("team"));
+        scenario.ask("alice", Commands.createGroup("team"), Commands.createGroup("other"));
+
+        assertThat(scenario.askOne("alice", Commands.invite("other", "bob", 1))).isInstanceOf(RequestResult.Done.class);
+
+        scenario.ask("bob", Commands.joinGroup("other"));
+        assertNoInvitationIsCounted("bob", "team");
+    }
+
+    @Test
+    void aQueuesNameCanBecomeAGroupInTheSameEntry() {
+        Request createQueue = Request.newBuilder()
+                .setCreateQueue(
+                        CreateQueue.newBuilder().setGroup(Commands.createGroup("jobs").getCreateGroup()))
+                .addChecksums(1)
+                .build();
+
+        scenario.apply(
+                scenario.next("mallory", createQueue, Commands.delete("jobs")),
+                free("jobs"),
+                scenario.next("alice", Commands.createGroup("jobs")),
+                scenario.next("bob", Commands.joinGroup("jobs")));
+        scenario.tickAfter(1_000);
+
+        scenario.ask("alice", Commands.send("jobs", "for the group", 60_000));
+        scenario.confirmAll("bob");
+        assertThat(scenario.state("alice", "jobs", 1, "bob")).isEqualTo(RecipientState.DELIVERED);
+    }
+
+    @Test
+    void manyRowsTakeSeveralCommands() {
+        String[] names = IntStream.range(0, 1_200).mapToObj(i -> "p" + i).toArray(String[]::new);
+        scenario.apply(IntStream.range(0, names.length)
+                .mapToObj(i -> Commands.register(names[i], Commands.key(names[i])))
+                .toArray(Command[]::new));
+        scenario.ask("mallory", Commands.createGroup("big"));
+        scenario.ask(
+                "mallory",
+                IntStream.range(0, names.length)
+                        .mapToObj(i -> Commands.remove("big", names[i], true))
+                        .toArray(Request[]::new));
+        scenario.ask("mallory", Commands.delete("big"));
+
+        assertThat(scenario.one(free("big"))).isEqualTo(new Outcome.NameFreed(false));
+        assertThat(scenario.askOne("alice", Commands.createGroup("big"))).isEqualTo(refused(Rejection.NAME_TAKEN));
+        assertThat(scenario.one(free("big"))).isEqualTo(FREED);
+        assertThat(scenario.rows().getOrDefault(ColumnFamily.BANS, 0)).isZero();
+    }
+
+    private void assertNoInvitationIsCounted(String peer, String group) {
+        assertThat(scenario.<Object>stored(rows -> rows.get(Tables.PEERS, KeyCodec.name(peer))))
+                .hasFieldOrPropertyWithValue("invitations", 0);
+        assertThat(scenario.<Object>stored(rows -> rows.get(Tables.GROUPS, KeyCodec.name(group))))
+                .hasFieldOrPropertyWithValue("invited", 0);
+    }
+
+    private static Command free(String name) {
+        return Command.newBuilder()
+                .setFreeName(FreeName.newBuilder().setName(name))
+                .build();
+    }
+}
