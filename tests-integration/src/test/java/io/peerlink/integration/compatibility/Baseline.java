@@ -1,24 +1,52 @@
 package io.peerlink.integration.compatibility;
 
 import io.peerlink.integration.structure.Checkout;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** The files that record the last release, and the program that writes them. See {@code docs/compatibility.md}. */
+/** The files that record each release, and the program that writes them. See {@code docs/compatibility.md}. */
 public final class Baseline {
-    private static final Path DIRECTORY = Checkout.root().resolve("tests-integration/src/test/baseline");
+    static final String JAVA_API = "java-api.txt";
+    static final String PROTO_SCHEMA = "proto-schema.txt";
+    static final String HTTP_API = "http-api.txt";
+    static final String JAVASCRIPT_API = "javascript-api.txt";
+    static final String MCP_TOOLS = "mcp-tools.txt";
+    static final String STORED_DATA = "stored-data.zip";
 
-    static final Path JAVA_API = DIRECTORY.resolve("java-api.txt");
-    static final Path PROTO_SCHEMA = DIRECTORY.resolve("proto-schema.txt");
-    static final Path STORED_DATA = DIRECTORY.resolve("stored-data.zip");
+    private static final Path DIRECTORY = Checkout.root().resolve("tests-integration/src/test/baseline");
 
     private Baseline() {}
 
-    /** @param args the distribution directory of the release; its jars must be the only PeerLink jars on the class path */
+    /** The file of every release that has it, oldest first. Fails if none has. */
+    static List<Path> all(String file) throws IOException {
+        try (Stream<Path> releases = Files.list(DIRECTORY)) {
+            List<Path> found = releases.map(release -> release.resolve(file))
+                    .filter(Files::exists)
+                    .sorted()
+                    .toList();
+            if (found.isEmpty()) {
+                throw new IllegalStateException("no release has the baseline " + file);
+            }
+            return found;
+        }
+    }
+
+    /**
+     * @param args the release's version and its distribution directory, whose jars must be the only PeerLink jars on the
+     *     class path
+     */
     public static void main(String[] args) throws Exception {
-        Files.createDirectories(DIRECTORY);
-        JavaApi.ofSdk().write(JAVA_API);
-        ProtoSchema.of(ProtoSchema.files()).write(PROTO_SCHEMA);
-        StoredDataFixture.write(Path.of(args[0]), STORED_DATA);
+        Path baseline = Files.createDirectories(DIRECTORY.resolve(args[0]));
+        Path distribution = Path.of(args[1]).toAbsolutePath();
+        JavaApi.ofSdk().write(baseline.resolve(JAVA_API));
+        ProtoSchema.of(ProtoSchema.files()).write(baseline.resolve(PROTO_SCHEMA));
+        JsonApi.ofOpenApi(Files.readString(distribution.resolve("openapi.json")))
+                .write(baseline.resolve(HTTP_API));
+        ScriptedApis.javaScript(distribution.resolve("client/js")).write(baseline.resolve(JAVASCRIPT_API));
+        ScriptedApis.mcpTools(distribution).write(baseline.resolve(MCP_TOOLS));
+        StoredDataFixture.write(distribution, baseline.resolve(STORED_DATA));
     }
 }

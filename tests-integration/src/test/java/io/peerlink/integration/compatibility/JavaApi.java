@@ -18,14 +18,18 @@ import java.util.stream.Stream;
 /** Extracts the signatures that applications compile and link against, and finds the changes that break them. */
 final class JavaApi {
     private static final Set<String> PACKAGES = Set.of(
-            "io.peerlink.client", "io.peerlink.client.admin", "io.peerlink.client.identity", "io.peerlink.protocol.v1");
+            "io.peerlink.client",
+            "io.peerlink.client.admin",
+            "io.peerlink.client.identity",
+            "io.peerlink.protocol.v1",
+            "io.peerlink.testkit");
 
     /** Marks a type that an application can extend or implement. */
     private static final String EXTENSIBLE = "extensible";
 
     private JavaApi() {}
 
-    /** The API of the SDK on the class path. */
+    /** The API of the SDK and the test kit on the class path. */
     static Signatures ofSdk() throws IOException {
         return of(PackageClasses.of(PACKAGES::contains));
     }

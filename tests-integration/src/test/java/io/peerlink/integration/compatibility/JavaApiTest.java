@@ -20,11 +20,16 @@ final class JavaApiTest {
     private Path scratch;
 
     @Test
-    void theSdkIsCompatibleWithTheRelease() throws IOException {
-        Signatures released = Signatures.read(Baseline.JAVA_API);
+    void theSdkIsCompatibleWithEveryRelease() throws IOException {
+        Signatures current = JavaApi.ofSdk();
+        for (Path baseline : Baseline.all(Baseline.JAVA_API)) {
+            Signatures released = Signatures.read(baseline);
 
-        assertThat(released.members("io.peerlink.client.PeerLinkClient")).contains("abstract String name()");
-        assertThat(JavaApi.breakingChanges(released, JavaApi.ofSdk())).isEmpty();
+            assertThat(released.members("io.peerlink.client.PeerLinkClient")).contains("abstract String name()");
+            assertThat(JavaApi.breakingChanges(released, current))
+                    .as("%s", baseline)
+                    .isEmpty();
+        }
     }
 
     @ParameterizedTest

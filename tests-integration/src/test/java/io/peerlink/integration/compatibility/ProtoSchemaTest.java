@@ -31,14 +31,19 @@ final class ProtoSchemaTest {
             """;
 
     @Test
-    void theSchemasAreCompatibleWithTheRelease() throws Exception {
-        Signatures released = Signatures.read(Baseline.PROTO_SCHEMA);
+    void theSchemasAreCompatibleWithEveryRelease() throws Exception {
+        for (Path baseline : Baseline.all(Baseline.PROTO_SCHEMA)) {
+            Signatures released = Signatures.read(baseline);
 
-        assertThat(released.types())
-                .contains(
-                        "peerlink/v1/session.proto", "peerlink/log/v1/command.proto", "peerlink/state/v1/record.proto");
-        assertThat(ProtoSchema.breakingChanges(released, ProtoSchema.of(ProtoSchema.files())))
-                .isEmpty();
+            assertThat(released.types())
+                    .contains(
+                            "peerlink/v1/session.proto",
+                            "peerlink/log/v1/command.proto",
+                            "peerlink/state/v1/record.proto");
+            assertThat(ProtoSchema.breakingChanges(released, ProtoSchema.of(ProtoSchema.files())))
+                    .as("%s", baseline)
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -12,16 +12,13 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Presence;
 import io.peerlink.client.QueueOptions;
 import io.peerlink.client.Worker;
-import io.peerlink.integration.support.Distribution;
 import io.peerlink.testkit.PeerLinkExtension;
 import io.peerlink.testkit.TestRouter;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -40,7 +37,7 @@ final class ReleasedClient {
     private static final Duration WAIT = Duration.ofSeconds(60);
 
     @Test
-    void seesFailuresAsExpiredAndNothingElseThatIsNew(TestRouter router, @TempDir Path directory) throws Exception {
+    void seesNothingThatItDoesNotKnow(TestRouter router, @TempDir Path directory) throws Exception {
         PeerLinkClient peer = router.client("new");
         Queue<Presence.State> presence = new ConcurrentLinkedQueue<>();
         CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -80,17 +77,18 @@ final class ReleasedClient {
             worker.close();
         }
 
+        String failed = Release.given().hasHttpApi() ? "FAILED" : "EXPIRED";
         assertThat(Files.readAllLines(output))
                 .filteredOn(line -> !line.contains(" INFO "))
                 .containsExactly(
                         "receipt DELIVERED new jobs",
                         "status DELIVERED",
-                        "receipt EXPIRED new jobs",
-                        "status EXPIRED",
+                        "receipt " + failed + " new jobs",
+                        "status " + failed,
                         "receipt DELIVERED new new~old",
                         "status DELIVERED",
-                        "receipt EXPIRED new new~old",
-                        "status EXPIRED",
+                        "receipt " + failed + " new new~old",
+                        "status " + failed,
                         "groups []",
                         "message new ping",
                         "history 4");
@@ -98,18 +96,8 @@ final class ReleasedClient {
     }
 
     private static Process start(TestRouter router, Path output) throws IOException {
-        Path release = Path.of(Objects.requireNonNull(
-                        System.getProperty("peerlink.release"), "set -Dpeerlink.release to the release's distribution"))
-                .toAbsolutePath();
-        String classPath = Distribution.checkout().resolve("tests-integration/target/test-classes")
-                + File.pathSeparator
-                + release.resolve("lib/*");
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        classPath,
-                        ReleasedPeer.class.getName(),
-                        router.address())
+        return Release.given()
+                .java(ReleasedPeer.class, List.of(router.address()))
                 .redirectOutput(output.toFile())
                 .redirectError(output.resolveSibling("errors").toFile())
                 .start();

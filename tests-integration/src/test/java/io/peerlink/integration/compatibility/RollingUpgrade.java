@@ -16,21 +16,20 @@ import io.peerlink.integration.support.RawSession;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Upgrades three routers from the last release to this build, one at a time, while the release's client sends and receives.
+ * Upgrades three routers from a release to this build, one at a time, while the release's clients send and receive.
  *
  * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
  */
@@ -42,28 +41,39 @@ final class RollingUpgrade {
             raft { checkpoint-entries = 300, keep-entries = 0 }
             """;
 
-    private final Path release = Path.of(Objects.requireNonNull(
-                    System.getProperty("peerlink.release"), "set -Dpeerlink.release to the release's distribution"))
-            .toAbsolutePath();
+    private final Release release = Release.given();
     private final Path directory = Distribution.scratch().resolve("RollingUpgrade");
     private final Path installed = directory.resolve("installed");
     private final ClusterClient status = new ClusterClient(Duration.ofSeconds(10));
     private final LocalCluster cluster;
-    private final Process load;
+    private final int releasedFormat;
+    /** The client processes, by their log files. */
+    private final Map<Path, Process> loads = new LinkedHashMap<>();
 
     RollingUpgrade() throws IOException {
         Files.deleteIfExists(installed);
         CheckpointFiles.recreate(directory);
-        install(release);
+        install(release.home());
         cluster = LocalCluster.prepare(installed, directory.resolve("cluster"), 3, CONFIG);
+        if (release.hasHttpApi()) {
+            cluster.withWeb();
+        }
         cluster.start();
-        cluster.awaitLeader(WAIT);
-        load = startLoad();
+        String leader = cluster.awaitLeader(WAIT).clientAddress();
+        releasedFormat = status.logFormats(leader).supported();
+        await().atMost(WAIT).until(() -> status.logFormats(leader).inForce() == releasedFormat);
+        startLoad("java", release.java(UpgradeLoad.class, cluster.servers()));
+        if (release.hasHttpApi()) {
+            startLoad("javascript", release.node("compatibility/upgrade-load.js", cluster.webUrls()));
+            await().atMost(WAIT)
+                    .until(() -> Files.readString(directory.resolve("javascript.log"))
+                            .contains("started"));
+        }
     }
 
     @AfterEach
     void stop() {
-        load.destroyForcibly();
+        loads.values().forEach(Process::destroyForcibly);
         cluster.close();
     }
 
@@ -74,17 +84,19 @@ final class RollingUpgrade {
         LocalRouter last = cluster.routers().get(2);
         lead(last);
         restart(first, Distribution.home());
-        redirectsToAnOldLeader(first);
+        if (!release.hasHttpApi()) {
+            redirectsToAnOldLeader(first);
+        }
         lead(first);
 
         // An upgraded router leads two old ones, and can still be downgraded afterwards.
-        restart(second, release);
+        restart(second, release.home());
         lead(last);
-        restart(first, release);
+        restart(first, release.home());
         restart(first, Distribution.home());
         lead(first);
         restart(second, Distribution.home());
-        assertThat(status.logFormats(first.clientAddress()).inForce()).isEqualTo(Formats.BASELINE);
+        assertThat(status.logFormats(first.clientAddress()).inForce()).isEqualTo(releasedFormat);
 
         restart(last, Distribution.home());
         for (LocalRouter router : cluster.routers()) {
@@ -94,12 +106,9 @@ final class RollingUpgrade {
         lead(last);
         refusesToAddAnOldRouter();
 
-        load.getOutputStream().write('\n');
-        load.getOutputStream().flush();
-        assertThat(load.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-        List<String> report = Files.readAllLines(directory.resolve("load.log"));
-        System.out.println(report.get(report.size() - 1));
-        assertThat(load.exitValue()).as("%s", report).isZero();
+        for (Map.Entry<Path, Process> load : loads.entrySet()) {
+            finishLoad(load.getKey(), load.getValue());
+        }
         await("equal digests").atMost(WAIT).until(() -> {
             List<RouterInfo> answers = cluster.digests();
             return answers.size() == 3
@@ -112,7 +121,7 @@ final class RollingUpgrade {
         }
     }
 
-    /** The release has no relay. */
+    /** Release 0.1.0 has no relay. */
     private void redirectsToAnOldLeader(LocalRouter upgraded) {
         String leader = cluster.awaitLeader(WAIT).clientAddress();
         try (RawSession session = RawSession.open(upgraded.clientAddress())) {
@@ -126,13 +135,13 @@ final class RollingUpgrade {
     }
 
     private void refusesToAddAnOldRouter() throws IOException {
-        install(release);
+        install(release.home());
         LocalRouter old = cluster.prepareRouter("n4");
         old.join();
         await().atMost(WAIT).until(() -> cluster.info(old, false).isPresent());
         assertThatThrownBy(() ->
                         admin().add(new RouterInfo.RouterAddress(old.id(), old.clientAddress(), old.raftAddress())))
-                .hasMessageContaining("n4 supports log format " + Formats.BASELINE);
+                .hasMessageContaining("n4 supports log format " + releasedFormat);
         old.kill();
         cluster.forget(old);
     }
@@ -162,7 +171,10 @@ final class RollingUpgrade {
         for (LocalRouter router : cluster.routers()) {
             await(router.id() + " applies new entries")
                     .atMost(WAIT)
-                    .failFast(router.id() + " or the client halted", () -> !router.isRunning() || !load.isAlive())
+                    .failFast(
+                            router.id() + " or a client halted",
+                            () -> !router.isRunning()
+                                    || !loads.values().stream().allMatch(Process::isAlive))
                     .until(() -> cluster.info(router, false)
                             .filter(info -> info.log().applied() >= target)
                             .isPresent());
@@ -183,22 +195,19 @@ final class RollingUpgrade {
         Files.createSymbolicLink(installed, distribution);
     }
 
-    private Process startLoad() throws IOException {
-        String classPath = String.join(
-                File.pathSeparator,
-                Distribution.checkout()
-                        .resolve("tests-integration/target/test-classes")
-                        .toString(),
-                release.resolve("lib/*").toString());
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                classPath,
-                UpgradeLoad.class.getName()));
-        command.addAll(cluster.servers());
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("load.log").toFile())
-                .start();
+    private void startLoad(String name, ProcessBuilder command) throws IOException {
+        Path log = directory.resolve(name + ".log");
+        loads.put(
+                log,
+                command.redirectErrorStream(true).redirectOutput(log.toFile()).start());
+    }
+
+    private static void finishLoad(Path log, Process load) throws IOException, InterruptedException {
+        load.getOutputStream().write('\n');
+        load.getOutputStream().flush();
+        assertThat(load.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        List<String> report = Files.readAllLines(log);
+        System.out.println(report.get(report.size() - 1));
+        assertThat(load.exitValue()).as("%s", report).isZero();
     }
 }

@@ -20,7 +20,7 @@ final class StoredDataFixture {
     static final Duration TIMEOUT = Duration.ofSeconds(60);
     static final String DATA = "n1";
     static final String BACKUP = "backup";
-    /** Identity keys, encryption keys, known peers and the cursor file. */
+    /** Identity keys, encryption keys, known peers, tokens and cursors. */
     static final String CLIENTS = "clients";
 
     static final String CURSOR = CLIENTS + "/bob.cursor";
@@ -30,10 +30,12 @@ final class StoredDataFixture {
     /** A router that keeps everything for 100 years, so that the fixture does not expire. */
     static LocalCluster router(Path distribution, Path directory) {
         return LocalCluster.prepare(
-                distribution,
-                directory,
-                1,
-                "limits.ttl = 36500d, retention { history = 36500d, incarnations = 36500d }");
+                        distribution,
+                        directory,
+                        1,
+                        "limits.ttl = 36500d, retention { history = 36500d, incarnations = 36500d, receipts = 36500d }\n"
+                                + StoredApiData.ISSUER.config())
+                .withWeb();
     }
 
     static ClientBuilder client(LocalCluster cluster, String name) {
@@ -61,7 +63,8 @@ final class StoredDataFixture {
         cluster.delete();
     }
 
-    private static void run(LocalCluster cluster, LocalRouter router) {
+    private static void run(LocalCluster cluster, LocalRouter router) throws IOException {
+        StoredApiData api = new StoredApiData(cluster.webUrls().get(0));
         try (PeerLinkClient alice = client(cluster, "alice").build().connect();
                 PeerLinkClient carol = client(cluster, "carol").build().connect();
                 PeerLinkClient bob = client(cluster, "bob")
@@ -86,10 +89,12 @@ final class StoredDataFixture {
             alice.send(OutgoingMessage.text("team", "to the group"));
             alice.send(OutgoingMessage.bytes("carol", new byte[] {0, 1, -1}, "application/octet-stream"));
             alice.send(OutgoingMessage.text("carol", "sealed").sealed());
+            api.writeBeforeCheckpoint();
             ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
             admin.backup(cluster.directory().resolve(BACKUP));
             admin.checkpoint(router.clientAddress());
 
+            api.writeAfterCheckpoint(cluster.directory());
             alice.send(OutgoingMessage.text("carol", "after the checkpoint"));
             alice.sendAsync(OutgoingMessage.text("bob", "handled, not confirmed"));
             crashed.join();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.Conversation;
@@ -20,6 +22,8 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.integration.structure.Checkout;
+import io.peerlink.integration.support.web.WebClient;
+import io.peerlink.integration.support.web.WebResponse;
 import io.peerlink.server.audit.AuditCheck;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,12 +31,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Today's router and SDK open the files that the release wrote in {@link StoredDataFixture}. */
+/** Today's router and SDK open the files that each release wrote in {@link StoredDataFixture}. */
 @Tag("parallel")
 final class StoredDataIT {
     private static final Path DISTRIBUTION = Checkout.root().resolve("bin/target/dist");
@@ -40,13 +44,14 @@ final class StoredDataIT {
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void unpack() throws IOException {
-        Archive.unpack(Baseline.STORED_DATA, directory);
+    static List<Path> archives() throws IOException {
+        return Baseline.all(Baseline.STORED_DATA);
     }
 
-    @Test
-    void theDataDirectoryKeysCursorAndAuditLogOpen() throws IOException {
+    @ParameterizedTest
+    @MethodSource("archives")
+    void theDataDirectoryKeysCursorAndAuditLogOpen(Path archive) throws IOException {
+        Archive.unpack(archive, directory);
         try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory)) {
             cluster.start();
             LocalRouter router = cluster.awaitLeader(TIMEOUT);
@@ -57,6 +62,7 @@ final class StoredDataIT {
                     .as("the cursor file suppresses the redelivery")
                     .containsExactly("new");
             assertThat(history(cluster)).containsExactly("Grüße", "handled, not confirmed", "new");
+            assertApiData(router, false);
 
             long released = auditLines(router);
             new ClusterAdmin(cluster.servers(), TIMEOUT).checkpoint(router.clientAddress());
@@ -65,8 +71,10 @@ final class StoredDataIT {
         }
     }
 
-    @Test
-    void theBackupRestores() throws Exception {
+    @ParameterizedTest
+    @MethodSource("archives")
+    void theBackupRestores(Path archive) throws Exception {
+        Archive.unpack(archive, directory);
         Files.move(directory.resolve(StoredDataFixture.DATA), directory.resolve("unused"));
         try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory)) {
             Process restore = new ProcessBuilder(
@@ -80,12 +88,55 @@ final class StoredDataIT {
             String output = new String(restore.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(restore.waitFor()).as(output).isZero();
             cluster.start();
-            cluster.awaitLeader(TIMEOUT);
+            LocalRouter router = cluster.awaitLeader(TIMEOUT);
 
             assertCheckpointContent(cluster, 3);
             assertThat(bobReceives(cluster)).containsExactly("new");
             assertThat(history(cluster)).containsExactly("Grüße", "new");
+            assertApiData(router, true);
         }
+    }
+
+    /** Checks what {@link StoredApiData} wrote. Release 0.1.0 had none of it. */
+    private void assertApiData(LocalRouter router, boolean restored) throws IOException {
+        Path file = directory.resolve(StoredApiData.FILE);
+        if (!Files.exists(file)) {
+            return;
+        }
+        JsonObject kept = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+        WebClient owner = WebClient.of(router).as(kept.get("owner").getAsString());
+        WebClient worker = owner.as(kept.get("worker").getAsString());
+
+        assertThat(owner.get("/v1/tokens").column("tokens", "label")).containsExactly("registration", "build server");
+        owner.as(kept.get("send-only").getAsString()).get("/v1/tokens").expect(403, "NOT_PERMITTED");
+        assertThat(owner.get("/v1/peers?tag=ops").column("peers", "display_name"))
+                .containsExactly("Größe");
+        owner.post("/v1/peers", "{'name':'customer'}").expect(409, "NAME_TAKEN");
+        owner.as(StoredApiData.ISSUER.valid("customer")).get("/v1/me").expect(200);
+
+        WebResponse rest = worker.get("/v1/inbox?after=" + kept.get("cursor").getAsString());
+        if (restored) {
+            rest.expect(410, "CLUSTER_CHANGED");
+        } else {
+            assertThat(rest.column("items", "text")).containsExactly("unseen");
+        }
+
+        assertThat(owner.get("/v1/queues/builds/dead").column("jobs", "text", "reason"))
+                .containsExactly("dead bad input");
+        // The leases may have ended since they were stored, but their attempts remain.
+        assertThat(attempts(owner, 2)).containsExactly("worker");
+        assertThat(attempts(owner, 3)).hasSize(restored ? 0 : 1);
+        owner.post("/v1/queues/builds/dead/retry", "").expect(200);
+        assertThat(worker.post("/v1/queues/builds/leases?max=3", "").column("jobs", "text"))
+                .contains("dead");
+    }
+
+    private static List<String> attempts(WebClient owner, int job) {
+        JsonObject status = owner.get("/v1/conversations/builds/messages/" + job + "/status")
+                .json();
+        return status.getAsJsonObject("job").getAsJsonArray("history").asList().stream()
+                .map(attempt -> attempt.getAsJsonObject().get("worker").getAsString())
+                .toList();
     }
 
     /** Returns the messages that waited for carol. */
