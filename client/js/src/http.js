@@ -48,13 +48,19 @@ export class HttpApi {
   }
 
   /**
+   * Repeats the request once if its response is lost.
    * @param {string} name
-   * @param {{invite?: string}} [options]
+   * @param {{invite?: string, idempotencyKey?: string}} [options] the key must be random and secret; the default is a new one
    * @returns {Promise<{name: string, token: string}>}
    */
-  register(name, { invite, ...unknown } = {}) {
+  register(name, { invite, idempotencyKey = crypto.getRandomValues(new Uint32Array(6)).join(""), ...unknown } = {}) {
     reportUnknown("register", unknown);
-    return this.request("POST", "/v1/peers", { json: { name, invite } });
+    const attempt = () => this.request("POST", "/v1/peers", { json: { name, invite }, headers: { "Idempotency-Key": idempotencyKey } });
+    return attempt().catch((first) => {
+      if (first.code !== "OUTCOME_UNKNOWN") throw first;
+      // A failed repeat proves nothing about the first attempt.
+      return attempt().catch(() => Promise.reject(first));
+    });
   }
 
   /** @returns {Promise<{name: string, scopes: string[], expires_at: string | null}>} */

@@ -1,4 +1,5 @@
 // Converts between the public types and the JSON form of session.proto.
+import { decodeText, labelledUtf8 } from "./charset.js";
 import { PeerLinkError } from "./errors.js";
 import { positive } from "./options.js";
 import { reportUnknown } from "./unknown-options.js";
@@ -30,7 +31,7 @@ import { reportUnknown } from "./unknown-options.js";
  * @property {Record<string, string>} headers
  * @property {string | undefined} inReplyTo
  * @property {Uint8Array} body
- * @property {string} text the body decoded as UTF-8
+ * @property {string} text the body decoded by the charset of `contentType`, or as UTF-8
  */
 
 /**
@@ -61,7 +62,6 @@ import { reportUnknown } from "./unknown-options.js";
 // Far above what a router accepts. It only keeps a request from exceeding the frame limit, which would end the session.
 const METADATA_CHARACTERS_MAX = 16_384;
 const encoder = new TextEncoder();
-const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** @param {string | number | undefined} value */
 export function number(value) {
@@ -90,7 +90,7 @@ export function sendRequest(to, content, { contentType, headers = {}, inReplyTo,
   }
   const metadata = {
     to,
-    content_type: contentType ?? (isText ? undefined : "application/octet-stream"),
+    content_type: isText ? contentType && labelledUtf8(contentType) : (contentType ?? "application/octet-stream"),
     ttl_ms: ttlMs === undefined ? undefined : String(positive("ttlMs", ttlMs, Number.MAX_SAFE_INTEGER)),
     headers: Object.entries(headers).map(([name, value]) => ({ name, value })),
     in_reply_to: inReplyTo,
@@ -136,7 +136,7 @@ export function toContent(run, index) {
     inReplyTo: run.in_reply_to,
     body,
     get text() {
-      return decoder.decode(body);
+      return decodeText(body, run.content_type ?? "");
     },
   };
 }
@@ -146,7 +146,7 @@ export function toContent(run, index) {
  * @returns {Content}
  */
 export function fromJson(json) {
-  const body = json.text === undefined ? fromBase64(json.body_base64) : encoder.encode(json.text);
+  const body = json.body_base64 === undefined ? encoder.encode(json.text) : fromBase64(json.body_base64);
   return {
     id: json.id,
     ...parseId(json.id),
@@ -158,7 +158,7 @@ export function fromJson(json) {
     headers: json.headers ?? {},
     inReplyTo: json.in_reply_to,
     body,
-    text: json.text ?? decoder.decode(body),
+    text: json.text ?? decodeText(body, json.content_type),
   };
 }
 

@@ -16,7 +16,6 @@ import { bytes } from "../lib/format.js";
 
 /** Bounds the memory and the layout time of one message. */
 const TEXT_CHARACTERS_MAX = 16_000;
-const strictUtf8 = new TextDecoder("utf-8", { fatal: true });
 
 export const sequenceOf = (/** @type {string} */ id) => Number(id.slice(id.lastIndexOf("/") + 1));
 
@@ -32,13 +31,20 @@ export function nameOf(conversation, self) {
 
 /** @param {import("peerlink").Content} content from the session */
 export function fromContent(content) {
-  let text;
-  try {
-    text = strictUtf8.decode(content.body);
-  } catch {
-    text = undefined;
-  }
+  // A replacement character marks malformed bytes, unless the sender wrote it in UTF-8.
+  const decoded = content.text;
+  const text = decoded.includes("\uFFFD") && !isUtf8(content.body) ? undefined : decoded;
   return chatMessage({ ...content, text, size: content.body.length });
+}
+
+/** @param {Uint8Array} body */
+function isUtf8(body) {
+  try {
+    new TextDecoder("utf-8", { fatal: true }).decode(body);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** @param {Record<string, any>} json from the HTTP API */
@@ -49,7 +55,7 @@ export function fromJson({ id, sender, sent_at, content_type, headers, in_reply_
 
 /**
  * @param {{id: string, sender: string, sentAt: Date, contentType?: string, headers?: Record<string, string>, inReplyTo?: string,
- *     text?: string, size?: number}} parts `text` is absent if the body is not UTF-8, and only then is `size` needed
+ *     text?: string, size?: number}} parts `text` is absent if the body is not text, and only then is `size` needed
  * @returns {ChatMessage}
  */
 export function chatMessage({ id, sender, sentAt, contentType = "text/plain", headers = {}, inReplyTo, text, size = 0 }) {

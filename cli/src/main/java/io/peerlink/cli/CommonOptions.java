@@ -1,6 +1,5 @@
 package io.peerlink.cli;
 
-import io.peerlink.text.IssuerNames;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.peerlink.cli.local.CheckoutCluster;
@@ -18,6 +17,7 @@ import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.identity.KnownRouters;
 import io.peerlink.client.session.Endpoint;
+import io.peerlink.text.IssuerNames;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -81,7 +81,7 @@ public enum ErrorCode {
 
     /** The body exceeds the cluster's size limit ({@code limits.body-bytes}). */
     BODY_TOO_LARGE,
-    /** The content type is longer than 127 characters or is not visible ASCII. */
+    /** The content type is longer than 127 characters or is not visible ASCII, or its charset is not supported. */
     BAD_CONTENT_TYPE,
     /** A request sequence was used for two different requests. */
     SEQUENCE_CONFLICT,
@@ -118,7 +118,7 @@ public enum ErrorCode {
 
     /** An acknowledgement covered inbox entries that do not exist. */
     CURSOR_BEYOND_HEAD,
-    /** Only delivered messages can be marked as read. */
+    /** A read mark names a message after the newest one that the peer can see. */
     NOT_DELIVERED,
     /** The client sent an acknowledgement without a subscription. */
     NOT_SUBSCRIBED,

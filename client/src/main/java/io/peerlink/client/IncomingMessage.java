@@ -36,9 +36,8 @@ public interface IncomingMessage {
     byte[] body();
 
     /**
-     * Returns the body as text in the charset that its content type declares. If it declares none, or the body is not valid in it,
-     * the body is read as UTF-8, with U+FFFD in place of malformed bytes. Returns an empty string for a sealed
-     * message that cannot be decrypted.
+     * Returns the body as text in its declared charset or UTF-8, with U+FFFD in place of malformed bytes. Returns an
+     * empty string for a sealed message that cannot be decrypted.
      */
     String text();
 

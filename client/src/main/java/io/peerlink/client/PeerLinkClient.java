@@ -186,7 +186,8 @@ public interface PeerLinkClient extends AutoCloseable {
 
     /**
      * Marks a conversation as read up to the given message. For a message that was just received, the future completes
-     * only after the client has sent its acknowledgement, so a handler must not wait for it. Fails with NOT_DELIVERED.
+     * only after the client has sent its acknowledgement, so a handler must not wait for it. Messages that are not
+     * acknowledged stay unread. Fails with NOT_DELIVERED if the conversation has no such message.
      */
     CompletableFuture<ReadMark> markRead(MessageId upTo);
 

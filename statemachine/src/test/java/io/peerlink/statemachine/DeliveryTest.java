@@ -178,12 +178,23 @@ final class DeliveryTest {
     }
 
     @Test
+    void anOlderEntryRefusesAReadMarkOnAnUnconfirmedMessage() {
+        scenario.ask("alice", send("bob", "a", TTL_MS));
+        scenario.format = Formats.QUEUES_AND_CHAT;
+
+        assertThat(scenario.askOne("bob", markRead("alice~bob", 1))).isEqualTo(refused(Rejection.NOT_DELIVERED));
+    }
+
+    @Test
     void marksReadOnlyWhatWasDelivered() {
         scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 1))).isEqualTo(refused(Rejection.NOT_DELIVERED));
+        scenario.ask("bob", send("alice", "own", TTL_MS));
+        assertThat(scenario.askOne("bob", markRead("alice~bob", 1))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.receipts("alice")).isEmpty();
         scenario.apply(advance("bob", 1));
 
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 1))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.askOne("bob", markRead("alice~bob", 4))).isEqualTo(refused(Rejection.NOT_DELIVERED));
+        assertThat(scenario.askOne("bob", markRead("alice~bob", 3))).isInstanceOf(RequestResult.Done.class);
         assertThat(scenario.askOne("bob", markRead("alice~bob", 0))).isInstanceOf(RequestResult.Done.class);
         assertThat(scenario.receipts("alice"))
                 .containsExactly("DELIVERED bob alice~bob 1..1", "READ bob alice~bob 1..1");
@@ -264,9 +275,8 @@ final class DeliveryTest {
         scenario.ask("bob", leaveGroup("team"));
         scenario.ask("alice", send("team", "not for him", TTL_MS));
 
-        assertThat(scenario.ask("bob", markRead("team", 2), markRead("team", 3)))
-                .containsOnly(refused(Rejection.NOT_DELIVERED));
-        assertThat(scenario.askOne("bob", markRead("team", 1))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.askOne("bob", markRead("team", 3))).isEqualTo(refused(Rejection.NOT_DELIVERED));
+        assertThat(scenario.askOne("bob", markRead("team", 2))).isInstanceOf(RequestResult.Done.class);
         assertThat(scenario.receipts("alice")).endsWith("READ bob team 1..1");
     }
 

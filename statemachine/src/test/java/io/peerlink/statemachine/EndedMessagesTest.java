@@ -54,7 +54,8 @@ final class EndedMessagesTest {
         scenario.tickAfter(200);
         assertThat(scenario.askOne("bob", markRead("alice~bob", 2)))
                 .as("not confirmed")
-                .isEqualTo(refused(Rejection.NOT_DELIVERED));
+                .isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.state("alice", "alice~bob", 1, "bob")).isEqualTo(RecipientState.SENT);
         scenario.confirmAll("bob");
 
         assertThat(scenario.askOne("bob", markRead("alice~bob", 2))).isInstanceOf(RequestResult.Done.class);

@@ -93,8 +93,8 @@ final class FreeNameTest {
     @Test
     void aQueuesNameCanBecomeAGroupInTheSameEntry() {
         Request createQueue = Request.newBuilder()
-                .setCreateQueue(
-                        CreateQueue.newBuilder().setGroup(Commands.createGroup("jobs").getCreateGroup()))
+                .setCreateQueue(CreateQueue.newBuilder()
+                        .setGroup(Commands.createGroup("jobs").getCreateGroup()))
                 .addChecksums(1)
                 .build();
 

@@ -1,12 +1,12 @@
 package io.peerlink.statemachine;
 
-import io.peerlink.log.v1.AssignPeer;
 import static io.peerlink.statemachine.TokenCommands.createToken;
 import static io.peerlink.statemachine.TokenCommands.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Admission;
+import io.peerlink.log.v1.AssignPeer;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.Command;
@@ -101,7 +101,8 @@ final class IssuerTest {
                         .setFormat(Formats.NEWEST)
                         .addCommands(Commands.lock("carol", "code", 1_000))
                         .build(),
-                outcomes -> seen.add(scenario.view().jwtOwner("carol").orElseThrow().issuer()));
+                outcomes ->
+                        seen.add(scenario.view().jwtOwner("carol").orElseThrow().issuer()));
 
         assertThat(seen).containsExactly("");
     }

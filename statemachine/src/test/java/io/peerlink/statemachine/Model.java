@@ -337,7 +337,7 @@ final class Model {
         long delivered = conversation.delivered.getOrDefault(reader, 0L);
         long upTo = request.getUpToSequence() == 0 ? delivered : request.getUpToSequence();
         if (upTo > delivered) {
-            if (!hasPassedEnded(reader, conversation, upTo)) {
+            if (upTo > newestVisible(id, reader)) {
                 return Rejection.NOT_DELIVERED;
             }
             upTo = delivered;
@@ -360,17 +360,12 @@ final class Model {
         return id;
     }
 
-    /** Whether the peer confirmed a message, still stored, that was no longer owed to it then. */
-    private boolean hasPassedEnded(String peer, Conversation conversation, long sequence) {
-        if (sequence < conversation.oldest || sequence > conversation.messages.size()) {
-            return false;
-        }
-        ModelMessage message = conversation.messages.get((int) sequence - 1);
-        ModelMessage.Recipient recipient = message.recipients.get(peer);
-        return recipient != null
-                && recipient.hasEnded()
-                && peer(peer).inbox.subList(0, (int) peer(peer).confirmed).stream()
-                        .anyMatch(entry -> message.equals(entry.message()));
+    /** The newest message that the peer can see. */
+    private long newestVisible(String id, String peer) {
+        Group group = groups.get(id);
+        return group == null || group.members.containsKey(peer)
+                ? conversation(id).messages.size()
+                : group.former.getOrDefault(peer, 0L);
     }
 
     boolean isPart(String id, String peer) {

@@ -201,7 +201,9 @@ final class TokenTest {
     private static Command repeatable(String token, String key) {
         Command.Builder command =
                 TokenCommands.register("retry", token, Admission.ADMISSION_OPEN, ByteString.EMPTY).toBuilder();
-        command.getRegisterPeerBuilder().setIdempotencyKey(Commands.hash(key)).setSalt(Commands.hash("salt of " + token));
+        command.getRegisterPeerBuilder()
+                .setIdempotencyKey(Commands.hash(key))
+                .setSalt(Commands.hash("salt of " + token));
         return command.build();
     }
 }

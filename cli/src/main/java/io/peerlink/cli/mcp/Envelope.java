@@ -5,7 +5,7 @@ import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.Job;
 import io.peerlink.client.MessageId;
-import io.peerlink.text.DeclaredCharset;
+import io.peerlink.text.BodyCharset;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ record Envelope(
                 message.headers(),
                 message.encryption(),
                 body.length,
-                text(body, message.contentType(), message.encryption()));
+                text(message.contentType(), body, message.encryption()));
     }
 
     static Envelope of(HistoryMessage message) {
@@ -55,7 +55,7 @@ record Envelope(
                 message.headers(),
                 message.encryption(),
                 body.length,
-                text(body, message.contentType(), message.encryption()));
+                text(message.contentType(), body, message.encryption()));
     }
 
     static Envelope of(Job job) {
@@ -70,12 +70,11 @@ record Envelope(
                 job.headers(),
                 Encryption.NONE,
                 body.length,
-                text(body, job.contentType(), Encryption.NONE));
+                text(job.contentType(), body, Encryption.NONE));
     }
 
-    private static Optional<String> text(byte[] body, String contentType, Encryption encryption) {
-        return DeclaredCharset.decode(body, contentType)
-                .or(() -> DeclaredCharset.decode(body, ""))
+    private static Optional<String> text(String contentType, byte[] body, Encryption encryption) {
+        return BodyCharset.decodeStrictly(contentType, body)
                 .filter(text -> encryption.isReadable() && text.indexOf(0) < 0);
     }
 }

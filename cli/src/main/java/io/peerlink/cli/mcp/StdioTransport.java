@@ -6,7 +6,7 @@ import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpServerSession;
 import io.modelcontextprotocol.spec.McpServerTransport;
 import io.modelcontextprotocol.spec.McpServerTransportProvider;
-import io.peerlink.text.DeclaredCharset;
+import io.peerlink.text.BodyCharset;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -71,8 +71,8 @@ final class StdioTransport implements McpServerTransportProvider, McpServerTrans
             refuse("the message is longer than " + LINE_BYTES_MAX + " bytes");
             return;
         }
-        String text =
-                DeclaredCharset.decode(line.toByteArray(), "application/json").orElse(null);
+        String text = BodyCharset.decodeStrictly("application/json", line.toByteArray())
+                .orElse(null);
         if (text == null) {
             refuse("the line is not valid UTF-8");
             return;

@@ -5,7 +5,7 @@ import io.peerlink.client.Encryption;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.MessageId;
-import io.peerlink.text.DeclaredCharset;
+import io.peerlink.text.BodyCharset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param contentType as its sender gave it
  * @param text for people; of bytes that are no text, their type and number. Empty if it is sealed and cannot be read
- * @param base64 the bytes, unless they are UTF-8 text
+ * @param base64 the bytes, unless they are the text in UTF-8
  */
 public record Body(
         String contentType,
@@ -33,7 +33,7 @@ public record Body(
     Optional<String> exactText() {
         return base64.isEmpty()
                 ? Optional.of(text)
-                : DeclaredCharset.decode(Base64.getDecoder().decode(base64.get()), contentType);
+                : BodyCharset.decodeStrictly(contentType, Base64.getDecoder().decode(base64.get()));
     }
 
     /** The headers as a JSON object; empty if there are none. */
@@ -58,13 +58,13 @@ public record Body(
     }
 
     static Body of(String contentType, Encryption encryption, byte[] bytes, String text) {
-        boolean isText = !encryption.isReadable() || Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes);
-        return isText
-                ? new Body(contentType, text, Optional.empty())
-                : new Body(
-                        contentType,
-                        DeclaredCharset.decode(bytes, contentType)
-                                .orElse("[" + contentType + ", " + bytes.length + " bytes]"),
-                        Optional.of(Base64.getEncoder().encodeToString(bytes)));
+        if (!encryption.isReadable() || Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
+            return new Body(contentType, text, Optional.empty());
+        }
+        return new Body(
+                contentType,
+                BodyCharset.decodeStrictly(contentType, bytes)
+                        .orElse("[" + contentType + ", " + bytes.length + " bytes]"),
+                Optional.of(Base64.getEncoder().encodeToString(bytes)));
     }
 }

@@ -1,7 +1,5 @@
 package io.peerlink.client.admin;
 
-import io.peerlink.protocol.v1.AssignPeerRequest;
-import io.peerlink.protocol.v1.FreeNameRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -15,11 +13,13 @@ import io.peerlink.client.session.Endpoint;
 import io.peerlink.client.session.ErrorMapper;
 import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.AdministrationGrpc.AdministrationBlockingStub;
+import io.peerlink.protocol.v1.AssignPeerRequest;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
 import io.peerlink.protocol.v1.CreateCheckpointResponse;
 import io.peerlink.protocol.v1.CreateInviteRequest;
+import io.peerlink.protocol.v1.FreeNameRequest;
 import io.peerlink.protocol.v1.ListInvitesRequest;
 import io.peerlink.protocol.v1.ListInvitesResponse;
 import io.peerlink.protocol.v1.LockPeerRequest;

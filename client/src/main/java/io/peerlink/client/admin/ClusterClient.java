@@ -1,13 +1,12 @@
 package io.peerlink.client.admin;
 
-import io.peerlink.protocol.v1.GetSelfRequest;
-import io.peerlink.protocol.v1.AccountsGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.client.session.Channels;
 import io.peerlink.client.session.ErrorMapper;
+import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.ClusterGrpc.ClusterBlockingStub;
@@ -17,6 +16,7 @@ import io.peerlink.protocol.v1.GetLeaderRequest;
 import io.peerlink.protocol.v1.GetLeaderResponse;
 import io.peerlink.protocol.v1.GetRouterRequest;
 import io.peerlink.protocol.v1.GetRouterResponse;
+import io.peerlink.protocol.v1.GetSelfRequest;
 import io.peerlink.protocol.v1.RouterLoad;
 import io.peerlink.protocol.v1.RouterRole;
 import java.time.Duration;

@@ -2,8 +2,7 @@ package io.peerlink.client.encryption;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.client.Encryption;
-import io.peerlink.text.DeclaredCharset;
-import java.nio.charset.StandardCharsets;
+import io.peerlink.text.BodyCharset;
 
 /**
  * A message's content, as far as it could be read.
@@ -17,12 +16,6 @@ public record Opened(
         Encryption encryption, String contentType, ByteString body, boolean again, ContentMetadata metadata) {
     /** As text in the declared charset, or else as UTF-8; empty if it cannot be read. */
     public String text() {
-        if (!encryption.isReadable()) {
-            return "";
-        }
-        return DeclaredCharset.of(contentType)
-                .filter(charset -> !charset.equals(StandardCharsets.UTF_8))
-                .flatMap(other -> DeclaredCharset.decode(body.toByteArray(), contentType))
-                .orElseGet(body::toStringUtf8);
+        return encryption.isReadable() ? BodyCharset.decode(contentType, body.toByteArray()) : "";
     }
 }

@@ -1,13 +1,13 @@
 package io.peerlink.server.config;
 
-import java.util.Comparator;
-import io.peerlink.text.IssuerNames;
 import io.peerlink.protocol.v1.TokenScope;
+import io.peerlink.text.IssuerNames;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.crypto.SecretKey;

@@ -81,7 +81,8 @@ final class IssuersReader {
         String scopeClaim = entry.hasPath("scope-claim") ? entry.getString("scope-claim") : "scope";
         List<TokenScope> scopes = entry.hasPath("scopes") ? scopes() : ALL_SCOPES;
         return keys(algorithms)
-                .map(keys -> new Issuer(name, iss, audience, algorithms, keys, nameClaim, deriveNames, prefix, scopeClaim, scopes));
+                .map(keys -> new Issuer(
+                        name, iss, audience, algorithms, keys, nameClaim, deriveNames, prefix, scopeClaim, scopes));
     }
 
     private String reservedPrefix(List<Issuer> earlier) {

@@ -111,7 +111,8 @@ final class ChangeGroupApplier {
         int gone = 0;
         int goneByInviter = 0;
         for (Map.Entry<String, String> waiting : state.peers().invitations(peer).entrySet()) {
-            if (state.nameKind(waiting.getKey()) == NameKind.DELETED_GROUP || !state.peers().isInvited(peer, waiting.getKey())) {
+            if (state.nameKind(waiting.getKey()) == NameKind.DELETED_GROUP
+                    || !state.peers().isInvited(peer, waiting.getKey())) {
                 leaving.decline(peer, waiting.getKey());
                 gone++;
                 goneByInviter += waiting.getValue().equals(inviter) ? 1 : 0;

@@ -1,9 +1,9 @@
 package io.peerlink.statemachine.apply;
 
-import io.peerlink.statemachine.Formats;
 import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;

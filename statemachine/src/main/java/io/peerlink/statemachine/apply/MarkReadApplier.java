@@ -3,12 +3,14 @@ package io.peerlink.statemachine.apply;
 import io.peerlink.log.v1.MarkRead;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
@@ -43,10 +45,8 @@ final class MarkReadApplier {
         long delivered = Marks.DELIVERED.watermark(transaction, conversation, reader);
         long upTo = request.getUpToSequence() == 0 ? delivered : request.getUpToSequence();
         if (Long.compareUnsigned(upTo, delivered) > 0) {
-            // Who was shown a message that expired before he confirmed it may say that he read it, and what came
-            // before.
-            if (upTo < state.messages().of(conversation).firstSequence()
-                    || !UndeliveredRanges.hasPassed(transaction, conversation, reader, upTo)) {
+            // The mark stops at the last delivered message, so that no undelivered one is reported as read.
+            if (!mayName(reader, conversation, upTo)) {
                 return new RequestResult.Refused(Rejection.NOT_DELIVERED);
             }
             upTo = delivered;
@@ -67,6 +67,18 @@ final class MarkReadApplier {
             Marks.READ.raise(transaction, conversation, reader, new Marks.Step(upTo, state.clockMs()), oldest);
         }
         return new RequestResult.Done(conversation, state.clockMs());
+    }
+
+    /** Whether the reader may name a message that was not delivered to it. */
+    private boolean mayName(String reader, String conversation, long sequence) {
+        OpenConversation messages = state.messages().of(conversation);
+        if (!state.entry().supports(Formats.APPLICATIONS)) {
+            return sequence >= messages.firstSequence()
+                    && UndeliveredRanges.hasPassed(state.transaction(), conversation, reader, sequence);
+        }
+        // A former member must not learn how many messages followed its departure.
+        Interval membership = Entitlements.latest(state.transaction(), conversation, reader, Interval.OPEN);
+        return membership != null && sequence > 0 && sequence <= Math.min(membership.last(), messages.lastSequence());
     }
 
     /** Goes on where {@link #apply} stopped. */

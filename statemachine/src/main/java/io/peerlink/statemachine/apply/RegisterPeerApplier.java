@@ -1,12 +1,12 @@
 package io.peerlink.statemachine.apply;
 
-import java.time.Duration;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**

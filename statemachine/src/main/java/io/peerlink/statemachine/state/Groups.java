@@ -1,9 +1,7 @@
 package io.peerlink.statemachine.state;
 
-import io.peerlink.statemachine.store.Table;
-import io.peerlink.statemachine.store.Rows;
-import com.google.protobuf.MessageLite;
 import com.google.protobuf.Empty;
+import com.google.protobuf.MessageLite;
 import io.peerlink.state.v1.BanRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.MemberRecord;
@@ -12,6 +10,8 @@ import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.state.v1.TenureRecord;
 import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
+import io.peerlink.statemachine.store.Table;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;

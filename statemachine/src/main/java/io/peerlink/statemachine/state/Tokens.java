@@ -1,10 +1,10 @@
 package io.peerlink.statemachine.state;
 
-import io.peerlink.statemachine.Outcome;
-import io.peerlink.log.v1.RegisterPeer;
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.TokenGrant;
 import io.peerlink.state.v1.TokenRecord;
+import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;

@@ -1,6 +1,5 @@
 package io.peerlink.statemachine.view;
 
-import io.peerlink.statemachine.state.Groups;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.NameKind;
@@ -10,6 +9,7 @@ import io.peerlink.statemachine.StateView.GroupRole;
 import io.peerlink.statemachine.StateView.InvitationView;
 import io.peerlink.statemachine.StateView.InviteView;
 import io.peerlink.statemachine.StateView.MemberView;
+import io.peerlink.statemachine.state.Groups;
 import io.peerlink.statemachine.state.Invites;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;

@@ -236,8 +236,8 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Optional<JwtOwner> jwtOwner(String peer) {
-        return askWritten(rows ->
-                Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer))).map(record -> new JwtOwner(Peers.activeIssuer(record), record.getSubject())));
+        return askWritten(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
+                .map(record -> new JwtOwner(Peers.activeIssuer(record), record.getSubject())));
     }
 
     @Override

@@ -121,7 +121,7 @@ final class StoredDataIT {
             assertThat(rest.column("items", "text")).containsExactly("unseen");
         }
 
-        assertThat(owner.get("/v1/queues/builds/dead").column("jobs", "text", "reason"))
+        assertThat(owner.get("/v1/queues/builds/dead").column("dead_letters", "text", "reason"))
                 .containsExactly("dead bad input");
         // The leases may have ended since they were stored, but their attempts remain.
         assertThat(attempts(owner, 2)).containsExactly("worker");

@@ -160,7 +160,7 @@ final class FrameOrderIT {
     }
 
     @Test
-    void onlyWhatWasDeliveredToThePeerIsRead() {
+    void aReadMarkNamesAMessageThatThePeerCanSee() {
         Identity reader = RawClients.somebody();
         try (RawSession session = STRANGERS.open();
                 RawSession writer = STRANGERS.attached()) {
@@ -168,7 +168,7 @@ final class FrameOrderIT {
             OutcomeRun sent = writer.outcome(requests(1, Frames.send(reader.name(), "x")));
             writer.outcome(requests(2, Frames.createGroup("odd-closed")));
             String conversation = sent.getSent().getConversation();
-            session.assertRefused(requests(1, Frames.markRead(conversation, 1)), ErrorCode.NOT_DELIVERED);
+            session.assertRefused(requests(1, Frames.markRead(conversation, 2)), ErrorCode.NOT_DELIVERED);
             session.assertRefused(requests(2, Frames.markRead(conversation, -1)), ErrorCode.NOT_DELIVERED);
             session.assertRefused(requests(3, Frames.markRead("odd-closed", 0)), ErrorCode.UNKNOWN_CONVERSATION);
             session.assertRefused(

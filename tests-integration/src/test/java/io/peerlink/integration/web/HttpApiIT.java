@@ -43,7 +43,8 @@ final class HttpApiIT {
         assertThat(bob.get("/v1/inbox").body()).as("reading confirms nothing").isEqualTo(page.body());
         assertThat(alice.get(status).column("recipients", "peer", "state")).containsExactly("bob SENT");
         assertThat(alice.get("/v1/pending?peer=bob").column("messages", "id")).containsExactly("alice~bob/1");
-        bob.post("/v1/conversations/alice/read", "{'up_to':1}").expect(409, "NOT_DELIVERED");
+        bob.post("/v1/conversations/alice/read", "{'up_to':1}").expect(204);
+        bob.post("/v1/conversations/alice/read", "{'up_to':2}").expect(409, "NOT_DELIVERED");
 
         bob.acknowledge(page.text("cursor"));
         assertThat(alice.get(status).column("recipients", "state")).containsExactly("DELIVERED");

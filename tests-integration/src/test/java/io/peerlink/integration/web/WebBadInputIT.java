@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.RawHttp;
 import io.peerlink.integration.support.web.WebClient;
@@ -26,6 +27,7 @@ final class WebBadInputIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne()
             .withWeb()
+            .operatedBy(Identity.generate("operator"))
             .with("limits.body-bytes = 1 KiB")
             .with("web { origins = [\"https://App.example.com:443/\"], hosts = [chat.example.com] }");
 
@@ -126,7 +128,7 @@ final class WebBadInputIT {
                     .as(request.getKey())
                     .matches("(?s)HTTP/1.. " + request.getValue() + " .*application/problem\\+json.*");
         }
-        assertThat(web.put("/v1/tokens", "").expect(405).header("Allow")).isEqualTo("GET, POST");
+        assertThat(web.put("/v1/tokens", "").expect(405).header("Allow")).isEqualTo("GET, HEAD, POST");
         try (RawHttp connection = new RawHttp(router)) {
             connection.write(send + "Transfer-Encoding: chunked\n\n2\nhi\nzz\n").readResponse();
         }

@@ -29,7 +29,8 @@ public final class AdminCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec().commandLine(), "admin needs a command: invite, invites, revoke, lock, free or assign");
+        throw new ParameterException(
+                spec().commandLine(), "admin needs a command: invite, invites, revoke, lock, free or assign");
     }
 
     @Command(header = "Create a single-use registration code.")
@@ -91,7 +92,11 @@ public final class AdminCommand implements Runnable {
             description = "Revokes the peer's key and tokens. The name keeps its inbox, groups and history.")
     int assign(
             @Parameters(paramLabel = "PEER") String peer,
-            @Option(names = "--issuer", paramLabel = "ISSUER", required = true, description = "its name in access.issuers")
+            @Option(
+                            names = "--issuer",
+                            paramLabel = "ISSUER",
+                            required = true,
+                            description = "its name in access.issuers")
                     String issuer,
             @Option(
                             names = "--subject",

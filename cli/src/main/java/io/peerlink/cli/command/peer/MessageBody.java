@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.peerlink.cli.CliException;
 import io.peerlink.cli.ExitCode;
 import io.peerlink.client.OutgoingMessage;
-import io.peerlink.text.DeclaredCharset;
+import io.peerlink.text.BodyCharset;
 import io.peerlink.text.UserText;
 import java.nio.charset.Charset;
 import java.util.regex.Pattern;
@@ -74,7 +74,7 @@ final class MessageBody {
     }
 
     private static Charset charset(String contentType) {
-        return DeclaredCharset.of(contentType)
+        return BodyCharset.of(contentType)
                 .orElseThrow(() -> new CliException(
                         ExitCode.USAGE,
                         "USAGE",

@@ -1,9 +1,7 @@
 package io.peerlink.server.edge.admin;
 
-import io.peerlink.protocol.v1.AssignPeerResponse;
 import io.peerlink.protocol.v1.AssignPeerRequest;
-import io.peerlink.protocol.v1.FreeNameResponse;
-import io.peerlink.protocol.v1.FreeNameRequest;
+import io.peerlink.protocol.v1.AssignPeerResponse;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
@@ -12,6 +10,8 @@ import io.peerlink.protocol.v1.CreateCheckpointResponse;
 import io.peerlink.protocol.v1.CreateInviteRequest;
 import io.peerlink.protocol.v1.CreateInviteResponse;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.FreeNameRequest;
+import io.peerlink.protocol.v1.FreeNameResponse;
 import io.peerlink.protocol.v1.GetChallengeResponse;
 import io.peerlink.protocol.v1.ListInvitesRequest;
 import io.peerlink.protocol.v1.ListInvitesResponse;

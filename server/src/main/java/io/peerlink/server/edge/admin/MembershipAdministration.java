@@ -45,7 +45,8 @@ final class MembershipAdministration {
                                 request.getReplace().getOldRouterId(), router));
             case REMOVE -> cluster.membership().change(new MembershipChange.Remove(request.getRemove()));
             case CHANGE_NOT_SET ->
-                throw new RouterException(ErrorCode.BAD_REQUEST, "the request names no membership change", "");
+                throw new RouterException(
+                        ErrorCode.BAD_REQUEST, "the request names no membership change", "set add, remove or replace");
         };
         return change.thenApply(outcome -> {
             ErrorMapper.requireDone(outcome);

@@ -1,9 +1,5 @@
 package io.peerlink.server.edge.api;
 
-import io.peerlink.protocol.v1.AssignPeerResponse;
-import io.peerlink.protocol.v1.AssignPeerRequest;
-import io.peerlink.protocol.v1.FreeNameResponse;
-import io.peerlink.protocol.v1.FreeNameRequest;
 import static io.peerlink.server.edge.api.Operation.Trait.LEADER_ONLY;
 import static io.peerlink.server.edge.api.Operation.Trait.OPERATOR;
 import static io.peerlink.server.edge.api.Operation.Trait.READ_ONLY;
@@ -11,6 +7,8 @@ import static io.peerlink.server.edge.api.Operation.Trait.READ_ONLY;
 import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.AcknowledgeRequest;
 import io.peerlink.protocol.v1.AcknowledgeResponse;
+import io.peerlink.protocol.v1.AssignPeerRequest;
+import io.peerlink.protocol.v1.AssignPeerResponse;
 import io.peerlink.protocol.v1.AwaitReplyRequest;
 import io.peerlink.protocol.v1.AwaitReplyResponse;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
@@ -25,6 +23,8 @@ import io.peerlink.protocol.v1.DeadLetterChange;
 import io.peerlink.protocol.v1.DeadLetterSelection;
 import io.peerlink.protocol.v1.ExtendLeaseRequest;
 import io.peerlink.protocol.v1.ExtendLeaseResponse;
+import io.peerlink.protocol.v1.FreeNameRequest;
+import io.peerlink.protocol.v1.FreeNameResponse;
 import io.peerlink.protocol.v1.GetChallengeRequest;
 import io.peerlink.protocol.v1.GetChallengeResponse;
 import io.peerlink.protocol.v1.GetHistoryRequest;
@@ -360,9 +360,17 @@ public final class Operations {
             LEADER_ONLY,
             OPERATOR);
     public static final Operation<FreeNameRequest, FreeNameResponse> FREE_NAME = define(
-            "Administration/FreeName", FreeNameRequest.getDefaultInstance(), FreeNameResponse.getDefaultInstance(), LEADER_ONLY, OPERATOR);
+            "Administration/FreeName",
+            FreeNameRequest.getDefaultInstance(),
+            FreeNameResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
     public static final Operation<AssignPeerRequest, AssignPeerResponse> ASSIGN_PEER = define(
-            "Administration/AssignPeer", AssignPeerRequest.getDefaultInstance(), AssignPeerResponse.getDefaultInstance(), LEADER_ONLY, OPERATOR);
+            "Administration/AssignPeer",
+            AssignPeerRequest.getDefaultInstance(),
+            AssignPeerResponse.getDefaultInstance(),
+            LEADER_ONLY,
+            OPERATOR);
 
     public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_ALL_QUEUES = define(
             "Inspection/ListAllQueues",

@@ -82,7 +82,8 @@ final class JwtClaims {
     private int scopes() {
         int scopes = issuer.scopes().stream().mapToInt(Scope::bitOf).reduce(0, (a, b) -> a | b);
         // Entra ID and Okta use scp.
-        List<String> names = issuer.scopeClaim().equals("scope") ? List.of("scope", "scp") : List.of(issuer.scopeClaim());
+        List<String> names =
+                issuer.scopeClaim().equals("scope") ? List.of("scope", "scp") : List.of(issuer.scopeClaim());
         for (String name : names) {
             if (!name.isEmpty() && claims.getClaims().containsKey(name)) {
                 scopes &= scopesIn(name);

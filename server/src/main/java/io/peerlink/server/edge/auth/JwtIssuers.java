@@ -1,9 +1,9 @@
 package io.peerlink.server.edge.auth;
 
-import io.peerlink.statemachine.StateView.JwtOwner;
 import com.google.protobuf.ByteString;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.StateView.JwtOwner;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

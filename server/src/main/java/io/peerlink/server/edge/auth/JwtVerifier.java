@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.auth;
 
-import java.util.ArrayList;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.protobuf.ByteString;
@@ -13,10 +12,9 @@ import java.io.IOException;
 import java.security.Key;
 import java.text.ParseException;
 import java.time.Duration;
-import java.util.Date;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -99,7 +99,10 @@ public final class ChatHandler {
 
     public GetPresenceResponse getPresence(Principal caller, StateView view, GetPresenceRequest request) {
         if (request.getPeersCount() > Signals.WATCHED_MAX) {
-            throw new RouterException(ErrorCode.BAD_REQUEST, "too many peers in one request (limit 1,000)", "");
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "too many peers in one request (limit 1,000)",
+                    "split the list into several requests");
         }
         return GetPresenceResponse.newBuilder()
                 .addAllPeers(request.getPeersList().stream()
@@ -159,7 +162,10 @@ public final class ChatHandler {
         if (peer.equals(caller.peer())) {
             response.setPresenceHidden(!view.chat().showsPresence(peer, peer));
         } else if (profile.isEmpty() || view.isBlocked(peer, caller.peer())) {
-            throw new RouterException(ErrorCode.UNKNOWN_NAME, "no peer with this name is in the directory", "");
+            throw new RouterException(
+                    ErrorCode.UNKNOWN_NAME,
+                    "no peer with this name is in the directory",
+                    "check the spelling; a peer is listed once it has set a profile");
         }
         profile.ifPresent(found -> response.setProfile(ProfileMapper.profile(found)));
         return response.build();

@@ -42,8 +42,10 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
         started = true;
         StateView.MessageStatus status = view.status(peer, conversation, sequence, false, "", RECIPIENTS_MAX)
                 .filter(found -> found.sender().equals(peer))
-                .orElseThrow(
-                        () -> new RouterException(ErrorCode.UNKNOWN_MESSAGE, "you sent no message with this id", ""));
+                .orElseThrow(() -> new RouterException(
+                        ErrorCode.UNKNOWN_MESSAGE,
+                        "you sent no message with this id",
+                        "use the id that the send returned"));
         AwaitReplyResponse.Builder response = AwaitReplyResponse.newBuilder();
         describe(status, response);
         view.chat()

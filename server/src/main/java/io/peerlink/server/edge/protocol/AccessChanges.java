@@ -1,10 +1,10 @@
 package io.peerlink.server.edge.protocol;
 
-import io.peerlink.log.v1.FreeName;
-import io.peerlink.log.v1.AssignPeer;
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.AssignPeer;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.CreateInvite;
+import io.peerlink.log.v1.FreeName;
 import io.peerlink.log.v1.LockPeer;
 import io.peerlink.log.v1.RevokeInvite;
 import io.peerlink.log.v1.RotateKey;

@@ -88,11 +88,12 @@ public final class ErrorMapper {
             case SEQUENCE_GAP -> "an earlier sequence is missing";
             case SEQUENCE_FORGOTTEN -> "the sequence is below your lowest unsettled one";
             case CURSOR_BEYOND_HEAD -> "the cursor is past the end of the inbox";
-            case NOT_DELIVERED -> "the message has not been delivered to you yet";
+            case NOT_DELIVERED -> "the read mark names a message that has not reached you";
             case UNKNOWN_CONVERSATION -> "you have no conversation with this id";
             case BAD_NAME -> "the name is not valid";
             case BODY_TOO_LARGE -> "the message body is too large";
-            case BAD_CONTENT_TYPE -> "the content type must be at most 127 printable ASCII characters";
+            case BAD_CONTENT_TYPE ->
+                "the content type must be at most 127 printable ASCII characters, and name a supported charset if any";
             case BAD_TTL -> "the time to live is out of range";
             case BAD_REQUEST -> "the request is empty, malformed or of an unknown kind";
             case STORAGE_LOW -> "the router's disk is too full to accept new messages (disk-free-min)";
@@ -139,7 +140,8 @@ public final class ErrorMapper {
     private static String hint(Rejection rejection) {
         return switch (rejection) {
             case NAME_TAKEN, NAME_RESERVED -> "choose another name";
-            case NAME_IN_USE -> "have the owner delete the group, or recover a peer's name with peerlink admin assign or lock";
+            case NAME_IN_USE ->
+                "have the owner delete the group, or recover a peer's name with peerlink admin assign or lock";
             case OTHER_SUBJECT ->
                 "use a name-claim that is unique for each user, or ask an operator to run peerlink admin assign";
             case UNKNOWN_NAME -> "check the spelling; the name must be registered";
@@ -153,7 +155,7 @@ public final class ErrorMapper {
             case SEQUENCE_CONFLICT -> "use the next sequence";
             case SEQUENCE_GAP -> "resend from the first missing sequence";
             case CURSOR_BEYOND_HEAD -> "confirm only what was delivered";
-            case NOT_DELIVERED -> "confirm with CursorAck before MarkRead";
+            case NOT_DELIVERED -> "name a message from your history, or none to mark all confirmed messages";
             case BAD_NAME -> "use 1 to 64 characters from a-z 0-9 . _ -, starting with a letter or digit";
             case BODY_TOO_LARGE -> "store the content elsewhere and send a reference";
             case STORAGE_LOW -> "retry after an operator has freed disk space";
@@ -193,14 +195,15 @@ public final class ErrorMapper {
                         + " and up to 16 tags with the syntax of a name";
             case ALREADY_ACKNOWLEDGED -> "reject a message before you acknowledge it or a later one";
             case QUEUE_FULL, QUEUE_BYTES_FULL -> "add workers, or purge the dead letters";
-            case NOT_A_GROUP,
-                    ALREADY_A_MEMBER,
-                    SEQUENCE_FORGOTTEN,
-                    UNKNOWN_CONVERSATION,
-                    BAD_CONTENT_TYPE,
-                    BAD_TTL,
-                    BAD_REQUEST,
-                    BAD_ENCRYPTION_KEY -> "";
+            case NOT_A_GROUP -> "name a group or a queue";
+            case ALREADY_A_MEMBER -> "no join or invitation is needed";
+            case SEQUENCE_FORGOTTEN -> "do not resend a request that you have settled";
+            case UNKNOWN_CONVERSATION -> "name a peer that you have exchanged messages with, or a group of yours";
+            case BAD_CONTENT_TYPE -> "send text as UTF-8, and move long parameters into a message header";
+            case BAD_TTL -> "choose a time in that range, or omit it";
+            case BAD_REQUEST ->
+                "check the request's fields against the protocol, and that the routers are not older than the client";
+            case BAD_ENCRYPTION_KEY -> "publish both the key and its signature";
         };
     }
 

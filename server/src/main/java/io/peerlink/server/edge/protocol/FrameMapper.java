@@ -1,7 +1,5 @@
 package io.peerlink.server.edge.protocol;
 
-import java.util.function.Predicate;
-import io.peerlink.server.config.Issuer;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Admission;
 import io.peerlink.log.v1.AdvanceCursor;
@@ -34,6 +32,7 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
 import io.peerlink.protocol.v1.Subscribe;
+import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.server.edge.auth.Principal;
@@ -56,6 +55,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Translates session frames into replicated commands, and outcomes and inbox pages into frames. The public protocol and
@@ -73,7 +73,8 @@ public final class FrameMapper {
      * @param storageLow whether new messages are to be refused for lack of room
      */
     public FrameMapper(ServerConfig config, BooleanSupplier storageLow) {
-        this.reserved = name -> Issuer.reserving(config.access().issuers(), name).isPresent();
+        this.reserved =
+                name -> Issuer.reserving(config.access().issuers(), name).isPresent();
         this.form = new RequestMapper(config.limits(), reserved, storageLow);
         for (Rejection rejection : Rejection.values()) {
             errors.put(rejection, ErrorMapper.error(rejection, config.limits()));

@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.protocol;
 
-import java.util.function.Predicate;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.log.v1.CreateQueue;
@@ -17,6 +16,7 @@ import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.Rejection;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Validates queue requests and translates them to log commands. The unary ones throw {@link RouterException}. */
 public final class QueueMapper {
@@ -33,7 +33,11 @@ public final class QueueMapper {
 
     private QueueMapper() {}
 
-    static void create(io.peerlink.protocol.v1.Request request, CommandWriter to, ServerConfig.Limits limits, Predicate<String> reserved) {
+    static void create(
+            io.peerlink.protocol.v1.Request request,
+            CommandWriter to,
+            ServerConfig.Limits limits,
+            Predicate<String> reserved) {
         var wanted = request.getCreateQueue();
         Optional<String> name = Names.canonical(wanted.getQueue());
         long attempts = orDefault(Integer.toUnsignedLong(wanted.getSettings().getMaxAttempts()), ATTEMPTS_DEFAULT);
@@ -51,7 +55,7 @@ public final class QueueMapper {
             CreateGroup.Builder group = CreateGroup.newBuilder()
                     .setGroup(name.get())
                     .setPrivate(wanted.getPrivate())
-.setReserved(reserved.test(name.get()))
+                    .setReserved(reserved.test(name.get()))
                     .setMembershipsMax(limits.groupsPerPeer());
             to.other(
                     Request.newBuilder()
@@ -93,12 +97,12 @@ public final class QueueMapper {
         for (JobResult result : request.getResultsList()) {
             jobs += Math.max(1, Integer.toUnsignedLong(result.getCount()));
             if (jobs > JOBS_MAX) {
-                throw badRequest("too many jobs in one request (limit 1,000)");
+                throw badRequest("too many jobs in one request (limit 1,000)", "settle them in several requests");
             }
             settle.addResults(result(result));
         }
         if (jobs == 0) {
-            throw badRequest("the request has no result");
+            throw badRequest("the request has no result", "name at least one job");
         }
         return build(command(caller, request.getQueue())
                 .setLeaseId(request.getLeaseId())
@@ -111,10 +115,11 @@ public final class QueueMapper {
             case JOB_RELEASE -> QueueCommand.Action.RELEASE;
             case JOB_REJECT -> QueueCommand.Action.REJECT;
             case JOB_RETURN -> QueueCommand.Action.RETURN;
-            case JOB_ACTION_UNSPECIFIED, UNRECOGNIZED -> throw badRequest("a result has no action, or an unknown one");
+            case JOB_ACTION_UNSPECIFIED, UNRECOGNIZED ->
+                throw badRequest("a result has no action, or an unknown one", "use confirm, release, reject or return");
         };
         if (FrameMapper.unsigned(result.getDelayMs()) > DELAY_MS_MAX) {
-            throw badRequest("the delay must be at most 24 h");
+            throw badRequest("the delay must be at most 24 h", "choose a shorter delay");
         }
         QueueCommand.Result.Builder logged = QueueCommand.Result.newBuilder()
                 .setFirst(sequence(result.getFirstSequence()))
@@ -154,7 +159,7 @@ public final class QueueMapper {
         return Command.newBuilder().setQueueCommand(command).build();
     }
 
-    private static RouterException badRequest(String message) {
-        return new RouterException(ErrorCode.BAD_REQUEST, message, "");
+    private static RouterException badRequest(String message, String hint) {
+        return new RouterException(ErrorCode.BAD_REQUEST, message, hint);
     }
 }

@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.protocol;
 
-import java.util.function.Predicate;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.CreateGroup;
@@ -19,10 +18,12 @@ import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.text.BodyCharset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -66,7 +67,7 @@ public final class RequestMapper {
                                         .setGroup(group)
                                         .setMembershipsMax(limits.groupsPerPeer())
                                         .setReserved(reserved.test(group))
-.setPrivate(request.getCreateGroup().getPrivate())));
+                                        .setPrivate(request.getCreateGroup().getPrivate())));
             case JOIN_GROUP ->
                 named(
                         request,
@@ -205,7 +206,7 @@ public final class RequestMapper {
         if (!send.getIdempotencyKey().isEmpty() && !hasValidKey(send)) {
             return Optional.of(Rejection.BAD_REQUEST);
         }
-        if (!isContentType(send.getContentType())) {
+        if (!isContentType(send.getContentType()) || !BodyCharset.isSupported(send.getContentType())) {
             return Optional.of(Rejection.BAD_CONTENT_TYPE);
         }
         long ttlMs = send.getTtlMs();

@@ -1,6 +1,5 @@
 package io.peerlink.server.edge.protocol;
 
-import io.peerlink.server.edge.auth.VerifiedJwt;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Admission;
 import io.peerlink.log.v1.Caller;
@@ -18,6 +17,7 @@ import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.auth.Signatures;
+import io.peerlink.server.edge.auth.VerifiedJwt;
 import io.peerlink.statemachine.StateView.TokenView;
 import java.time.Duration;
 
@@ -44,7 +44,9 @@ public final class TokenMapper {
         if (!idempotencyKey.isEmpty()) {
             registration.setIdempotencyKey(ApiTokens.hash(idempotencyKey)).setSalt(salt);
         }
-        return Command.newBuilder().setRegisterPeer(registration.setToken(grant)).build();
+        return Command.newBuilder()
+                .setRegisterPeer(registration.setToken(grant))
+                .build();
     }
 
     /** Registers a JWT's name for its issuer, which needs no invite, or recovers the locked name with its code. */
@@ -53,8 +55,8 @@ public final class TokenMapper {
                 .setRegisterPeer(RegisterPeer.newBuilder()
                         .setName(jwt.holder().peer())
                         .setIssuer(jwt.holder().issuer())
-.setSubject(jwt.subject())
-.setReserved(jwt.reserved())
+                        .setSubject(jwt.subject())
+                        .setReserved(jwt.reserved())
                         .setAdmission(
                                 policy == Registration.CLOSED ? Admission.ADMISSION_NOBODY : Admission.ADMISSION_OPEN)
                         .setInvite(unlockCode.isEmpty() ? ByteString.EMPTY : Signatures.sha256(unlockCode)))
@@ -67,12 +69,14 @@ public final class TokenMapper {
             throw new RouterException(
                     ErrorCode.BAD_REQUEST,
                     "the label must be at most " + LABEL_BYTES_MAX + " bytes without control characters",
-                    "");
+                    "shorten it, and remove line breaks and tabs");
         }
         long ttlMs = request.getTtlMs();
         if (ttlMs != 0 && (ttlMs < TTL_MS_MIN || ttlMs > TTL_MS_MAX)) {
             throw new RouterException(
-                    ErrorCode.BAD_TTL, "the lifetime of a token must be between 1 second and 100 years", "");
+                    ErrorCode.BAD_TTL,
+                    "the lifetime of a token must be between 1 second and 100 years",
+                    "choose a lifetime in that range, or omit it");
         }
         TokenGrant.Builder grant = TokenGrant.newBuilder()
                 .setHash(ApiTokens.hash(token))

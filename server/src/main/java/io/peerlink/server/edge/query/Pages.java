@@ -18,7 +18,8 @@ public final class Pages {
     /** Throws {@link RouterException} if the wait is too long. */
     public static long waitMs(int asked) {
         if (Integer.toUnsignedLong(asked) > WAIT_MS_MAX) {
-            throw new RouterException(ErrorCode.BAD_REQUEST, "the wait must be at most 60 s", "");
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST, "the wait must be at most 60 s", "repeat the request to wait longer");
         }
         return asked;
     }

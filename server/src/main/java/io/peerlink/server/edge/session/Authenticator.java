@@ -39,8 +39,10 @@ public final class Authenticator {
             return CompletableFuture.completedFuture(context.sessions()
                     .principalOf(credentials.sessionToken())
                     .filter(session -> !session.hasExpired(context.batcher().clockMs()))
-                    .orElseThrow(() ->
-                            new RouterException(ErrorCode.UNAUTHENTICATED, "no attached session has this token", "")));
+                    .orElseThrow(() -> new RouterException(
+                            ErrorCode.UNAUTHENTICATED,
+                            "no attached session has this token",
+                            "attach again, or use an API token")));
         }
         if (context.issuers().handles(credentials.apiToken())) {
             return new JwtLogin(context, credentials.remote())

@@ -1,19 +1,19 @@
 package io.peerlink.server.edge.session;
 
-import io.peerlink.statemachine.StateView.JwtOwner;
-import io.peerlink.statemachine.Formats;
-import io.peerlink.server.edge.auth.VerifiedJwt;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.JwtException;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.VerifiedJwt;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView.JwtOwner;
 import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +68,9 @@ record JwtLogin(EdgeContext context, @Nullable SocketAddress remote) {
         }
         Optional<JwtOwner> owner = context.issuers().ownerOf(jwt.holder().peer());
         if (owner.isEmpty() || !jwt.isAcceptedBy(owner.get())) {
-            return owner.isEmpty() || !unlockCode.isEmpty() ? register(jwt, unlockCode) : confirmOwner(jwt, owner.get());
+            return owner.isEmpty() || !unlockCode.isEmpty()
+                    ? register(jwt, unlockCode)
+                    : confirmOwner(jwt, owner.get());
         }
         boolean binds = owner.get().subject().isEmpty()
                 && !jwt.subject().isEmpty()

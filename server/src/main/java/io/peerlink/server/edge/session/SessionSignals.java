@@ -45,7 +45,8 @@ final class SessionSignals {
         try {
             Permissions.require(principal, Scope.RECEIVE);
             if (watch.getPresenceOfCount() > Signals.WATCHED_MAX) {
-                throw new RouterException(ErrorCode.BAD_REQUEST, "too many peers to watch (limit 1,000)", "");
+                throw new RouterException(
+                        ErrorCode.BAD_REQUEST, "too many peers to watch (limit 1,000)", "watch fewer peers");
             }
             List<String> peers = watch.getPresenceOfList().stream()
                     .map(Names::require)

@@ -95,21 +95,24 @@ public final class SubmitHandler {
 
     private static void validate(SubmitRequest submit) {
         if (submit.getRequest().getSend().getBodiesCount() > 1) {
-            throw badRequest("a send without a session can have only one body");
+            throw badRequest("a send without a session can have only one body", "send each body in its own request");
         }
         if (!submit.getRequest().getSend().getIdempotencyKey().isEmpty()) {
-            throw badRequest("without a session, the idempotency key belongs in SubmitRequest.idempotency_key");
+            throw badRequest(
+                    "without a session, the idempotency key belongs in SubmitRequest.idempotency_key", "move it there");
         }
         if (!IdempotencyMapper.isValid(submit.getIdempotencyKey())) {
-            throw badRequest("the idempotency key must be at most 255 printable ASCII characters");
+            throw badRequest(
+                    "the idempotency key must be at most 255 printable ASCII characters",
+                    "use a UUID, or a hash of the longer key");
         }
         if (!submit.getIdempotencyKey().isEmpty() && !submit.getRequest().hasSend()) {
-            throw badRequest("only a send can have an idempotency key");
+            throw badRequest("only a send can have an idempotency key", "omit the key");
         }
     }
 
-    private static RouterException badRequest(String message) {
-        return new RouterException(ErrorCode.BAD_REQUEST, message, "");
+    private static RouterException badRequest(String message, String hint) {
+        return new RouterException(ErrorCode.BAD_REQUEST, message, hint);
     }
 
     private void observe(@Nullable SubmitResponse response, @Nullable Throwable failure) {

@@ -1,7 +1,5 @@
 package io.peerlink.server.edge.session;
 
-import java.util.regex.Pattern;
-import java.util.function.Function;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Command;
 import io.peerlink.protocol.v1.CreateTokenRequest;
@@ -25,6 +23,8 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +81,10 @@ public final class TokenHandler {
                 caller, request, token, context.config().limits().tokensPerPeer());
         admission.admit(peer, 0, 1);
         return issue(
-                created -> token, peer, command, "create another token, and revoke any listed token that you did not receive");
+                created -> token,
+                peer,
+                command,
+                "create another token, and revoke any listed token that you did not receive");
     }
 
     private CompletableFuture<CreateTokenResponse> issue(

@@ -155,7 +155,8 @@ final class JwtVerifierTest {
         assertThat(verify(verifier, with("user", 7)).peer()).isEqualTo("7");
         refused(verifier, with("scp", "openid"), "claim scp has no scope");
         assertThat(verify(verifier, with("scp", "receive")).scopes()).isEqualTo(2);
-        assertThat(verify(verifier, with("scp", List.of("send", "email"))).scopes()).isEqualTo(1);
+        assertThat(verify(verifier, with("scp", List.of("send", "email"))).scopes())
+                .isEqualTo(1);
         refused(verifier, with("scope", "manage"), "no scope");
         refused(verifier, with("scope", 7), "no scope");
         assertThat(verify(verifier, with("nbf", NOW_S + 60)).peer()).isEqualTo("alice");
@@ -354,7 +355,16 @@ final class JwtVerifierTest {
     private JwtVerifier verifier(Issuer.Keys keys, JwtAlgorithm... algorithms) throws IOException {
         List<TokenScope> scopes = List.of(TokenScope.SCOPE_SEND, TokenScope.SCOPE_RECEIVE);
         Issuer issuer = new Issuer(
-                "shop", "https://shop.invalid", "peerlink", List.of(algorithms), keys, "user", true, "", "scope", scopes);
+                "shop",
+                "https://shop.invalid",
+                "peerlink",
+                List.of(algorithms),
+                keys,
+                "user",
+                true,
+                "",
+                "scope",
+                scopes);
         return new JwtVerifier(List.of(issuer), Runnable::run, nanos::get);
     }
 
@@ -382,7 +392,10 @@ final class JwtVerifierTest {
     }
 
     private static Principal verify(JwtVerifier verifier, String jwt) {
-        return verifier.verify(jwt, NOW_MS).orTimeout(20, TimeUnit.SECONDS).join().holder();
+        return verifier.verify(jwt, NOW_MS)
+                .orTimeout(20, TimeUnit.SECONDS)
+                .join()
+                .holder();
     }
 
     private static void refused(JwtVerifier verifier, String jwt, String reason) {

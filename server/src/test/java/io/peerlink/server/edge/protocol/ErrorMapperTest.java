@@ -17,8 +17,14 @@ final class ErrorMapperTest {
     void everyRejectionHasACodeOfItsNameAndWords(Rejection rejection) {
         Error error = ErrorMapper.error(rejection);
 
-        assertThat(error.getCode().name()).isEqualTo(rejection.name().replaceFirst("^(QUEUE|SHARE)_", "INBOX_").replaceFirst("^NAME_.*", "NAME_TAKEN").replace("OTHER_SUBJECT", "BAD_TOKEN"));
+        assertThat(error.getCode().name())
+                .isEqualTo(rejection
+                        .name()
+                        .replaceFirst("^(QUEUE|SHARE)_", "INBOX_")
+                        .replaceFirst("^NAME_.*", "NAME_TAKEN")
+                        .replace("OTHER_SUBJECT", "BAD_TOKEN"));
         assertThat(error.getMessage()).isNotBlank();
+        assertThat(error.getHint()).isNotBlank();
     }
 
     @Test

@@ -61,10 +61,17 @@ public final class OpenApi {
     }
 
     static void check(String method, String target, WebResponse response) {
-        if (response.status() >= 400) {
+        if (method.equals("HEAD")) {
+            assertThat(response.body()).isEmpty();
+        } else if (response.status() >= 400) {
             assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
             checkSchema("Problem", response.body());
             assertThat(response.json().get("status").getAsInt()).isEqualTo(response.status());
+            if (response.status() < 500) {
+                assertThat(response.text("hint"))
+                        .as("the hint in %s", response.body())
+                        .isNotBlank();
+            }
         } else if (!method.equals("OPTIONS")) {
             JsonObject operation = Objects.requireNonNull(
                     operations().get(operationOf(method, target).orElseThrow()));

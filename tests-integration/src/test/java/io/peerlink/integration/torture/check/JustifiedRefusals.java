@@ -38,9 +38,6 @@ final class JustifiedRefusals extends Invariant {
     /** Who may have created a group: one entry for each request that was not refused. */
     private final Map<Integer, List<Integer>> founders = new TreeMap<>();
 
-    /** When a life of a peer was first shown a message. */
-    private final LongIndex<Long> firstShown = new LongIndex<>();
-
     private boolean diskFilled;
 
     JustifiedRefusals() {
@@ -51,7 +48,6 @@ final class JustifiedRefusals extends Invariant {
     void on(Event event, Ledger before) {
         switch (event.kind()) {
             case ATTACHED, ROUTE -> known.computeIfAbsent(event.peer(), event::nanos);
-            case PRESENT -> firstShown.computeIfAbsent(Ledger.key(event.peer(), event.life(), 0), event::nanos);
             case FAULT -> diskFilled |= event.code() == DISK_FULL;
             case INVOKE -> {
                 if (event.op() == Op.CREATE) {
@@ -101,7 +97,7 @@ final class JustifiedRefusals extends Invariant {
                         || (code == ErrorCode.LAST_OWNER && founders(event).contains(event.peer()))
                         || isUnknownName(code, event, before);
             case READ ->
-                code == ErrorCode.NOT_DELIVERED && (isOfEarlierLife(event, before) || mayBeUndelivered(event, before));
+                code == ErrorCode.NOT_DELIVERED && (before.isOfEarlierLife(event) || mayBeUndelivered(event, before));
             case ATTACK -> code == TO_ATTACKS.get((int) event.place());
             case NONE -> false;
         };
@@ -112,12 +108,6 @@ final class JustifiedRefusals extends Invariant {
         int conversation = event.conversation();
         Long since = known.get(Names.isGroup(conversation) ? conversation : Names.otherOf(conversation, event.peer()));
         return code == ErrorCode.UNKNOWN_NAME && (since == null || since >= before.askedAt(event));
-    }
-
-    /** What an earlier life was shown may not be confirmed yet when the next one marks it. */
-    private boolean isOfEarlierLife(Event mark, Ledger before) {
-        Long shown = firstShown.get(Ledger.key(mark.peer(), mark.life(), 0));
-        return shown == null || before.askedAt(mark) < shown;
     }
 
     /** What was shown and not yet confirmed when the peer left the group, or when it expired, is not delivered any more. */

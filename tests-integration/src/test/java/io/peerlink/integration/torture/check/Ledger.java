@@ -19,6 +19,9 @@ final class Ledger {
     /** When requests that are no sends were made. */
     private final LongIndex<Long> otherRequests = new LongIndex<>();
 
+    /** When a life of a peer was first shown a message. */
+    private final LongIndex<Long> firstShown = new LongIndex<>();
+
     private final LongIndex<Lane> lanes = new LongIndex<>();
     private final LongIndex<ReceiptLane> receiptLanes = new LongIndex<>();
     private final LongIndex<List<Sent>> ownMessages = new LongIndex<>();
@@ -40,7 +43,10 @@ final class Ledger {
         switch (event.kind()) {
             case INVOKE -> invoked(event);
             case OK, FAIL, UNKNOWN -> ended(event);
-            case PRESENT -> presented(event);
+            case PRESENT -> {
+                firstShown.computeIfAbsent(key(event.peer(), event.life(), 0), event::nanos);
+                presented(event);
+            }
             case JOB_SENT, JOB_STARTED, JOB_SETTLED, JOB_RECEIPT, JOB_ATTEMPT, JOB_STATUS ->
                 job(event).add(event);
             case STORED -> {
@@ -58,6 +64,12 @@ final class Ledger {
                                 event.nanos(), event.life(), event.code(), event.place(), event.number()));
             default -> {}
         }
+    }
+
+    /** What an earlier life was shown may not be confirmed yet when the next one marks it, and then it stays unread. */
+    boolean isOfEarlierLife(Event mark) {
+        Long shown = firstShown.get(key(mark.peer(), mark.life(), 0));
+        return shown == null || askedAt(mark) < shown;
     }
 
     /** Returns the records of the job that an event is about. */
@@ -92,7 +104,9 @@ final class Ledger {
                     place(message, event);
                 }
             }
-        } else if (event.op() == Op.READ && event.kind() == io.peerlink.integration.torture.history.Kind.OK) {
+        } else if (event.op() == Op.READ
+                && event.kind() == io.peerlink.integration.torture.history.Kind.OK
+                && !isOfEarlierLife(event)) {
             Lane lane = lane(event.peer(), event.conversation());
             lane.readAccepted = Math.max(lane.readAccepted, event.place());
         }

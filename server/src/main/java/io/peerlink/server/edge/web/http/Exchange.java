@@ -7,6 +7,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.InetSocketAddress;
@@ -66,6 +67,13 @@ public final class Exchange {
         return routing.request();
     }
 
+    /** Opens an event stream, unless the request is a HEAD. */
+    public CompletableFuture<Reply> stream(Supplier<CompletableFuture<Reply>> open) {
+        return request().method().equals(HttpMethod.HEAD)
+                ? CompletableFuture.completedFuture(Reply.STREAMING)
+                : open.get();
+    }
+
     public WebConnection connection() {
         return connection;
     }
@@ -94,7 +102,8 @@ public final class Exchange {
     static Optional<String> header(HttpServerRequest request, String name) {
         List<String> values = request.headers().getAll(name);
         if (values.size() > 1) {
-            throw Problem.badRequest("the header " + name + " is given twice", "");
+            throw Problem.badRequest(
+                    "the header " + name + " is given twice", "send it once; a proxy may have added the second");
         }
         return values.stream().findFirst();
     }

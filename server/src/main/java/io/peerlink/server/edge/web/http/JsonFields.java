@@ -40,7 +40,8 @@ public final class JsonFields {
     }
 
     public String text(String name) {
-        return optionalText(name).orElseThrow(() -> Problem.badRequest("the field " + name + " is missing", ""));
+        return optionalText(name)
+                .orElseThrow(() -> Problem.badRequest("the field " + name + " is missing", "add it to the JSON body"));
     }
 
     public Optional<List<String>> texts(String name) {
@@ -99,6 +100,8 @@ public final class JsonFields {
     }
 
     private static Problem wrongType(String name, String expected) {
-        return Problem.badRequest("the field " + name + " must be " + expected, "");
+        return Problem.badRequest(
+                "the field " + name + " must be " + expected,
+                "correct its type; /v1/openapi.json describes each field");
     }
 }

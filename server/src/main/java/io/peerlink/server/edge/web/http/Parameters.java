@@ -26,7 +26,7 @@ public final class Parameters {
                 throw Problem.badRequest("unknown query parameter " + Problem.quote(name), expected(known));
             }
             if (values.put(name, parameter.getValue()) != null) {
-                throw Problem.badRequest("the query parameter " + name + " is given twice", "");
+                throw Problem.badRequest("the query parameter " + name + " is given twice", "give it once");
             }
         }
     }
@@ -71,7 +71,9 @@ public final class Parameters {
 
     public static long parseNumber(String name, String text) {
         if (!NUMBER.matcher(text).matches()) {
-            throw Problem.badRequest(name + " must be a positive whole number, not " + Problem.quote(text), "");
+            throw Problem.badRequest(
+                    name + " must be a positive whole number, not " + Problem.quote(text),
+                    "write 1 or more in digits, without a sign or a fraction");
         }
         return Long.parseLong(text);
     }

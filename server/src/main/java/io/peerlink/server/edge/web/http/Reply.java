@@ -9,7 +9,7 @@ import com.google.gson.JsonObject;
  */
 public record Reply(int status, String json) {
     public static final Reply NO_CONTENT = new Reply(204, "");
-    /** The handler has taken over the response as an event stream. */
+    /** The handler has taken over the response as an event stream. For HEAD, it has only authorized the stream. */
     public static final Reply STREAMING = new Reply(200, "");
     /** The handler has upgraded the connection to a WebSocket. */
     public static final Reply UPGRADED = new Reply(101, "");

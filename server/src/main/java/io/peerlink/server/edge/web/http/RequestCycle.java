@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.protocol.ErrorMapper;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.text.BodyCharset;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -58,8 +60,9 @@ final class RequestCycle {
     void serve(RoutingContext routing, List<Route> candidates) {
         guarded(() -> {
             services.browsers().check(request);
+            HttpMethod method = isHead() ? HttpMethod.GET : request.method();
             Optional<Route> match = candidates.stream()
-                    .filter(route -> route.method().equals(request.method()))
+                    .filter(route -> route.method().equals(method))
                     .findFirst();
             if (match.isPresent()) {
                 begin(routing, match.get());
@@ -69,12 +72,16 @@ final class RequestCycle {
         });
     }
 
+    private boolean isHead() {
+        return request.method().equals(HttpMethod.HEAD);
+    }
+
     /** Serves a file of the console, which needs no credential. */
     void serveConsole(Vertx vertx) {
         guarded(() -> {
             services.browsers().check(request);
             label = "GET /console";
-            if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+            if (!request.method().equals(HttpMethod.GET) && !isHead()) {
                 response.putHeader("Allow", "GET, HEAD");
                 throw new Problem(405, ErrorCode.BAD_REQUEST, "this path does not support the method", "use GET, HEAD");
             }
@@ -103,17 +110,16 @@ final class RequestCycle {
             respond(304, Buffer.buffer());
             return;
         }
-        response.putHeader("Content-Type", file.type())
-                .putHeader("Content-Length", String.valueOf(file.bytes().size()));
-        respond(
-                200,
-                request.method().equals(HttpMethod.HEAD)
-                        ? Buffer.buffer()
-                        : Buffer.buffer(file.bytes().toByteArray()));
+        response.putHeader("Content-Type", file.type());
+        respond(200, Buffer.buffer(file.bytes().toByteArray()));
     }
 
     private void otherMethod(List<Route> candidates) {
-        String methods = candidates.stream().map(route -> route.method().name()).collect(Collectors.joining(", "));
+        String methods = candidates.stream()
+                .map(route -> route.method().equals(HttpMethod.GET)
+                        ? "GET, HEAD"
+                        : route.method().name())
+                .collect(Collectors.joining(", "));
         response.putHeader("Allow", methods);
         if (!request.method().equals(HttpMethod.OPTIONS)) {
             throw new Problem(405, ErrorCode.BAD_REQUEST, "this path does not support the method", "use " + methods);
@@ -142,7 +148,7 @@ final class RequestCycle {
         Parameters query = new Parameters(queryOf(routing), route.query());
         InetSocketAddress client = connection.client();
         Consumer<ByteString> handle = body -> {
-            JsonFields fields = JsonFields.parse(route.rawBody() ? ByteString.EMPTY : body, route.fields());
+            JsonFields fields = JsonFields.parse(route.rawBody() ? ByteString.EMPTY : asUtf8(body), route.fields());
             run(
                     route,
                     new Exchange(
@@ -156,11 +162,19 @@ final class RequestCycle {
         }
     }
 
+    private ByteString asUtf8(ByteString json) {
+        String contentType = Objects.requireNonNullElse(request.getHeader("Content-Type"), "");
+        if (!json.isEmpty() && !BodyCharset.isSupported(contentType)) {
+            throw Problem.of(ErrorMapper.error(Rejection.BAD_CONTENT_TYPE));
+        }
+        return JsonInput.toUtf8(json, contentType);
+    }
+
     private static MultiMap queryOf(RoutingContext routing) {
         try {
             return routing.queryParams();
         } catch (RuntimeException e) {
-            throw Problem.badRequest("the query string has an invalid percent-encoding", "");
+            throw Problem.badRequest("the query string has an invalid percent-encoding", "write a percent sign as %25");
         }
     }
 
@@ -212,7 +226,11 @@ final class RequestCycle {
                         ErrorCode.BODY_TOO_LARGE,
                         "the message body is too large" + ErrorMapper.limit(bytesMax, "limits.body-bytes"),
                         "store the content elsewhere and send a reference")
-                : new Problem(413, ErrorCode.BODY_TOO_LARGE, "the JSON body is too large (limit 16 KiB)", "");
+                : new Problem(
+                        413,
+                        ErrorCode.BODY_TOO_LARGE,
+                        "the JSON body is too large (limit 16 KiB)",
+                        "shorten its fields, or split it into several requests");
     }
 
     private void run(Route route, Exchange started) {
@@ -222,6 +240,9 @@ final class RequestCycle {
         route.handler().apply(started).whenComplete((reply, failure) -> {
             if (failure != null) {
                 refuse(failure);
+            } else if (reply.equals(Reply.STREAMING) && isHead()) {
+                response.putHeader("Content-Type", "text/event-stream; charset=utf-8");
+                respond(reply.status(), Buffer.buffer());
             } else if (reply.isStream()) {
                 services.observer().responded(label, reply.status(), System.nanoTime() - startNanos);
             } else {
@@ -280,9 +301,13 @@ final class RequestCycle {
         }
         request.resume();
 
+        if (isHead() && body.length() > 0) {
+            response.putHeader("Content-Length", String.valueOf(body.length()));
+        }
+        Buffer sent = isHead() ? Buffer.buffer() : body;
         Exchange finished = exchange;
         connection
-                .holdDuring(response.setStatusCode(status).end(body), body.length())
+                .holdDuring(response.setStatusCode(status).end(sent), sent.length())
                 .onComplete(written -> {
                     if (finished != null) {
                         finished.close();

@@ -56,7 +56,9 @@ public final class RequestRouter {
         router.errorHandler(
                 400,
                 routing -> cycle(routing.request())
-                        .refuse(Problem.badRequest("the URL or the Host header is malformed", "")));
+                        .refuse(Problem.badRequest(
+                                "the URL or the Host header is malformed",
+                                "percent-encode the path, and send one Host header with a name and a port")));
         router.errorHandler(
                 500,
                 routing -> cycle(routing.request())
@@ -117,11 +119,21 @@ public final class RequestRouter {
         Problem problem;
         if (cause instanceof TooLongHttpHeaderException) {
             services.context().observer().callRefused(CallRefusalReason.HEADERS_TOO_LARGE);
-            problem = new Problem(431, ErrorCode.BAD_REQUEST, "the headers are too large" + limit, "");
+            problem = new Problem(
+                    431,
+                    ErrorCode.BAD_REQUEST,
+                    "the headers are too large" + limit,
+                    "remove cookies, which the API does not use, or other large headers; or raise the limit");
         } else if (cause instanceof TooLongHttpLineException) {
-            problem = new Problem(414, ErrorCode.BAD_REQUEST, "the URL is too long" + limit, "");
+            problem = new Problem(
+                    414,
+                    ErrorCode.BAD_REQUEST,
+                    "the URL is too long" + limit,
+                    "shorten the query, for example by listing fewer names");
         } else {
-            problem = Problem.badRequest("the request is not valid HTTP/1.1", "");
+            problem = Problem.badRequest(
+                    "the request is not valid HTTP/1.1",
+                    "check the request line and the headers; gRPC clients must use the client port");
         }
         request.response().putHeader("Connection", "close");
         cycle(request).refuse(problem);

@@ -76,7 +76,7 @@ final class ChatRoutes {
                 .addAllPresenceOf(names(exchange, "presence"))
                 .build();
         return CredentialChecks.authenticateStream(exchange)
-                .thenCompose(self -> SignalStream.open(exchange, self.getName(), watch));
+                .thenCompose(self -> exchange.stream(() -> SignalStream.open(exchange, self.getName(), watch)));
     }
 
     private static List<String> names(Exchange exchange, String parameter) {
@@ -87,7 +87,9 @@ final class ChatRoutes {
                 .orElse(List.of());
         if (names.size() > PEERS_MAX
                 || names.stream().anyMatch(name -> Names.canonical(name).isEmpty())) {
-            throw Problem.badRequest(parameter + " must list at most 1,000 names, separated by commas", "");
+            throw Problem.badRequest(
+                    parameter + " must list at most 1,000 names, separated by commas",
+                    "write for example " + parameter + "=bob,carol");
         }
         return names;
     }

@@ -25,7 +25,9 @@ final class FrameJson {
         } catch (InvalidProtocolBufferException e) {
             // The parser quotes the value, which may be a token.
             String cause = String.valueOf(e.getMessage()).replaceAll("(?s)[\"{\\[].*", "...");
-            throw Problem.badRequest("the frame does not match ClientFrame: " + ErrorMapper.printable(cause), "");
+            throw Problem.badRequest(
+                    "the frame does not match ClientFrame: " + ErrorMapper.printable(cause),
+                    "see ClientFrame in session.proto");
         }
         return frame.build();
     }

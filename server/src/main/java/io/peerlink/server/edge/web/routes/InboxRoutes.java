@@ -65,6 +65,7 @@ final class InboxRoutes {
         ReceiveRequest.Builder request = request(exchange.query());
         // A browser repeats the original URL when it reconnects, so the header takes precedence.
         exchange.header("Last-Event-ID").filter(id -> !id.isEmpty()).ifPresent(request::setAfter);
-        return CredentialChecks.authenticateStream(exchange).thenCompose(self -> EventStream.open(exchange, request));
+        return CredentialChecks.authenticateStream(exchange)
+                .thenCompose(self -> exchange.stream(() -> EventStream.open(exchange, request)));
     }
 }

@@ -118,7 +118,7 @@ final class LeaseRoutes {
                 .setReason(exchange.fields().optionalText("reason").orElse(""));
         exchange.fields().duration("delay").ifPresent(delay -> {
             if (delay.compareTo(DELAY_MAX) > 0) {
-                throw Problem.badRequest("delay must be at most 24h", "");
+                throw Problem.badRequest("delay must be at most 24h", "choose a shorter delay");
             }
             result.setDelayMs(delay.toMillis());
         });

@@ -12,6 +12,7 @@ import io.peerlink.protocol.v1.Receipt;
 import io.peerlink.protocol.v1.ReceiptKind;
 import io.peerlink.protocol.v1.RecipientState;
 import io.peerlink.protocol.v1.RecipientStatus;
+import io.peerlink.text.BodyCharset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -50,7 +51,9 @@ final class MessageJson {
         ByteString body = run.getBodies(index);
         JsonObject headers = new JsonObject();
         run.getHeadersList().forEach(header -> headers.addProperty(header.getName(), header.getValue()));
-        boolean text = body.isValidUtf8();
+        Optional<String> text = BodyCharset.decodeStrictly(run.getContentType(), body.toByteArray());
+        boolean textIsBody =
+                text.map(ByteString::copyFromUtf8).filter(body::equals).isPresent();
         return Json.object(
                 "type",
                 type,
@@ -70,8 +73,10 @@ final class MessageJson {
                 Json.ifNotEmpty(run.getInReplyTo()),
                 "content_type",
                 contentType(run.getContentType()),
-                text ? "text" : "body_base64",
-                text ? body.toStringUtf8() : Json.base64(body));
+                "text",
+                text,
+                "body_base64",
+                textIsBody ? Optional.empty() : Optional.of(Json.base64(body)));
     }
 
     static JsonObject item(InboxItem item) {

@@ -1,14 +1,14 @@
 package io.peerlink.server.edge.web.routes;
 
-import io.peerlink.protocol.v1.AssignPeerRequest;
-import io.peerlink.protocol.v1.FreeNameRequest;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
+import io.peerlink.protocol.v1.AssignPeerRequest;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
 import io.peerlink.protocol.v1.CreateInviteRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.FreeNameRequest;
 import io.peerlink.protocol.v1.GetChallengeRequest;
 import io.peerlink.protocol.v1.GetLeaderRequest;
 import io.peerlink.protocol.v1.GetRouterRequest;

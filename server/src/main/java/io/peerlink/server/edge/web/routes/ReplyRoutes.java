@@ -41,7 +41,7 @@ final class ReplyRoutes {
     private static CompletableFuture<Reply> request(Exchange exchange) {
         Duration timeout = MessageRoutes.requestedWait(exchange.query(), "timeout", MessageRoutes.TIMEOUT_DEFAULT);
         if (timeout.compareTo(TIMEOUT_MIN) < 0) {
-            throw Problem.badRequest("timeout must be at least 1s", "");
+            throw Problem.badRequest("timeout must be at least 1s", "choose a timeout from 1s to 60s");
         }
         boolean acknowledge = exchange.query().flag("ack");
         SubmitRequest.Builder request = SendRequest.of(exchange).toBuilder();

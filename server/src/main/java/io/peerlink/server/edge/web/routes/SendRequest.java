@@ -9,6 +9,7 @@ import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.server.edge.web.http.Exchange;
 import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Problem;
+import io.peerlink.text.BodyCharset;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -58,6 +59,7 @@ final class SendRequest {
     private static String contentType(Exchange exchange) {
         String declared = exchange.header("Content-Type").orElse("");
         if (!declared.isEmpty() && !declared.equalsIgnoreCase(FORM)) {
+            requireValidText(declared, exchange.body());
             return declared;
         }
         if (!exchange.body().isValidUtf8()) {
@@ -65,9 +67,24 @@ final class SendRequest {
                     400,
                     ErrorCode.BAD_CONTENT_TYPE,
                     "the body has no content type and is not UTF-8 text",
-                    "set Content-Type, for example to application/octet-stream");
+                    "set Content-Type, for example to text/plain; charset=windows-1252, or to application/octet-stream");
         }
         return "";
+    }
+
+    /** Other types are not checked, because some frameworks add a charset to every type. */
+    private static void requireValidText(String contentType, ByteString body) {
+        Optional<String> charset = BodyCharset.declared(contentType);
+        if (contentType.regionMatches(true, 0, "text/", 0, "text/".length())
+                && charset.isPresent()
+                && BodyCharset.isSupported(contentType)
+                && BodyCharset.decodeStrictly(contentType, body.toByteArray()).isEmpty()) {
+            throw new Problem(
+                    400,
+                    ErrorCode.BAD_CONTENT_TYPE,
+                    "the body is not valid text in the charset " + Problem.quote(charset.get()),
+                    "declare its real charset, such as windows-1252, or convert it to UTF-8");
+        }
     }
 
     /** Sorted by name, so that a repeat matches its idempotency key even if a proxy reorders the headers. */
