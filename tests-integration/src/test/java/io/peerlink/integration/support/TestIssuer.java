@@ -1,5 +1,7 @@
 package io.peerlink.integration.support;
 
+import java.util.List;
+import java.util.Arrays;
 import com.google.gson.Gson;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -38,9 +40,24 @@ public final class TestIssuer {
 
     /** Like {@link #config()}, with further settings of the issuer. */
     public String config(String settings) {
+        return entry("key = \"" + Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()) + "\"\n" + settings);
+    }
+
+    /** Like {@link #config()}, for routers that download {@link #keySet} from this URL. */
+    public String configWithKeySet(String url) {
+        return entry("jwks-url = \"" + url + "\"");
+    }
+
+    private String entry(String settings) {
         return "access.issuers += { name = " + name + ", iss = \"" + iss() + "\", audience = " + AUDIENCE
-                + ", algorithms = [EdDSA], key = \""
-                + Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()) + "\"\n" + settings + " }";
+                + ", algorithms = [EdDSA], " + settings + " }";
+    }
+
+    /** The public key as a JSON Web Key Set. */
+    public String keySet() {
+        byte[] encoded = keys.getPublic().getEncoded();
+        String x = base64(Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
+        return new Gson().toJson(Map.of("keys", List.of(Map.of("kty", "OKP", "crv", "Ed25519", "x", x))));
     }
 
     /** A JWT with all scopes, valid for an hour. */
