@@ -28,7 +28,8 @@ final class KeySetOutageIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree()
             .withWeb()
-            .with(SHOP.configWithKeySet("http://127.0.0.1:" + PROVIDER.getAddress().getPort() + "/keys"));
+            .with(SHOP.configWithKeySet(
+                    "http://127.0.0.1:" + PROVIDER.getAddress().getPort() + "/keys"));
 
     @AfterAll
     static void stopProvider() {

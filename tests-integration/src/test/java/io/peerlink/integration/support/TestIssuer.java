@@ -1,7 +1,5 @@
 package io.peerlink.integration.support;
 
-import java.util.List;
-import java.util.Arrays;
 import com.google.gson.Gson;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -11,8 +9,10 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -40,7 +40,8 @@ public final class TestIssuer {
 
     /** Like {@link #config()}, with further settings of the issuer. */
     public String config(String settings) {
-        return entry("key = \"" + Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()) + "\"\n" + settings);
+        return entry(
+                "key = \"" + Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()) + "\"\n" + settings);
     }
 
     /** Like {@link #config()}, for routers that download {@link #keySet} from this URL. */
