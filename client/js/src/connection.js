@@ -149,7 +149,7 @@ export class Connection {
   #onUnopened(error) {
     const { urls, http, limits } = this.#setup;
     const unopened = this.#unopened;
-    const cause = unopened.httpWorks ? webSocketBlocked(urls[this.#urlIndex]) : error;
+    const cause = unopened.httpWorks ? webSocketBlocked() : error;
     this.reconnect(cause);
     if (++unopened.count % urls.length !== 0 || unopened.count < ROUNDS_BEFORE_DIAGNOSIS * urls.length) return;
     if (unopened.httpWorks && !unopened.reported) {

@@ -71,11 +71,10 @@ export function unavailable(message, cause, hint = "check the URL, that the rout
   return new PeerLinkError("UNAVAILABLE", message, { hint, retryable: true, cause });
 }
 
-/** @param {string} url */
-export function webSocketBlocked(url) {
+export function webSocketBlocked() {
   const hint =
     "make the proxy pass the Upgrade, Connection and Host headers (nginx: proxy_http_version 1.1 and proxy_set_header, as in ops/nginx.conf)";
-  return unavailable(`${url} responds to HTTP requests, but its WebSocket does not open`, undefined, hint);
+  return unavailable("the router responds to HTTP requests, but its WebSocket does not open", undefined, hint);
 }
 
 /** @param {string} message */

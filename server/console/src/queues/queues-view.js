@@ -40,13 +40,14 @@ export function QueuesView({ operator, name = "" }) {
       `;
     }
     return html`
+      ${!selected && searched === wanted && unknown(name)}
       <section class="card flush">
         ${table({ label: "Queues", columns: columns(history, selected), rows: queues, keyOf: ({ queue }) => queue })}
         <${Pager} pages=${pages} next=${more ? queues.at(-1)?.queue : undefined} />
       </section>
       ${selected && details(selected, history)}
       ${selected && html`<${DeadLetters} key=${selected.queue} operator=${operator} queue=${selected.queue} count=${selected.dead} />`}
-      ${!selected && (searched === wanted ? unknown(name) : html`<${Loading} />`)}
+      ${!selected && searched !== wanted && html`<${Loading} />`}
     `;
   });
   return html`<div class="page"><header class="page-head"><h1>Queues</h1></header>${content}</div>`;
