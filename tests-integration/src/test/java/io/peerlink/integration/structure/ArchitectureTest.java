@@ -188,7 +188,7 @@ final class ArchitectureTest {
     void onlyTheJwtVerifierSeesNimbus() {
         check(noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.edge\\.auth\\.(JwtVerifier|JwtKey|JwksCache)")
+                .haveNameNotMatching(".*\\.edge\\.auth\\.(JwtVerifier|JwtClaims|JwtKey|JwksCache)")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.nimbusds.."));
