@@ -36,6 +36,7 @@ import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.HistoryPage;
 import io.peerlink.statemachine.StateView.InvitationView;
@@ -69,7 +70,10 @@ public final class PeerQueries {
                         request.getLackingOnly(),
                         request.getAfterPeer(),
                         Pages.size(request.getPageSize()))
-                .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_MESSAGE, "you have no message with this id"));
+                .orElseThrow(() -> refusal(
+                        ErrorCode.UNKNOWN_MESSAGE,
+                        "you have no message with this id",
+                        "check the id; messages leave the history after retention.history"));
         return response(conversation, status, request.getReportFailures());
     }
 
@@ -147,7 +151,7 @@ public final class PeerQueries {
                 .or(() -> request.getByName() && canStart(caller, view, conversation)
                         ? Optional.of(new HistoryPage(List.of(), false))
                         : Optional.empty())
-                .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_CONVERSATION, "you have no conversation with this id"));
+                .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.UNKNOWN_CONVERSATION)));
         GetHistoryResponse.Builder answer = GetHistoryResponse.newBuilder().setMore(page.more());
         page.messages().forEach(messages -> answer.addMessages(FrameMapper.messages(messages)));
         return answer.build();
@@ -274,11 +278,9 @@ public final class PeerQueries {
     static String conversation(String text) {
         return RequestMapper.conversation(text)
                 .orElseThrow(() -> refusal(
-                        ErrorCode.BAD_ID, "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id"));
-    }
-
-    private static RuntimeException refusal(ErrorCode code, String message) {
-        return refusal(code, message, "");
+                        ErrorCode.BAD_ID,
+                        "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id",
+                        "use a group's name, or an id such as alice~bob"));
     }
 
     private static RuntimeException refusal(ErrorCode code, String message, String hint) {
