@@ -159,7 +159,7 @@ test("an operator sees backlogs, invites a peer, and locks and recovers a name",
 });
 
 test("a link shows only the queue that it names, from any page of the list", async (t) => {
-  const owner = await program(t, "owner");
+  const owner = await program(t, "queue-maker");
   for (let number = 100; number <= 150; number++) await owner.queue(`zz-${number}`).create();
   const page = await openAsOperator(t);
   await page.getByText("Healthy").first().waitFor();
