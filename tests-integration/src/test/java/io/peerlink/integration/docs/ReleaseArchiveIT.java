@@ -7,6 +7,7 @@ import io.peerlink.integration.support.Distribution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The release archive works on its own, wherever it is unpacked. */
 @Tag("parallel")
 final class ReleaseArchiveIT {
+    /** {@code optimize} needs about a minute of CPU time, and other tests share the cores. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+
     @TempDir
     private Path directory;
 
@@ -61,7 +65,7 @@ final class ReleaseArchiveIT {
     }
 
     private String run(String... command) throws IOException, InterruptedException {
-        return CommandResult.run(new ProcessBuilder(command), directory, new byte[0])
+        return CommandResult.run(new ProcessBuilder(command), directory, new byte[0], TIMEOUT)
                 .assertStatus(0)
                 .output();
     }

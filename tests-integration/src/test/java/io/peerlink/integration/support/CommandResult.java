@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** The exit status and the output of a command that has run. */
 public record CommandResult(int status, String output, String errors) {
     /** Runs the command in {@code directory} with {@code input} as its standard input. */
     public static CommandResult run(ProcessBuilder command, Path directory, byte[] input)
+            throws IOException, InterruptedException {
+        return run(command, directory, input, TestCluster.PATIENCE);
+    }
+
+    public static CommandResult run(ProcessBuilder command, Path directory, byte[] input, Duration timeout)
             throws IOException, InterruptedException {
         Path output = directory.resolve("stdout");
         Path errors = directory.resolve("stderr");
@@ -20,7 +26,7 @@ public record CommandResult(int status, String output, String errors) {
                 .redirectError(errors.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS))
                     .as("%s ends", command.command())
                     .isTrue();
         } finally {
