@@ -26,7 +26,7 @@ final class Arguments {
                 "set the terminal and the locale to the same encoding, or pipe UTF-8 into: send TO -");
     }
 
-    /** Linux shows whether the user passed that character. */
+    /** Returns true if the user really passed U+FFFD. Only Linux exposes the raw command line. */
     private static boolean commandLineHoldsReplacement() {
         try {
             String encoded = new String(String.valueOf(UserText.REPLACEMENT).getBytes(UTF_8), ISO_8859_1);

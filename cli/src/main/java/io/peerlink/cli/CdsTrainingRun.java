@@ -30,9 +30,7 @@ public final class CdsTrainingRun {
 
     private CdsTrainingRun() {}
 
-    /**
-     * @param args the distribution's directory, and the archive to write of a router; the JVM that runs this writes its own
-     */
+    /** @param args the distribution directory, and the path of the router's archive. This JVM writes the command line's archive itself. */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("peerlink-rehearsal");
         RouterPlacement archiving = new RouterPlacement(
@@ -65,7 +63,7 @@ public final class CdsTrainingRun {
                 .build()
                 .connect()) {
             ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
-            Polling.until(archiving.id() + "'s lead", TIMEOUT, () -> takesOver(archiving, admin));
+            Polling.until(archiving.id() + "'s lead", TIMEOUT, () -> tryMakeLeader(archiving, admin));
             CompletableFuture<Void> received = new CompletableFuture<>();
             client.subscribe(message -> received.complete(null));
             client.keyPublished().join();
@@ -79,12 +77,12 @@ public final class CdsTrainingRun {
                 .openStream()
                 .close();
         PeerLinkCli.execute("cluster", "status", "--servers", servers);
-        // Knows every command.
+        // Loads the classes of every command.
         PeerLinkCli.execute("help");
     }
 
-    /** Whether it leads now. Two of three can be a cluster before the third is up, which cannot take the lead until then. */
-    private static boolean takesOver(LocalRouter router, ClusterAdmin admin) {
+    /** Returns true if the router is now the leader. The transfer fails while the router is still starting. */
+    private static boolean tryMakeLeader(LocalRouter router, ClusterAdmin admin) {
         try {
             return admin.transferLeadership(Optional.of(router.id())).equals(router.id());
         } catch (PeerLinkException e) {

@@ -1,6 +1,6 @@
 package io.peerlink.cli;
 
-/** A command cannot go on; carries all that the user should read and the exit code. */
+/** A failure that ends a command, with the error code, message and hint for the user, and the exit code. */
 public final class CliException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -19,12 +19,12 @@ public final class CliException extends RuntimeException {
         return exitCode;
     }
 
-    /** The error's name in capitals, as in {@code error: CODE message}. */
+    /** Returns the upper-case error code, as in {@code error: CODE message}. */
     public String code() {
         return code;
     }
 
-    /** What to do about it; may be empty. */
+    /** Returns the suggested fix, which may be empty. */
     public String hint() {
         return hint;
     }

@@ -13,17 +13,17 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import java.util.List;
 
 /**
- * The log of a command: none, as the command line speaks for itself, but for what a user must hear in any case. The debug
- * option shows it on standard error. logback finds this class as a service. It has a say only if the start script set the
- * system property {@value #WANTED}, and nobody named a configuration of logback's own.
+ * Configures logging for commands. Logging is off, except for a few warnings that users must see. {@code --debug} enables it on standard
+ * error.
  *
- * <p>In code, as each command would read the same from XML for 70 ms.
+ * <p>Logback loads this class as a service. It applies only if the start script set the system property {@value #ENABLED_PROPERTY} and no Logback
+ * configuration file was given. An equivalent XML file would add 70 ms to every command.
  */
 public final class CliLogging extends ContextAwareBase implements Configurator {
-    private static final String WANTED = "peerlink.log.command";
+    private static final String ENABLED_PROPERTY = "peerlink.log.command";
 
     /** Loggers whose warnings users see: trust on first use, an unpublished key, a reset list file, a delivery gap. */
-    private static final List<String> NOTED = List.of(
+    private static final List<String> USER_WARNING_LOGGERS = List.of(
             "io.peerlink.client.session.TofuTrustManager",
             "io.peerlink.client.DeliveryGap",
             "io.peerlink.cli.KeyPublication",
@@ -31,11 +31,11 @@ public final class CliLogging extends ContextAwareBase implements Configurator {
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        if (!Boolean.getBoolean(WANTED) || System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
+        if (!Boolean.getBoolean(ENABLED_PROPERTY) || System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
         Appender<ILoggingEvent> notes = standardError(context, "note: %msg%n");
-        for (String name : NOTED) {
+        for (String name : USER_WARNING_LOGGERS) {
             Logger logger = context.getLogger(name);
             logger.setLevel(Level.WARN);
             logger.setAdditive(false);

@@ -11,9 +11,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** How commands wait for a cluster that is down or far away. */
+/** Waits for a cluster that is down or behind a slow link. */
 public final class ClusterWait {
-    /** How long a long-running command waits before it says so. */
+    /** How long a long-running command waits before it prints a notice. */
     public static final Duration QUIET = Duration.ofSeconds(2);
 
     private static final Duration POLL = Duration.ofMillis(200);
@@ -27,10 +27,10 @@ public final class ClusterWait {
      * @throws PeerLinkException if the routers reject the client
      */
     public static boolean untilAttached(PeerLinkClient client, Future<?> stop) {
-        for (boolean told = false; !stop.isDone(); told = true) {
+        for (boolean reported = false; !stop.isDone(); reported = true) {
             try {
-                client.awaitAttached(told ? POLL : QUIET);
-                if (told) {
+                client.awaitAttached(reported ? POLL : QUIET);
+                if (reported) {
                     System.err.println("note: connected to the cluster");
                 }
                 return true;
@@ -38,7 +38,7 @@ public final class ClusterWait {
                 if (e.code() != ErrorCode.UNAVAILABLE) {
                     throw e;
                 }
-                if (!told) {
+                if (!reported) {
                     System.err.println("note: waiting for the cluster: "
                             + TerminalText.neutralise(String.valueOf(e.getMessage())));
                 }

@@ -38,7 +38,7 @@ import picocli.CommandLine.ScopeType;
 
 /** Options that every command takes, before or after its name. */
 public final class CommonOptions {
-    /** When to colour. */
+    /** The values of {@code --color}. */
     public enum ColourWhen {
         AUTO,
         ALWAYS,
@@ -126,13 +126,12 @@ public final class CommonOptions {
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "log to standard error")
     private boolean debug;
 
-    /** A switch with words. */
     enum OnOff {
         ON,
         OFF
     }
 
-    /** The options given to the command line that this command belongs to. */
+    /** Returns the options of the root command. */
     public static CommonOptions of(CommandSpec spec) {
         return ((PeerLinkCli) spec.root().userObject()).options();
     }
@@ -142,21 +141,21 @@ public final class CommonOptions {
     }
 
     /**
-     * How routers are told from others: by the authority that was given, or as the cluster in this checkout has it; or by what was
-     * seen first, if that is asked for, or was once for one of these routers. Otherwise in plain text.
+     * Returns how to authenticate routers. In order of precedence: the CA from {@code --ca}; the settings of this checkout's local cluster;
+     * trust on first use, if requested or if one of the routers is already pinned; plain text.
      *
-     * @throws CliException if that would leave this machine, and nobody said that it may
+     * @throws CliException if plain text would leave this machine and {@code --insecure} is not set
      */
     public RouterTrust trust() {
         if (!authority.isEmpty()) {
             return trust(authority);
         }
-        Optional<Path> ofCheckout = CheckoutCluster.authority(servers);
-        if (ofCheckout.isPresent()) {
-            return RouterTrust.authority(ofCheckout.get());
+        Optional<Path> localAuthority = CheckoutCluster.authority(servers);
+        if (localAuthority.isPresent()) {
+            return RouterTrust.authority(localAuthority.get());
         }
         if (!tls && CheckoutCluster.isPlain(servers)) {
-            // Its ports may have been another cluster's, or its own before it was wiped.
+            // Ignore pinned certificates: they may belong to an earlier cluster on the same ports.
             return RouterTrust.plainText();
         }
         if (tls || hasKnownRouter()) {
@@ -176,7 +175,7 @@ public final class CommonOptions {
         return servers.stream().anyMatch(server -> known.fingerprint(server).isPresent());
     }
 
-    /** Whether TLS was asked for. Without it {@link #trust} may find that the routers speak it. */
+    /** Returns true if an option requests TLS. {@link #trust} may also choose TLS without one. */
     public boolean asksForTls() {
         return tls || !authority.isEmpty();
     }
@@ -213,12 +212,12 @@ public final class CommonOptions {
         }
     }
 
-    /** For questions to routers. */
+    /** Creates a client for status queries. */
     public ClusterClient cluster() {
         return cluster(timeout);
     }
 
-    /** As {@link #cluster()}; no answer takes longer than {@code atMost}. */
+    /** Like {@link #cluster()}, with the timeout capped at {@code atMost}. */
     public ClusterClient cluster(Duration atMost) {
         Duration limit = timeout.compareTo(atMost) < 0 ? timeout : atMost;
         return operatorToken()
@@ -226,7 +225,7 @@ public final class CommonOptions {
                 .orElseGet(() -> new ClusterClient(limit, trust(), operator()));
     }
 
-    /** For changes of the cluster. */
+    /** Creates a client for administrative calls. */
     public ClusterAdmin admin() {
         return operatorToken()
                 .map(token -> new ClusterAdmin(servers, timeout, trust(), token))
@@ -238,7 +237,7 @@ public final class CommonOptions {
         return operator.isEmpty() ? secret("PEERLINK_OPERATOR_TOKEN").map(OperatorToken::of) : Optional.empty();
     }
 
-    /** Where operators' keys lie. */
+    /** Returns the directory that holds operator keys. */
     public static Path operatorsDirectory() {
         return Identity.defaultDirectory().resolve("operators");
     }
@@ -248,7 +247,7 @@ public final class CommonOptions {
         return operator.isEmpty() ? Optional.empty() : Optional.of(operator(operator));
     }
 
-    /** The key of an operator on this machine. */
+    /** Loads an operator's key from this machine. */
     public static Identity operator(String name) {
         if (!Identity.exists(operatorsDirectory(), name)) {
             throw new CliException(
@@ -272,7 +271,7 @@ public final class CommonOptions {
         return states == OnOff.ON;
     }
 
-    /** Sets what applies before any command runs. */
+    /** Applies {@code --debug}. Called before any command runs. */
     void apply() {
         if (debug) {
             ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.DEBUG);
@@ -280,7 +279,10 @@ public final class CommonOptions {
         }
     }
 
-    /** Whether a person sits at both ends; the start script knows, Java's own word changed with JDK 22. */
+    /**
+     * Returns true if standard input and output are terminals. The start script detects this, because {@code System.console()} changed its
+     * meaning in JDK 22.
+     */
     public static boolean isInteractive() {
         return Boolean.getBoolean("peerlink.stdin.terminal") && stdoutIsTerminal();
     }
@@ -289,7 +291,7 @@ public final class CommonOptions {
         return Boolean.getBoolean("peerlink.stdout.terminal");
     }
 
-    /** Whether a person sees what goes to standard error; the start script knows. */
+    /** Returns true if standard error is a terminal, as detected by the start script. */
     public static boolean stderrIsTerminal() {
         return Boolean.getBoolean("peerlink.stderr.terminal");
     }
@@ -313,13 +315,13 @@ public final class CommonOptions {
         };
     }
 
-    /** Prints to standard output, each line at once. */
+    /** Creates a printer for standard output that flushes each line. */
     public Printer printer() {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         return new Printer(format(), statesShown(), theme(), out::println);
     }
 
-    /** Refuses to go on if what was printed reached nobody: the reader of a pipe has gone, or a disk is full. Java says it to who asks only. */
+    /** Throws if a write to standard output failed, for example on a closed pipe or a full disk. {@code PrintStream} hides such errors. */
     public static void requireOutput() {
         if (System.out.checkError()) {
             throw new CliException(
@@ -330,12 +332,12 @@ public final class CommonOptions {
         }
     }
 
-    /** The name given, as typed; empty if none was. */
+    /** Returns {@code --id} as typed, or an empty string. */
     public String idOrEmpty() {
         return id;
     }
 
-    /** The name to act as; usage error without one. */
+    /** Returns {@code --id}, or throws a usage error if it is missing. */
     public String requireId() {
         if (id.isEmpty()) {
             throw new CliException(ExitCode.USAGE, "USAGE", "no peer name given", "add --id NAME, or set PEERLINK_ID");
@@ -343,7 +345,7 @@ public final class CommonOptions {
         return id;
     }
 
-    /** A client for a name that has a key on this machine, not connected yet. */
+    /** Returns a client builder for a peer whose key is on this machine. */
     public ClientBuilder existingPeer(String name) {
         if (!Identity.exists(Identity.defaultDirectory(), name)) {
             throw new CliException(
@@ -355,17 +357,17 @@ public final class CommonOptions {
         return peer(Identity.load(Identity.defaultDirectory(), name)).registerIfUnknown(false);
     }
 
-    /** A client that registers its name if nobody has it; makes a key if there is none. */
+    /** Returns a client builder that registers the name if it is free. Creates a key if there is none. */
     public ClientBuilder newPeer(String name) {
         return peer(Identity.loadOrCreate(Identity.defaultDirectory(), name)).registerIfUnknown(true);
     }
 
-    /** As {@link #existingPeer} or {@link #newPeer}, with end-to-end encryption: keys and lists lie beside the identities. */
+    /** Enables end-to-end encryption, with its key files in the identity directory. */
     public static ClientBuilder sealing(ClientBuilder peer) {
         return peer.endToEnd(Identity.defaultDirectory());
     }
 
-    /** As {@link #sealing}, for a look or a message: the peer's sealed messages go on being readable where it lives. */
+    /** Enables end-to-end encryption for a one-shot command. It keeps the published key, so the peer's main device can still decrypt. */
     public static ClientBuilder visiting(ClientBuilder peer) {
         if (token().isPresent()) {
             throw new CliException(
@@ -377,10 +379,7 @@ public final class CommonOptions {
         return peer.endToEndVisiting(Identity.defaultDirectory());
     }
 
-    /**
-     * As {@link #sealing} or {@link #visiting}, where that is of use but not asked for: without, if nothing can be written beside
-     * the identities.
-     */
+    /** Enables end-to-end encryption unless the identity directory is read-only. For commands that decrypt if they can. */
     public static ClientBuilder opening(ClientBuilder peer, boolean visits) {
         Path directory = Identity.defaultDirectory();
         if (Files.isDirectory(directory) && !Files.isWritable(directory)) {
@@ -389,17 +388,17 @@ public final class CommonOptions {
         return visits ? peer.endToEndVisiting(directory) : sealing(peer);
     }
 
-    /** A client that acts with this very key. */
+    /** Returns a client builder for the given key. */
     public ClientBuilder peer(Identity identity) {
         return client().identity(identity);
     }
 
     /** Returns a client for {@code PEERLINK_TOKEN}, or empty if that is not set. */
     public Optional<ClientBuilder> tokenHolder() {
-        return token().map(this::holderOf);
+        return token().map(this::tokenClient);
     }
 
-    private ClientBuilder holderOf(String text) {
+    private ClientBuilder tokenClient(String text) {
         if (JwtText.isJwt(text)) {
             String name = id.isEmpty()
                     ? JwtText.subject(text)
@@ -439,9 +438,9 @@ public final class CommonOptions {
     }
 
     /**
-     * Attaches as the peer of {@code PEERLINK_TOKEN}, or else of {@code --id}. The caller closes it.
+     * Attaches as the peer of {@code PEERLINK_TOKEN}, or else of {@code --id}. The caller closes the client.
      *
-     * @param settings what this client needs beyond what the options say
+     * @param settings applies the command's own client settings
      */
     public PeerLinkClient connect(UnaryOperator<ClientBuilder> settings) {
         PeerLinkClient client = start(settings);

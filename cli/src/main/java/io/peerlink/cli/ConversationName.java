@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** What people call a conversation: the other peer, the group, {@code #group}, or the id itself. Stateless. */
+/** Resolves the name that a user types for a conversation: a peer, a group, {@code #group}, or a conversation id. */
 public final class ConversationName {
     private ConversationName() {}
 
-    /** The id of the conversation that a client's user means. Names have no case; routers keep them in lower case. */
+    /** Returns the conversation id for a typed name. Names are case-insensitive, and routers store them in lower case. */
     public static CompletableFuture<String> resolve(PeerLinkClient client, String typed) {
         String name = typed.toLowerCase(Locale.ROOT);
         if (name.startsWith("#")) {
@@ -20,7 +20,7 @@ public final class ConversationName {
         return client.conversation(name);
     }
 
-    /** The message that is meant: {@code CONVERSATION/SEQUENCE}, or the newest one of a conversation. */
+    /** Resolves {@code CONVERSATION/SEQUENCE} to a message id. A conversation name alone selects its newest message. */
     public static CompletableFuture<MessageId> resolveMessage(PeerLinkClient client, String typed) {
         if (typed.indexOf('/') < 0) {
             return resolve(client, typed).thenCompose(conversation -> newest(client, conversation));

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times on the command line: a number and a unit, such as {@code 500ms}, {@code 10s}, {@code 2h}. */
+/** Parses durations on the command line: a number and a unit, such as {@code 500ms}, {@code 10s} or {@code 2h}. */
 public final class Durations {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,12})(ms|s|m|h|d)");
 
     private Durations() {}
 
     /**
-     * Reads one.
+     * Parses a duration.
      *
-     * @throws IllegalArgumentException saying what is expected
+     * @throws IllegalArgumentException if the text is invalid; the message shows the expected format
      */
     public static Duration parse(String text) {
         Matcher matcher = FORM.matcher(text);

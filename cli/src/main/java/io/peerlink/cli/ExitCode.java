@@ -12,7 +12,7 @@ public enum ExitCode {
     UNAVAILABLE(5),
     UNKNOWN_OUTCOME(6),
     NOT_AUTHORISED(7),
-    /** The message is sent, but {@code --wait} was in vain. Not a failure of the send: who repeats it sends twice. */
+    /** The message was sent, but did not reach the state that {@code --wait} requires. Repeating the command would send a duplicate. */
     NOT_YET_THERE(8);
 
     private final int number;
@@ -25,7 +25,7 @@ public enum ExitCode {
         return number;
     }
 
-    /** The exit code for a refusal. */
+    /** Returns the exit code for an error code. */
     public static ExitCode of(ErrorCode code) {
         return switch (code) {
             case UNKNOWN_NAME,

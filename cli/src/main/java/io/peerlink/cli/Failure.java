@@ -5,13 +5,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A failure in the words of the command line: the one table from exceptions to what users read.
+ * A failure as the command line reports it. This is the only mapping from exceptions to user-facing errors.
  *
- * @param code the error's name in capitals
- * @param hint what to do about it; may be empty
+ * @param code the upper-case error code
+ * @param hint the suggested fix; may be empty
  */
 public record Failure(ExitCode exitCode, String code, String message, String hint) {
-    /** Tells what went wrong, whatever was thrown. */
+    /** Converts any exception to a failure. */
     public static Failure of(Throwable thrown) {
         Throwable cause = thrown;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)

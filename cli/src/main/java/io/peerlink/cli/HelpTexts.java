@@ -8,21 +8,21 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Has the help of each command tell what is its own. Picocli would repeat the texts and options of {@code peerlink} in each. */
+/** Limits each command's help to its own text and options. By default, picocli repeats those of {@code peerlink} in every subcommand. */
 final class HelpTexts {
     private static final String SEE_ALSO = "%n* Required. For global options and exit codes: peerlink help";
 
     private HelpTexts() {}
 
-    /** Once all commands are there. */
-    static void settle(CommandLine root) {
+    /** Call this after all subcommands are added. */
+    static void configure(CommandLine root) {
         root.setHelpFactory(OwnOptions::new);
         UsageMessageSpec usage = root.getCommandSpec().usageMessage();
-        root.getSubcommands().values().forEach(command -> settle(command, usage));
-        flow(usage);
+        root.getSubcommands().values().forEach(command -> configure(command, usage));
+        reflow(usage);
     }
 
-    private static void settle(CommandLine command, UsageMessageSpec inherited) {
+    private static void configure(CommandLine command, UsageMessageSpec inherited) {
         UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         if (Arrays.equals(usage.description(), inherited.description())) {
             usage.description(new String[0]);
@@ -31,29 +31,29 @@ final class HelpTexts {
             usage.footer(SEE_ALSO);
         }
         usage.requiredOptionMarker('*');
-        command.getSubcommands().values().forEach(further -> settle(further, inherited));
-        flow(usage);
+        command.getSubcommands().values().forEach(subcommand -> configure(subcommand, inherited));
+        reflow(usage);
     }
 
-    private static void flow(UsageMessageSpec usage) {
+    private static void reflow(UsageMessageSpec usage) {
         usage.abbreviateSynopsis(true);
         usage.description(paragraphs(usage.description()));
         usage.footer(paragraphs(usage.footer()));
     }
 
-    /** Joins the lines of a paragraph, as picocli breaks them anew. Examples, which begin with a blank, stay lines. */
+    /** Joins the lines of each paragraph, because picocli wraps them itself. Indented lines are examples and stay separate. */
     static String[] paragraphs(String... lines) {
         List<String> paragraphs = new ArrayList<>();
-        boolean goesOn = false;
+        boolean continuesParagraph = false;
         for (String line : lines) {
             boolean example = line.startsWith(" ");
-            if (goesOn && !example) {
+            if (continuesParagraph && !example) {
                 int last = paragraphs.size() - 1;
                 paragraphs.set(last, paragraphs.get(last) + " " + line);
             } else {
                 paragraphs.add(line);
             }
-            goesOn = !example && !line.endsWith("%n");
+            continuesParagraph = !example && !line.endsWith("%n");
         }
         return paragraphs.toArray(String[]::new);
     }

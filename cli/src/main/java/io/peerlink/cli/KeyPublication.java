@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The key for sealed messages of a name that was registered, or has a new identity key. */
+/** Waits for the encryption key to be published after a registration or a key rotation. */
 public final class KeyPublication {
     private static final Logger LOGGER = LoggerFactory.getLogger(KeyPublication.class);
     private static final Duration CLIENT_GRACE = Duration.ofSeconds(2);
@@ -17,10 +17,10 @@ public final class KeyPublication {
     private KeyPublication() {}
 
     /**
-     * Waits until the key is published, so that others can send end to end encrypted at once. That it is not is a note only: what
-     * went before is done all the same, and the next shell publishes.
+     * Waits until the key is published, so that other peers can send encrypted messages at once. A failure only logs a warning, because the
+     * registration or rotation has succeeded and the next shell publishes the key.
      *
-     * @param limit where the client's own requests end; what the client says then is waited for a little longer
+     * @param limit the client's request timeout; this method waits slightly longer, to report the client's own error
      */
     public static void await(PeerLinkClient client, Duration limit) {
         try {
@@ -35,7 +35,7 @@ public final class KeyPublication {
         }
     }
 
-    /** Says that it is not published yet. */
+    /** Warns that the key is not published yet. */
     public static void note(String why) {
         LOGGER.warn("the encryption key is not published yet: {}", TerminalText.neutralise(why));
     }

@@ -9,51 +9,51 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Makes files and directories that only their owner may look into. Where a file system has no such rights, it makes them plainly. */
+/** Creates files and directories that only their owner can access. A file system without POSIX permissions keeps its defaults. */
 public final class OwnerOnly {
     private static final String DIRECTORY = "rwx------";
     private static final String FILE = "rw-------";
 
     private OwnerOnly() {}
 
-    /** Makes the directory, or closes the one that is there to others. */
+    /** Creates the directory, or restricts an existing one to its owner. */
     public static Path directory(Path path) throws IOException {
-        Files.createDirectories(path, from(path, DIRECTORY));
-        return close(path, DIRECTORY);
+        Files.createDirectories(path, attributes(path, DIRECTORY));
+        return restrict(path, DIRECTORY);
     }
 
-    /** Makes the file, empty, or closes the one that is there to others. */
+    /** Creates an empty file, or restricts an existing one to its owner. */
     public static Path file(Path path) throws IOException {
         try {
-            Files.createFile(path, from(path, FILE));
+            Files.createFile(path, attributes(path, FILE));
         } catch (FileAlreadyExistsException e) {
-            return close(path, FILE);
+            return restrict(path, FILE);
         }
         return path;
     }
 
-    /** Gives a file the owner, the group and the rights of another one. */
-    public static void copyRights(Path from, Path to) throws IOException {
-        if (hasRights(from)) {
+    /** Copies a file's owner, group and permissions to another file. */
+    public static void copyPermissions(Path from, Path to) throws IOException {
+        if (supportsPosix(from)) {
             PosixFileAttributes rights = Files.readAttributes(from, PosixFileAttributes.class);
-            PosixFileAttributeView given = Files.getFileAttributeView(to, PosixFileAttributeView.class);
-            given.setOwner(rights.owner());
-            given.setGroup(rights.group());
-            given.setPermissions(rights.permissions());
+            PosixFileAttributeView target = Files.getFileAttributeView(to, PosixFileAttributeView.class);
+            target.setOwner(rights.owner());
+            target.setGroup(rights.group());
+            target.setPermissions(rights.permissions());
         }
     }
 
-    private static FileAttribute<?>[] from(Path path, String rights) {
-        return hasRights(path)
+    private static FileAttribute<?>[] attributes(Path path, String rights) {
+        return supportsPosix(path)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(rights))}
                 : new FileAttribute<?>[0];
     }
 
-    private static Path close(Path path, String rights) throws IOException {
-        return hasRights(path) ? Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(rights)) : path;
+    private static Path restrict(Path path, String rights) throws IOException {
+        return supportsPosix(path) ? Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(rights)) : path;
     }
 
-    private static boolean hasRights(Path path) {
+    private static boolean supportsPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -116,7 +116,7 @@ public final class PeerLinkCli {
             AutoComplete.GenerateCompletion.class,
             HelpCommand.class);
 
-    /** Words that ask for something about all commands. */
+    /** Arguments that need the models of all commands. */
     private static final Set<String> OVERVIEWS = Set.of("help", "-h", "--help", "generate-completion");
 
     @Mixin
@@ -138,7 +138,7 @@ public final class PeerLinkCli {
         System.exit(result);
     }
 
-    /** Who reads from a pipe may leave when it has seen enough, as {@code head} does. Linux tells; elsewhere it counts as a loss. */
+    /** Returns true if standard output is a pipe, whose reader may exit early as {@code head} does. Always false outside Linux. */
     private static boolean isPipe() {
         try {
             return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().startsWith("pipe:");
@@ -156,11 +156,11 @@ public final class PeerLinkCli {
                 .setSubcommandsCaseInsensitive(true)
                 // A text may begin with an @.
                 .setExpandAtFiles(false)
-                .registerConverter(Duration.class, PeerLinkCli::time)
+                .registerConverter(Duration.class, PeerLinkCli::parseDuration)
                 .setExecutionStrategy(parsed -> {
                     if (!Arguments.areDecoded(args)) {
                         Failure failure = Failure.of(Arguments.malformed());
-                        tell(failure, root.options.format(), root.options);
+                        printFailure(failure, root.options.format(), root.options);
                         return failure.exitCode().number();
                     }
                     root.options.apply();
@@ -170,16 +170,16 @@ public final class PeerLinkCli {
                 .setParameterExceptionHandler((usage, given) -> report(usage, root.options, given));
         line.getSubcommands().values().stream()
                 .filter(sub -> sub.getCommand() instanceof AutoComplete.GenerateCompletion)
-                // It would inherit ours.
+                // Otherwise it would inherit the root command's header.
                 .forEach(sub ->
                         sub.getCommandSpec().usageMessage().header("Print a completion script for bash and zsh."));
-        HelpTexts.settle(line);
+        HelpTexts.configure(line);
         return line.execute(args);
     }
 
     /**
-     * Picocli makes a model of each command that it is given, which takes longer than most commands do. So it is given those
-     * that the arguments name; all where they are asked for, or none is named.
+     * Returns the commands to register. Building picocli's model for all of them takes longer than most commands run. This returns only
+     * those that the arguments name, or all of them for help or if none is named.
      */
     private static List<Class<?>> commandsFor(List<String> args) {
         Set<String> words =
@@ -191,8 +191,8 @@ public final class PeerLinkCli {
         return named.isEmpty() || !Collections.disjoint(words, OVERVIEWS) ? COMMANDS : named;
     }
 
-    /** Of other exceptions picocli tells the class as well. */
-    private static Duration time(String text) {
+    /** For any other exception type, picocli would include the class name in the error message. */
+    private static Duration parseDuration(String text) {
         try {
             return Durations.parse(text);
         } catch (IllegalArgumentException e) {
@@ -210,44 +210,44 @@ public final class PeerLinkCli {
                 && command.getParent() == null
                 && !unmatched.isUnknownOption()) {
             message = "unknown command " + unmatched.getUnmatched().get(0);
-            List<String> alike = unmatched.getSuggestions();
-            hint = alike.isEmpty() ? hint : "did you mean " + String.join(" or ", alike) + "?";
+            List<String> suggestions = unmatched.getSuggestions();
+            hint = suggestions.isEmpty() ? hint : "did you mean " + String.join(" or ", suggestions) + "?";
         }
-        tell(new Failure(ExitCode.USAGE, "USAGE", message, hint), Wanted.of(options, given), options);
+        printFailure(new Failure(ExitCode.USAGE, "USAGE", message, hint), OutputOption.of(options, given), options);
         return ExitCode.USAGE.number();
     }
 
-    /** Picocli stops at the option at fault, and the one that says how errors are told may stand behind it. */
-    private static final class Wanted {
+    /** Finds {@code --output} after a usage error. Picocli stops parsing at the invalid option, and {@code --output} may follow it. */
+    private static final class OutputOption {
         @Option(names = {"-o", "--output"})
         private @Nullable OutputFormat output;
 
         static OutputFormat of(CommonOptions read, String... given) {
-            Wanted wanted = new Wanted();
+            OutputOption option = new OutputOption();
             try {
-                new CommandLine(wanted)
+                new CommandLine(option)
                         .setCaseInsensitiveEnumValuesAllowed(true)
                         .setUnmatchedArgumentsAllowed(true)
                         .parseArgs(given);
             } catch (ParameterException e) {
                 return read.format();
             }
-            return wanted.output == null ? read.format() : wanted.output;
+            return option.output == null ? read.format() : option.output;
         }
     }
 
     private static int report(Exception thrown, CommandLine line, ParseResult parsed) {
         Failure failure = Failure.of(thrown);
         CommonOptions options = CommonOptions.of(line.getCommandSpec());
-        tell(failure, options.format(), options);
+        printFailure(failure, options.format(), options);
         if (options.debug()) {
             thrown.printStackTrace();
         }
         return failure.exitCode().number();
     }
 
-    /** To standard error: in JSON the object that the shell prints, too. */
-    private static void tell(Failure failure, OutputFormat format, CommonOptions options) {
+    /** Prints a failure to standard error. In JSON it has the same form as the shell's error event. */
+    private static void printFailure(Failure failure, OutputFormat format, CommonOptions options) {
         if (format == OutputFormat.JSON) {
             PrintStream errors = new PrintStream(System.err, true, StandardCharsets.UTF_8);
             new Printer(OutputFormat.JSON, true, options.theme(), errors::println)

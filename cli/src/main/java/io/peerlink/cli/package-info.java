@@ -1,4 +1,4 @@
-/** The {@code peerlink} command: what all commands share. */
+/** The entry point of the {@code peerlink} command. */
 @NullMarked
 package io.peerlink.cli;
 

@@ -27,14 +27,14 @@ final class FailureTest {
     }
 
     @Test
-    void timesAreRead() {
+    void parsesDurations() {
         assertThat(Durations.parse("500ms")).isEqualTo(Duration.ofMillis(500));
         assertThat(Durations.parse("2d")).isEqualTo(Duration.ofDays(2));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "10", "s", "-1s", "1 s", "1.5s", "9999999999999s"})
-    void badTimesAreRefusedWithAnExample(String text) {
+    void invalidDurationErrorShowsAnExample(String text) {
         assertThatThrownBy(() -> Durations.parse(text)).hasMessageContaining("500ms");
     }
 }

@@ -16,9 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What was registered stays registered, whatever becomes of the key for sealed messages. */
+/** A registration succeeds even if publishing the encryption key fails. */
 class KeyPublicationTest {
-    /** With the grace for the client: no time to wait. */
+    /** Cancels out the client's grace period, so that the wait is zero. */
     private static final Duration NONE = Duration.ofSeconds(-2);
 
     private static PeerLinkClient client(CompletableFuture<Void> published) {
@@ -32,7 +32,7 @@ class KeyPublicationTest {
     }
 
     @Test
-    void neitherAFailureNorSilenceIsThrown() {
+    void failureOrTimeoutDoesNotThrow() {
         PeerLinkException failure = new PeerLinkException(ErrorCode.UNAVAILABLE, "no leader", "", true);
         assertThatCode(() -> KeyPublication.await(client(CompletableFuture.failedFuture(failure)), NONE))
                 .doesNotThrowAnyException();
@@ -43,7 +43,7 @@ class KeyPublicationTest {
     }
 
     @Test
-    void whatTheRouterSaysStaysOnOneLine() {
+    void routerErrorIsLoggedOnOneLine() {
         Logger log = (Logger) LoggerFactory.getLogger(KeyPublication.class);
         ListAppender<ILoggingEvent> notes = new ListAppender<>();
         notes.start();
@@ -60,7 +60,7 @@ class KeyPublicationTest {
     }
 
     @Test
-    void anInterruptStays() {
+    void preservesTheInterruptFlag() {
         Thread.currentThread().interrupt();
         KeyPublication.await(client(new CompletableFuture<>()), Duration.ofMinutes(1));
         assertThat(Thread.interrupted()).isTrue();

@@ -14,19 +14,19 @@ final class OwnerOnlyTest {
     private Path base;
 
     @Test
-    void othersCannotLookIntoWhatIsMadeOrWasThere() throws IOException {
+    void newAndExistingFilesAreRestrictedToTheOwner() throws IOException {
         for (int round = 0; round < 2; round++) {
             Path directory = OwnerOnly.directory(base.resolve("state"));
             Path file = OwnerOnly.file(directory.resolve("history"));
 
-            assertThat(rights(directory)).isEqualTo("rwx------");
-            assertThat(rights(file)).isEqualTo("rw-------");
+            assertThat(permissions(directory)).isEqualTo("rwx------");
+            assertThat(permissions(file)).isEqualTo("rw-------");
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         }
     }
 
-    private static String rights(Path path) throws IOException {
+    private static String permissions(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 }

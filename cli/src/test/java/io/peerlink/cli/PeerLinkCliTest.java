@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 final class PeerLinkCliTest {
     @Test
-    void debugBehindTheCommandTellsWhere() {
+    void debugAfterTheCommandPrintsAStackTrace() {
         assertThat(errorsOf("send", "--id", "no-key-of-this-name", "bob", "hi"))
                 .contains("error: NOT_REGISTERED")
                 .doesNotContain("\tat io.peerlink.cli");
@@ -22,7 +22,7 @@ final class PeerLinkCliTest {
     }
 
     @Test
-    void aPortBeyondAllPortsIsToldAsUsage() {
+    void outOfRangePortIsAUsageError() {
         for (String[] command : new String[][] {{"cluster", "status"}, {"cluster", "members"}, {"top", "--once"}}) {
             String[] line = Arrays.copyOf(command, command.length + 2);
             line[command.length] = "--servers";
@@ -33,9 +33,9 @@ final class PeerLinkCliTest {
         }
     }
 
-    /** Not a loopback address, and yet a call there does not leave the machine. */
+    /** 0.0.0.0 is not a loopback address, but a connection to it stays on this machine. */
     @Test
-    void plainTextLeavesTheMachineOnlyIfAskedTo() {
+    void remotePlainTextRequiresInsecure() {
         String[] command = {"cluster", "members", "--servers", "127.0.0.1:1,0.0.0.0:1", "--timeout", "200ms"};
         assertThat(errorsOf(command))
                 .contains("error: USAGE refusing to connect to 0.0.0.0:1 without TLS", "hint: add --ca FILE");
@@ -45,7 +45,7 @@ final class PeerLinkCliTest {
     }
 
     @Test
-    void wrongUsageIsToldInPlainWords() {
+    void usageErrorsAreReadable() {
         assertThat(errorsOf("pending", "--id", "x", "--timeout", "-5s"))
                 .startsWith("error: USAGE Invalid value for option '--timeout': '-5s' is not a duration;")
                 .doesNotContain("Exception");
@@ -66,7 +66,7 @@ final class PeerLinkCliTest {
     }
 
     @Test
-    void whoAskedForJsonGetsErrorsInIt() {
+    void jsonOutputAlsoAppliesToErrors() {
         assertThat(errorsOf("send", "-o", "json", "--id", "no-key-of-this-name", "bob", "hi"))
                 .startsWith("{\"type\":\"error\",\"code\":\"NOT_REGISTERED\",\"message\":\"no key for ")
                 .endsWith("\"}\n");
@@ -79,7 +79,7 @@ final class PeerLinkCliTest {
     }
 
     @Test
-    void hintsLeadSomewhere() {
+    void usageHintsNameTheRightHelp() {
         assertThat(errorsOf("stauts", "bob")).contains("error: USAGE unknown command stauts", "did you mean status");
         assertThat(errorsOf("xyzzy")).contains("error: USAGE unknown command xyzzy", "hint: ");
         assertThat(errorsOf("group", "invite")).contains("hint: peerlink group invite --help");
@@ -89,14 +89,14 @@ final class PeerLinkCliTest {
     }
 
     @Test
-    void everyCommandTellsWhatItDoes() {
+    void everyCommandHasADescription() {
         assertThat(PeerLinkCli.execute("send", "--help")).isZero();
         assertThat(PeerLinkCli.execute("cluster", "add", "-h")).isZero();
         assertThat(PeerLinkCli.execute("--version")).isZero();
     }
 
     @Test
-    void helpTellsWhatIsTheCommandsOwn() {
+    void subcommandHelpOmitsInheritedText() {
         for (String[] command : new String[][] {{"help", "history"}, {"help", "group"}, {"admin", "lock", "--help"}}) {
             assertThat(outputOf(command))
                     .as("%s", (Object) command)
@@ -108,7 +108,7 @@ final class PeerLinkCliTest {
     }
 
     @Test
-    void paragraphsFlowAndExamplesDoNot() {
+    void helpReflowsParagraphsButNotExamples() {
         assertThat(HelpTexts.paragraphs("One", "two.%n", "  three", "  four", "Five", "six"))
                 .containsExactly("One two.%n", "  three", "  four", "Five six");
     }

@@ -14,7 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The demo's story, scene by scene. What it prints is what happened: every figure is measured. */
+/** Runs the scenes of the demo. Every event and figure that it prints is observed on the running cluster. */
 final class Demo {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final int STREAM_MESSAGES = 2_000;
@@ -33,7 +33,7 @@ final class Demo {
         this.narrator = narrator;
     }
 
-    /** Plays it. Returns whether everything acknowledged arrived once and in order. */
+    /** Runs the demo. Returns true if every acknowledged message arrived once and in order. */
     boolean run() throws InterruptedException {
         narrator.scene("Three routers");
         narrator.say("Each one a process of its own; together they keep one log, on disk at a majority before Sent.");
@@ -148,7 +148,7 @@ final class Demo {
                     .sendAsync(OutgoingMessage.text("bob", String.valueOf(each)))
                     .thenAccept(receipt -> ledger.acknowledged(each, receipt.id())));
             if (number == KILL_AFTER) {
-                narrator.bang("kill -9 " + victim.pid() + "   (router " + victim.id() + ", the leader; "
+                narrator.warn("kill -9 " + victim.pid() + "   (router " + victim.id() + ", the leader; "
                         + ledger.acknowledgedCount() + " messages acknowledged so far)");
                 victim.kill();
             }
@@ -187,12 +187,12 @@ final class Demo {
             narrator.say("Nothing acknowledged was lost, nothing was shown twice, everything kept its order.");
             narrator.say("Your turn: bin/cluster start, then bin/peerlink shell --id yourname");
         } else {
-            narrator.bang("The promise was broken. This is a bug: please report it with the logs.");
+            narrator.warn("The promise was broken. This is a bug: please report it with the logs.");
         }
         return good;
     }
 
-    /** How many messages of the stream alice holds a receipt for; waits for the last. */
+    /** Waits until alice has a receipt for every message of the stream, and returns their number. */
     private long deliveredCount(DemoPeer alice) throws InterruptedException {
         DemoPeer.await(
                 "the last receipt",

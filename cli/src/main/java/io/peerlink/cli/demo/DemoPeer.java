@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** A peer of the demo: keeps its key in memory and can leave and come back. */
+/** A demo peer that keeps its key in memory, and can disconnect and reconnect. */
 final class DemoPeer implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Identity identity;
     private final List<String> servers;
@@ -36,7 +36,7 @@ final class DemoPeer implements AutoCloseable {
         PeerLinkClient attaching = PeerLinkClient.builder()
                 .servers(servers)
                 .identity(identity)
-                .connectTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
                 .agent("peerlink-demo")
                 .build()
                 .connect();
@@ -49,26 +49,26 @@ final class DemoPeer implements AutoCloseable {
         return client;
     }
 
-    /** Whether a receipt of this kind from this peer came for the message. */
+    /** Returns true if a receipt of this kind from this peer covers the message. */
     boolean hasReceipt(Receipt.Kind kind, String peer, io.peerlink.client.MessageId id) {
         return receipts.stream()
                 .anyMatch(receipt -> receipt.kind() == kind && receipt.peer().equals(peer) && receipt.spans(id));
     }
 
-    /** Goes away, as when a laptop is closed. */
+    /** Confirms the received messages and disconnects. */
     void leave() {
-        client.drain(PATIENCE);
+        client.drain(TIMEOUT);
         client.close();
     }
 
-    /** Comes back with the same key. */
+    /** Reconnects with the same key. */
     void comeBack() {
         client = attach();
     }
 
-    /** Returns once it is true, which it must be soon. */
+    /** Waits for a condition, and throws after a timeout. */
     static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        Polling.until(what, PATIENCE, condition);
+        Polling.until(what, TIMEOUT, condition);
     }
 
     @Override

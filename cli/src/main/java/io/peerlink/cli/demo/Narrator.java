@@ -5,7 +5,7 @@ import io.peerlink.cli.output.Theme;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** Tells the demo's story, a line at a time. Thread-safe. */
+/** Prints the demo's narration. Thread-safe. */
 final class Narrator {
     private final Theme theme;
     private final PrintStream out;
@@ -16,34 +16,34 @@ final class Narrator {
         this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
     }
 
-    /** A new scene. */
+    /** Prints the heading of a scene. */
     synchronized void scene(String title) {
         out.println();
         out.println(theme.style("bold,cyan", "── " + title + " ") + theme.style("faint", clock()));
     }
 
-    /** What the demo does or finds. */
+    /** Prints a line of narration. */
     synchronized void say(String text) {
         out.println("   " + text);
     }
 
-    /** What a peer types. */
+    /** Prints a command that a peer types. */
     synchronized void does(String peer, String command) {
         out.println("   " + theme.style("bold", peer + "> ") + command);
     }
 
-    /** What a peer's screen shows. */
+    /** Prints a line of a peer's output. */
     synchronized void sees(String peer, String line) {
         out.println(
                 "   " + theme.style("faint", peer + " sees ") + theme.style("green", TerminalText.neutralise(line)));
     }
 
-    /** Something went wrong, or dies on purpose. */
-    synchronized void bang(String text) {
+    /** Prints a failure or an injected fault. */
+    synchronized void warn(String text) {
         out.println("   " + theme.style("bold,red", text));
     }
 
-    /** A line of the summary. */
+    /** Prints a line of the summary. */
     synchronized void fact(String what, String figure) {
         out.printf("   %-46s %s%n", what, theme.style("bold", figure));
     }

@@ -77,7 +77,7 @@ final class WebDemo {
         Long due = restartNanos.get(router.id());
         if (due == null) {
             restartNanos.put(router.id(), System.nanoTime() + RESTART_DELAY.toNanos());
-            narrator.bang("Router " + router.id() + " is down. It restarts in " + RESTART_DELAY.toSeconds() + " s.");
+            narrator.warn("Router " + router.id() + " is down. It restarts in " + RESTART_DELAY.toSeconds() + " s.");
             lobby.alert("Router " + router.id() + " is down.");
         } else if (System.nanoTime() - due >= 0) {
             restartNanos.remove(router.id());

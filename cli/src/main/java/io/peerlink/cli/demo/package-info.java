@@ -1,4 +1,4 @@
-/** The demo: a cluster, a conversation, a killed leader. */
+/** The guided demo and the web demo, which run on a temporary cluster. */
 @NullMarked
 package io.peerlink.cli.demo;
 

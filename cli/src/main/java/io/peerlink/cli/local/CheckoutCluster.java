@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The cluster that {@code bin/cluster start} without {@code --dir} makes, or for {@code bin/cluster} the one it acts on; the start scripts know where. */
+/** Detects the local cluster that {@code bin/cluster} manages. The start scripts pass its directory in a system property. */
 public final class CheckoutCluster {
     private static final String DIRECTORY = "peerlink.local.cluster";
     private static final int ROUTERS = 3;
@@ -14,24 +14,24 @@ public final class CheckoutCluster {
     private CheckoutCluster() {}
 
     /**
-     * The authority of that cluster, if it speaks TLS and all of these addresses are its own.
+     * Returns the local cluster's CA certificate, if the cluster uses TLS and all of these addresses belong to it.
      *
-     * @param servers each host:port
+     * @param servers addresses as host:port
      */
     public static Optional<Path> authority(List<String> servers) {
-        return isOf(servers) && Files.exists(authority()) ? Optional.of(authority()) : Optional.empty();
+        return belongsToCluster(servers) && Files.exists(authority()) ? Optional.of(authority()) : Optional.empty();
     }
 
-    /** Whether all of these addresses are that cluster's, and it speaks no TLS. */
+    /** Returns true if all of these addresses belong to the local cluster and it does not use TLS. */
     public static boolean isPlain(List<String> servers) {
-        return isOf(servers) && !Files.exists(authority());
+        return belongsToCluster(servers) && !Files.exists(authority());
     }
 
     private static Path authority() {
         return Path.of(System.getProperty(DIRECTORY, ""), "tls", "ca.pem");
     }
 
-    private static boolean isOf(List<String> servers) {
+    private static boolean belongsToCluster(List<String> servers) {
         String where = System.getProperty(DIRECTORY, "");
         if (where.isEmpty()) {
             return false;
@@ -39,14 +39,14 @@ public final class CheckoutCluster {
         try {
             int base = Integer.parseInt(
                     Files.readString(Path.of(where, "base-port")).strip());
-            return servers.stream().allMatch(server -> isOf(base, server));
+            return servers.stream().allMatch(server -> belongsToCluster(base, server));
         } catch (IOException | NumberFormatException e) {
-            // Half made or half deleted: not there.
+            // Treat a partly created or partly deleted cluster as absent.
             return false;
         }
     }
 
-    private static boolean isOf(int base, String server) {
+    private static boolean belongsToCluster(int base, String server) {
         for (int i = 1; i <= ROUTERS; i++) {
             if (server.equals(RouterPlacement.LOOPBACK.host() + ":" + (base + i))) {
                 return true;

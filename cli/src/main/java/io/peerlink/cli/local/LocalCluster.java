@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routers of one cluster as child processes on free loopback ports, in a directory of their own. For the demo, and for tests
- * that start what users start. Not thread-safe.
+ * Runs the routers of one cluster as child processes, on free loopback ports and in their own directory. The demo, the benchmarks and the
+ * integration tests use it. Not thread-safe.
  */
 public final class LocalCluster implements AutoCloseable {
     /** The ports of {@link LocalRouter.Addresses}. */
@@ -43,7 +43,7 @@ public final class LocalCluster implements AutoCloseable {
     private final Path home;
     private final Path directory;
     private final String extraConfig;
-    /** The lines of every router's list of routers. */
+    /** The entries of the {@code routers} list in each configuration. */
     private final StringBuilder addresses = new StringBuilder();
 
     private final List<LocalRouter> routers = new ArrayList<>();
@@ -58,9 +58,9 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Writes the configuration of a cluster; starts nothing.
+     * Writes a cluster's configuration files without starting the routers.
      *
-     * @param home the distribution: holds {@code bin/peerlink-server}
+     * @param home the distribution directory, which contains {@code bin/peerlink-server}
      * @param directory for configuration, data and logs; created if missing
      * @param extraConfig HOCON lines for each router, under {@code peerlink}
      */
@@ -68,7 +68,7 @@ public final class LocalCluster implements AutoCloseable {
         return prepare(home, directory, RouterPlacement.loopback(size), extraConfig);
     }
 
-    /** As {@link #prepare(Path, Path, int, String)}, with one router at each place. */
+    /** Like {@link #prepare(Path, Path, int, String)}, with one router for each placement. */
     public static LocalCluster prepare(Path home, Path directory, List<RouterPlacement> places, String extraConfig) {
         LocalCluster cluster = new LocalCluster(home, directory, extraConfig);
         cluster.prepareRouters(
@@ -80,26 +80,26 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Writes the configuration of one more router, whose list names the others and itself; starts nothing. The others need
-     * not know of it.
+     * Configures an additional router without starting it. Its configuration lists the existing routers and itself. Their configurations do
+     * not change.
      */
     public LocalRouter prepareRouter(String id) {
         return prepareRouter(id, RouterPlacement.LOOPBACK);
     }
 
-    /** As {@link #prepareRouter(String)}, at a place. */
+    /** Like {@link #prepareRouter(String)}, with a placement. */
     public LocalRouter prepareRouter(String id, RouterPlacement place) {
         prepareRouters(List.of(id), List.of(place));
         return router(id);
     }
 
-    /** As {@link #prepareRouter}, in the place of a router that is gone: the same addresses, its own data directory. */
-    public LocalRouter prepareSuccessor(LocalRouter gone, String id) {
-        String before = "id = \"" + gone.id() + "\"";
+    /** Configures a replacement for a stopped router, with the same addresses and a new data directory. */
+    public LocalRouter prepareSuccessor(LocalRouter replaced, String id) {
+        String before = "id = \"" + replaced.id() + "\"";
         int at = addresses.indexOf(before);
         addresses.replace(at, at + before.length(), "id = \"" + id + "\"");
         try {
-            return prepare(id, gone.addresses(), gone.place());
+            return prepare(id, replaced.addresses(), replaced.place());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot prepare " + id + " in " + directory, e);
         }
@@ -118,13 +118,13 @@ public final class LocalCluster implements AutoCloseable {
         return routers.stream().map(router -> scheme + router.webAddress()).toList();
     }
 
-    /** Asks the routers so from now on: their configuration must fit. */
+    /** Sets how this object's queries authenticate the routers. It must match their TLS configuration. */
     public LocalCluster trusting(RouterTrust routersTrust) {
         trust = routersTrust;
         return this;
     }
 
-    /** Asks in this operator's name what only operators may ask: the routers' configuration must list it. */
+    /** Sets the operator that signs this object's queries. The routers' configuration must list it. */
     public LocalCluster operatedBy(Identity who) {
         operator = Optional.of(who);
         return this;
@@ -155,7 +155,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Made for trying out and measuring. */
+    /** Disables the rate and size limits, which would interfere with demos and benchmarks. */
     private static final String UNLIMITED =
             "  limits { sends-per-second = 0, deliveries-per-second = 0, registrations-per-second = 0,"
                     + " sessions-per-second = 0, sessions = 1000000, inbox-messages = 0, inbox-bytes = 0 }\n";
@@ -175,13 +175,13 @@ public final class LocalCluster implements AutoCloseable {
         return router;
     }
 
-    /** Counts a router out, for example one that was removed from the cluster; its files stay. */
+    /** Kills a router and stops managing it, for example after its removal from the cluster. Its files are kept. */
     public void forget(LocalRouter router) {
         router.kill();
         routers.remove(router);
     }
 
-    /** The distribution that this process runs from; the start scripts tell. */
+    /** Returns the distribution directory, which the start scripts pass in {@code PEERLINK_HOME}. */
     public static Path home() {
         String home = System.getenv("PEERLINK_HOME");
         if (home == null) {
@@ -191,10 +191,12 @@ public final class LocalCluster implements AutoCloseable {
         return Path.of(home);
     }
 
-    /** What this process gave to a cluster, whose routers may not listen there yet when another is prepared. */
-    private static final Set<Integer> GIVEN_PORTS = ConcurrentHashMap.newKeySet();
+    /** The ports that this process has already assigned. Their routers may not have bound them yet. */
+    private static final Set<Integer> ASSIGNED_PORTS = ConcurrentHashMap.newKeySet();
 
-    /** Ports that are free now and were never given before; held together until all are found, so that they differ. */
+    /**
+     * Returns free ports that this process has not assigned before. The sockets stay open until all are found, so the ports are distinct.
+     */
     private static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         List<Integer> ports = new ArrayList<>();
@@ -202,7 +204,7 @@ public final class LocalCluster implements AutoCloseable {
             while (ports.size() < count) {
                 ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 sockets.add(socket);
-                if (GIVEN_PORTS.add(socket.getLocalPort())) {
+                if (ASSIGNED_PORTS.add(socket.getLocalPort())) {
                     ports.add(socket.getLocalPort());
                 }
             }
@@ -214,7 +216,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Starts every router that does not run. */
+    /** Starts every router that is not running. */
     public void start() {
         routers.forEach(LocalRouter::start);
     }
@@ -223,7 +225,6 @@ public final class LocalCluster implements AutoCloseable {
         return List.copyOf(routers);
     }
 
-    /** The router with this id. */
     public LocalRouter router(String id) {
         return routers.stream()
                 .filter(router -> router.id().equals(id))
@@ -240,7 +241,7 @@ public final class LocalCluster implements AutoCloseable {
         return directory;
     }
 
-    /** The router that takes sessions now, if there is one. */
+    /** Returns the leader that currently accepts sessions, if there is one. */
     public Optional<LocalRouter> leader() {
         try (ClusterClient cluster = new ClusterClient(CALL_LIMIT, trust)) {
             return routers.stream()
@@ -258,7 +259,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** What a router says of itself, if it answers. */
+    /** Returns a router's status, or empty if it does not respond. */
     public Optional<RouterInfo> info(LocalRouter router, boolean withDigest) {
         try (ClusterClient cluster = new ClusterClient(withDigest ? DIGEST_LIMIT : CALL_LIMIT, trust, operator)) {
             return Optional.of(
@@ -271,8 +272,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Whether a router follows a leader and has some of its log. Before that its vote does not count (a wiped disk's log is
-     * empty too), so that two of three that lose their leader then find no other.
+     * Returns true if the router knows a leader and has committed log entries. A router with an empty log does not vote, because its disk
+     * may have been wiped. Until then, a three-router cluster cannot survive the loss of its leader.
      */
     public boolean canElect(LocalRouter router) {
         return info(router, false)
@@ -281,29 +282,29 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * What all running routers say of themselves, with digests; who does not answer is left out. They are asked at the same
-     * time, as the leader's tick adds an entry each second.
+     * Returns the status and digest of each running router that responds. The queries run in parallel, because the leader's tick appends an
+     * entry every second.
      */
     public List<RouterInfo> digests() {
-        ExecutorService asking = Executors.newCachedThreadPool();
+        ExecutorService executor = Executors.newCachedThreadPool();
         try {
-            List<CompletableFuture<Optional<RouterInfo>>> asked = routers.stream()
+            List<CompletableFuture<Optional<RouterInfo>>> responses = routers.stream()
                     .filter(LocalRouter::isRunning)
-                    .map(router -> CompletableFuture.supplyAsync(() -> info(router, true), asking))
+                    .map(router -> CompletableFuture.supplyAsync(() -> info(router, true), executor))
                     .toList();
-            return asked.stream()
+            return responses.stream()
                     .map(CompletableFuture::join)
                     .flatMap(Optional::stream)
                     .toList();
         } finally {
-            asking.shutdown();
+            executor.shutdown();
         }
     }
 
     /**
-     * Waits until a router takes sessions.
+     * Waits until a leader accepts sessions.
      *
-     * @throws CliException if none does within the limit, or all have ended
+     * @throws CliException if the limit passes or all routers have exited
      */
     public LocalRouter awaitLeader(Duration limit) {
         AtomicReference<@Nullable LocalRouter> leader = new AtomicReference<>();
@@ -323,7 +324,7 @@ public final class LocalCluster implements AutoCloseable {
         return found;
     }
 
-    /** Stops all routers at once, orderly. */
+    /** Stops all routers gracefully, in parallel. */
     public void stop() {
         List<Thread> stopping = routers.stream()
                 .map(router -> new Thread(router::stop, "stop-" + router.id()))
@@ -339,13 +340,13 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Ends all routers without ceremony. */
+    /** Kills all routers. */
     @Override
     public void close() {
         routers.forEach(LocalRouter::kill);
     }
 
-    /** Deletes the directory with all data; only after {@link #close}. */
+    /** Deletes the directory with all data. Call {@link #close} first. */
     public void delete() {
         try (Stream<Path> tree = Files.walk(directory)) {
             for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {

@@ -10,11 +10,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One router as a child process, started by {@code bin/peerlink-server}. It ends with this process, however that ends. Not
- * thread-safe.
+ * A router in a child process, started by {@code bin/peerlink-server}. It exits when this process ends, even by SIGKILL. Not thread-safe.
  */
 public final class LocalRouter {
-    /** Ample: on a busy machine a start took more than 15 s to be refused. */
+    /** Generous, because a router on a busy machine can take more than 15 s to refuse a start. */
     private static final long END_SECONDS = 60;
 
     private final String id;
@@ -49,22 +48,21 @@ public final class LocalRouter {
         return addresses;
     }
 
-    /** Where and how it runs. */
     public RouterPlacement place() {
         return place;
     }
 
-    /** Where it listens for clients, as host:port. */
+    /** Returns the client address, as host:port. */
     public String clientAddress() {
         return addresses.client();
     }
 
-    /** Where it listens for routers, as host:port. */
+    /** Returns the Raft address, as host:port. */
     public String raftAddress() {
         return addresses.raft();
     }
 
-    /** Where it serves HTTP, as host:port. */
+    /** Returns the monitoring address, as host:port. */
     public String httpAddress() {
         return addresses.http();
     }
@@ -79,27 +77,27 @@ public final class LocalRouter {
         return addresses.web();
     }
 
-    /** Its data directory. */
+    /** Returns the data directory. */
     public Path data() {
         return data;
     }
 
-    /** Its configuration file. */
+    /** Returns the configuration file. */
     public Path config() {
         return config;
     }
 
-    /** What it printed, all starts one after another. */
+    /** Returns the file to which every start appends its output. */
     public Path log() {
         return log;
     }
 
-    /** Starts it; does nothing if it runs. */
+    /** Starts the router, unless it is running. */
     public void start() {
         start(List.of());
     }
 
-    /** Starts it on an empty data directory, to be added to a cluster that runs; does nothing if it runs. */
+    /** Starts the router with {@code --join}, unless it is running. Its data directory must be empty. */
     public void join() {
         start(List.of("--join"));
     }
@@ -142,7 +140,7 @@ public final class LocalRouter {
         return process != null && process.isAlive();
     }
 
-    /** The status with which it ended; waits for the end, and kills it if that takes too long. */
+    /** Waits for the process to exit, and returns its exit status. Kills the process after a timeout. */
     public int exitStatus() {
         Process ending = process;
         if (ending == null) {
@@ -152,7 +150,7 @@ public final class LocalRouter {
         return ending.exitValue();
     }
 
-    /** The process id; the script execs Java, so it is the router's own. */
+    /** Returns the pid of the router's JVM. The start script uses exec, so the pid does not change. */
     public long pid() {
         if (process == null) {
             throw new IllegalStateException(id + " was never started");
@@ -160,7 +158,7 @@ public final class LocalRouter {
         return process.pid();
     }
 
-    /** SIGKILL. Returns when the process is gone. */
+    /** Sends SIGKILL, and waits for the process to exit. */
     public void kill() {
         if (process != null) {
             process.destroyForcibly();
@@ -168,7 +166,7 @@ public final class LocalRouter {
         }
     }
 
-    /** SIGTERM, and SIGKILL if that takes too long. */
+    /** Sends SIGTERM, and SIGKILL after a timeout. */
     public void stop() {
         if (process != null) {
             process.destroy();

@@ -11,7 +11,7 @@ public final class Polling {
 
     private Polling() {}
 
-    /** Returns whether it came true within the limit. */
+    /** Returns true if the condition became true within the limit. */
     public static boolean atMost(Duration limit, BooleanSupplier condition) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
@@ -24,9 +24,9 @@ public final class Polling {
     }
 
     /**
-     * Returns once it is true.
+     * Waits until the condition is true.
      *
-     * @throws CliException naming what did not come within the limit
+     * @throws CliException if the limit passes; the message includes {@code what}
      */
     public static void until(String what, Duration limit, BooleanSupplier condition) throws InterruptedException {
         if (!atMost(limit, condition)) {

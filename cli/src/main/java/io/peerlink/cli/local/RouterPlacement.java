@@ -16,7 +16,6 @@ public record RouterPlacement(String host, List<String> prefix, Map<String, Stri
     /** On loopback, started directly. */
     public static final RouterPlacement LOOPBACK = new RouterPlacement("127.0.0.1", List.of(), Map.of());
 
-    /** Copies both. */
     public RouterPlacement {
         prefix = List.copyOf(prefix);
         environment = Map.copyOf(environment);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What received messages, stored messages and jobs have in common.
+ * A common view of received messages, stored messages and jobs.
  *
  * @param size the body's size in bytes
  * @param text the body; empty unless it is readable and valid in its charset, without NUL characters

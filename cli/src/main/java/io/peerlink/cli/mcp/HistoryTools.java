@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The tools that look at messages without receiving them. */
+/** The tools that query messages without receiving them. */
 record HistoryTools(PeerLinkClient client, MessageLookup lookup, MessageViews views) {
     List<Tool> tools() {
         Parameter id = Parameter.word("id", "A message id, such as alice~bob/17.");

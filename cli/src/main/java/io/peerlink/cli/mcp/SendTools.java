@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The tools that send messages, requests and replies. They ask for no receipts, which would fill an inbox that nobody reads. */
+/** The tools that send messages, requests and replies. They disable receipts, which would accumulate unread in the agent's inbox. */
 record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, MessageViews views, SendLimit sends) {
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
 

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a message says.
+ * A message's content, prepared for printing.
  *
- * @param contentType as its sender gave it
- * @param text for people; of bytes that are no text, their type and number. Empty if it is sealed and cannot be read
- * @param base64 the bytes, unless they are the text in UTF-8
+ * @param contentType the type that the sender declared
+ * @param text the text to display; for binary data, its type and size; empty if the message cannot be decrypted
+ * @param base64 the bytes, unless they equal the text in UTF-8
  */
 public record Body(
         String contentType,

@@ -17,7 +17,7 @@ public final class ChatTables {
 
     private ChatTables() {}
 
-    /** One row per conversation. People see the start of its last message. */
+    /** Returns one row per conversation. The text formats show the start of its last message. */
     public static Table conversations(List<Conversation> conversations, OutputFormat format) {
         if (format == OutputFormat.JSON) {
             return new Table(

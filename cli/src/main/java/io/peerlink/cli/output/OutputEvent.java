@@ -17,9 +17,9 @@ import java.util.Optional;
  */
 public sealed interface OutputEvent {
     /**
-     * A message came in.
+     * A message was received.
      *
-     * @param again whether it is known that it was here before
+     * @param again true if the message is known to be a redelivery
      */
     record Received(
             MessageId id,
@@ -53,13 +53,13 @@ public sealed interface OutputEvent {
         }
     }
 
-    /** A message of ours is safe on a majority. */
+    /** A sent message is durable on a majority of routers. */
     record Sent(MessageId id, String to, int recipients) implements OutputEvent {}
 
     /**
-     * One recipient's state of one message of ours changed.
+     * The state of a sent message changed for one recipient.
      *
-     * @param which tells people which messages it is about, as in " (bob/7)"; empty if they cannot but know
+     * @param which identifies the messages in text output, as in " (bob/7)"; empty for the message that was just sent
      */
     record StateChanged(
             MessageId id,
@@ -70,12 +70,12 @@ public sealed interface OutputEvent {
             Optional<io.peerlink.client.Failure> failure,
             boolean job)
             implements OutputEvent {
-        /** About a message that is not a job and has not failed. */
+        /** Creates an event for a message that is not a job and has not failed. */
         public StateChanged(MessageId id, Receipt.Kind kind, String peer, Instant at, String which) {
             this(id, kind, peer, at, which, Optional.empty(), false);
         }
 
-        /** About the message that was just sent. */
+        /** Creates an event for the message that was just sent. */
         public StateChanged(MessageId id, Receipt.Kind kind, String peer, Instant at) {
             this(id, kind, peer, at, "");
         }
@@ -105,11 +105,11 @@ public sealed interface OutputEvent {
     record Left(String group) implements OutputEvent {}
 
     /**
-     * Something was done to a group or a peer.
+     * A group or a peer was changed.
      *
-     * @param what past tense, as in "invited"
-     * @param whom a peer; empty if it is about the group as a whole
-     * @param group empty if it is about a peer alone
+     * @param what the action in the past tense, such as "Invited"
+     * @param whom the affected peer; empty if the change concerns the whole group
+     * @param group empty if the change concerns only a peer
      */
     record Changed(String what, String whom, String group) implements OutputEvent {
         @Override
@@ -120,17 +120,17 @@ public sealed interface OutputEvent {
         }
     }
 
-    /** A conversation was marked read by us. */
+    /** This peer marked a conversation as read. */
     record MarkedRead(String conversation) implements OutputEvent {}
 
-    /** Another peer's key is the one that counts here from now on. */
+    /** Another peer's key was pinned. */
     record KeyAccepted(String peer, String fingerprint) implements OutputEvent {}
 
     /**
-     * Something went wrong.
+     * A command failed.
      *
-     * @param line the number of the piped line that asked for it, from 1; 0 if none did
-     * @param to whom a message was for; empty if it is about something else
+     * @param line the line of piped input that caused the failure, starting at 1; 0 if none did
+     * @param to the recipient of the failed message; empty for other failures
      */
     record Failed(Failure failure, int line, String to) implements OutputEvent {
         public Failed(Failure failure) {

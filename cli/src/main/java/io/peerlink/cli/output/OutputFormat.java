@@ -1,11 +1,11 @@
 package io.peerlink.cli.output;
 
-/** How a command prints. */
+/** The values of {@code --output}. */
 public enum OutputFormat {
-    /** One line per happening, made for pipes. */
+    /** One line per event, for pipes. */
     PLAIN,
-    /** Aligned and coloured, made for people. */
+    /** Aligned and coloured, for terminals. */
     TABLE,
-    /** One JSON object a line. */
+    /** One JSON object per line. */
     JSON
 }

@@ -23,10 +23,7 @@ import io.peerlink.client.Receipt;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/**
- * Prints happenings and tables in one format, a line at a time, flushed at once. Thread-safe: happenings come from the
- * client's callbacks as well as from the command.
- */
+/** Prints events and tables line by line in one format. Thread-safe, because both the command and the client's callbacks print events. */
 public final class Printer {
     private static final Gson GSON =
             new GsonBuilder().disableHtmlEscaping().serializeNulls().create();
@@ -38,7 +35,7 @@ public final class Printer {
 
     /**
      * @param states whether Sent, Delivered and Read are shown
-     * @param lines takes a finished line, without line end
+     * @param lines receives each line, without a line terminator
      */
     public Printer(OutputFormat format, boolean states, Theme theme, Consumer<String> lines) {
         this.format = format;
@@ -51,7 +48,7 @@ public final class Printer {
         return format;
     }
 
-    /** Prints a happening, unless states are off and it is one. */
+    /** Prints an event. State events are skipped with {@code --states off}. */
     public synchronized void print(OutputEvent event) {
         if (!states && isState(event)) {
             return;
@@ -63,7 +60,7 @@ public final class Printer {
         }
     }
 
-    /** Sent, Delivered and Read; that something will never be delivered is no mere state. */
+    /** Returns true for Sent, Delivered and Read. A delivery failure is always printed. */
     private static boolean isState(OutputEvent event) {
         return event instanceof Sent
                 || (event instanceof Handled handled && handled.result() == Handled.Result.CONFIRMED)
@@ -91,7 +88,7 @@ public final class Printer {
         lines.accept(TerminalText.neutralise(text.replaceFirst("\\r?\\n\\z", "")));
     }
 
-    /** Prints a line for people; JSON readers are spared it. */
+    /** Prints an informational line, except in JSON. */
     public synchronized void note(String text) {
         if (format != OutputFormat.JSON) {
             lines.accept(text);
@@ -102,7 +99,7 @@ public final class Printer {
         return TerminalText.escapeJson(GSON.toJson(object));
     }
 
-    /** Names are neutralised as well: what a router says is no more to be trusted than what a peer writes. */
+    /** Neutralises the whole line, including names, because text from a router is as untrusted as text from a peer. */
     private static String plain(OutputEvent event) {
         return TerminalText.neutralise(words(event));
     }
@@ -165,13 +162,13 @@ public final class Printer {
         return "error: " + failure.code() + " " + failure.message() + place(failed);
     }
 
-    /** A piped line can be looked up; at a terminal the name has to do. */
+    /** Identifies the failed command by its line number in piped input, and otherwise by its recipient. */
     private static String place(Failed failed) {
         if (failed.line() > 0) {
             return " (line " + failed.line() + ")";
         }
-        boolean told = failed.to().isEmpty() || failed.failure().message().endsWith(": " + failed.to());
-        return told ? "" : " (to " + failed.to() + ")";
+        boolean alreadyNamed = failed.to().isEmpty() || failed.failure().message().endsWith(": " + failed.to());
+        return alreadyNamed ? "" : " (to " + failed.to() + ")";
     }
 
     private static String stateLine(Receipt.Kind kind) {

@@ -46,12 +46,12 @@ public final class ResultTables {
         return new Table(columns, rows);
     }
 
-    /** Returns the attempt and the reason of a failure, for people. */
+    /** Formats the attempt and the reason of a failure. */
     public static String describe(io.peerlink.client.Failure failure) {
         return "attempt " + failure.attempts() + ": " + failure.reason();
     }
 
-    /** What happened to a message, in the order of time; what is still to come is not there. */
+    /** Returns a message's events in chronological order. A waiting message also gets a row for its expiry. */
     public static Table trace(MessageStatus status) {
         List<List<Object>> events = new ArrayList<>();
         MessageStatus.LogPlace log = status.log();
@@ -76,7 +76,7 @@ public final class ResultTables {
                                             .failure()
                                             .map(ResultTables::describe)
                                             .orElse("")));
-                // Its line is there.
+                // The row was added above.
                 case DELIVERED -> {}
             }
         }
@@ -84,7 +84,10 @@ public final class ResultTables {
         return new Table(List.of("at", "what", "peer", "detail"), events);
     }
 
-    /** One row per waiting message, oldest first; there may be more than rows. People are told how many before, programs in each row. */
+    /**
+     * Returns one row per pending message, oldest first. The list may be truncated, so each JSON row includes the total. The text formats
+     * print the total before the table.
+     */
     public static Table pending(PendingMessages pending, OutputFormat format) {
         boolean json = format == OutputFormat.JSON;
         return new Table(
@@ -97,8 +100,8 @@ public final class ResultTables {
     }
 
     /**
-     * One row per message, oldest first; where any is sealed, with a column that tells which. In plain lines always: there nothing else tells it from the
-     * text.
+     * Returns one row per message, oldest first. The encryption column appears if any message is sealed. The plain format always has it,
+     * because it has no header to distinguish that column from the text.
      */
     public static Table history(HistoryPage page, OutputFormat format) {
         boolean sealed = format == OutputFormat.PLAIN
@@ -133,7 +136,7 @@ public final class ResultTables {
         return json ? List.of(body.contentType(), body.exactText(), body.base64()) : List.of(body.text());
     }
 
-    /** A peer's keys: for people a row for each thing to know, for programs one. */
+    /** Returns a peer's keys: one row per property, or a single object in JSON. */
     public static Table keys(PeerKeys keys, OutputFormat format) {
         String remembered = keys.remembered()
                 .map(known -> keys.isChanged() ? "another key: " + known : "yes")
@@ -169,7 +172,7 @@ public final class ResultTables {
                         .toList());
     }
 
-    /** One row per group that one may join. */
+    /** One row per invitation. */
     public static Table invitations(List<GroupInvitation> invitations) {
         return new Table(
                 List.of("group", "invited_by", "at"),

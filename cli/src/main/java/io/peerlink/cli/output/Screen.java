@@ -13,7 +13,7 @@ import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
 import org.jline.utils.NonBlockingReader;
 
-/** The whole terminal (JLine), showing one picture that is renewed in place. What was there before comes back at the end. One thread. */
+/** A full-screen JLine display that is redrawn in place. Closing it restores the previous terminal contents. Not thread-safe. */
 public final class Screen implements AutoCloseable {
     private static final int END_OF_INPUT = NonBlockingReader.EOF;
     private static final int CONTROL_C = 3;
@@ -22,7 +22,7 @@ public final class Screen implements AutoCloseable {
     private final Attributes before;
     private final Display display;
 
-    /** Takes the terminal. */
+    /** Switches the terminal to raw mode and the alternate screen. */
     public Screen() throws IOException {
         terminal = TerminalBuilder.builder().system(true).build();
         before = terminal.enterRawMode();
@@ -31,7 +31,7 @@ public final class Screen implements AutoCloseable {
         display = new Display(terminal, true);
     }
 
-    /** Shows a line and a table below it, and nothing else. */
+    /** Replaces the display with a title and a table. */
     public void show(String title, Table table) {
         List<AttributedString> lines = new ArrayList<>();
         lines.add(AttributedString.fromAnsi(title));
@@ -49,8 +49,8 @@ public final class Screen implements AutoCloseable {
         terminal.flush();
     }
 
-    /** Waits for so long at most; returns true at once when somebody wants to leave. */
-    public boolean isLeft(Duration wait) throws IOException {
+    /** Waits up to the given time for a key that quits. Returns true if the user pressed one. */
+    public boolean awaitQuit(Duration wait) throws IOException {
         long deadline = System.nanoTime() + wait.toNanos();
         while (true) {
             long leftMs = (deadline - System.nanoTime()) / 1_000_000;

@@ -2,11 +2,11 @@ package io.peerlink.cli.output;
 
 import io.peerlink.client.Encryption;
 
-/** What people are told of a message's end-to-end encryption. */
+/** Describes a message's end-to-end encryption state to the user. */
 final class SealText {
     private SealText() {}
 
-    /** Stands behind the sender, where no text of a message can: nobody can write it into a plain message. */
+    /** Returns the marker that follows the sender's name. It precedes the text, so an unencrypted message cannot forge it. */
     static String mark(Encryption encryption, boolean again) {
         return switch (encryption) {
             case NONE -> "";
@@ -16,7 +16,7 @@ final class SealText {
         };
     }
 
-    /** The message's text, or why there is none. */
+    /** Returns the message's text, or the reason why it cannot be decrypted. */
     static String text(String sender, Encryption encryption, String text) {
         return switch (encryption) {
             case NONE, VERIFIED, FORMER_KEY -> text;

@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Rows under named columns.
+ * A table of results.
  *
- * @param columns names, lower case: also the keys in JSON
- * @param rows values in column order: strings, numbers or booleans; for JSON also optional strings and objects, which are left out if empty
+ * @param columns lower-case names, which are also the JSON keys
+ * @param rows values in column order: strings, numbers or booleans; for JSON also optional strings and objects, which are omitted if empty
  */
 public record Table(List<String> columns, List<List<Object>> rows) {
-    /** A value that nobody knows: a dash for people, null in JSON. */
+    /** An unknown value: a dash in text, and null in JSON. */
     public static final Object NOT_KNOWN = new Object() {
         @Override
         public String toString() {
@@ -25,7 +25,7 @@ public record Table(List<String> columns, List<List<Object>> rows) {
         }
     };
 
-    /** A value with one form for people and another for JSON. */
+    /** A value with different text and JSON forms. */
     record Cell(String text, JsonElement json) {
         @Override
         public String toString() {
@@ -33,7 +33,7 @@ public record Table(List<String> columns, List<List<Object>> rows) {
         }
     }
 
-    /** Lays out a table of one row for people: each column becomes a row. JSON keeps the single object. */
+    /** Transposes a one-row table, so that each column becomes a row. JSON keeps the single object. */
     Table asProperties(OutputFormat format) {
         return format == OutputFormat.JSON
                 ? this
@@ -55,12 +55,12 @@ public record Table(List<String> columns, List<List<Object>> rows) {
         rows = List.copyOf(rows);
     }
 
-    /** A row as one line for pipes. */
+    /** Formats a row as space-separated values. */
     String plain(List<Object> row) {
         return row.stream().map(Table::text).collect(Collectors.joining(" "));
     }
 
-    /** Header and rows with aligned columns. */
+    /** Formats the header and the rows with aligned columns. */
     List<String> aligned() {
         List<String> lines = new ArrayList<>();
         lines.add(align(columns.stream()

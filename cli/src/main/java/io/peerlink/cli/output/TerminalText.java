@@ -1,8 +1,8 @@
 package io.peerlink.cli.output;
 
 /**
- * Makes text from others safe to print. A message must not move the cursor, recolour the screen, forge a second line or
- * turn the reading direction: control characters become visible pictures, invisible direction marks become a mark.
+ * Makes untrusted text safe to print. A message must not move the cursor, change colours, forge a second line or reverse the text
+ * direction. C0 control characters become Unicode control pictures, and other invisible controls become U+FFFD.
  */
 public final class TerminalText {
     private static final char PICTURES = '\u2400';
@@ -13,14 +13,14 @@ public final class TerminalText {
 
     private TerminalText() {}
 
-    /** The text on one line, harmless. */
+    /** Returns the text as one line without control characters. */
     public static String neutralise(String text) {
         StringBuilder safe = new StringBuilder(text.length());
         text.codePoints().forEach(codePoint -> append(safe, codePoint));
         return safe.toString();
     }
 
-    /** JSON on one line whose strings tell the same, without characters that a terminal would act on. */
+    /** Escapes the characters in a JSON line that a terminal would interpret. The parsed values do not change. */
     public static String escapeJson(String json) {
         StringBuilder safe = new StringBuilder(json.length());
         json.codePoints().forEach(codePoint -> {

@@ -10,7 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import picocli.CommandLine.Help.Ansi;
 
-/** Colours and ticks for people. Honours NO_COLOR and the like through picocli's {@link Ansi}. */
+/** Adds colours and tick marks to terminal output. Honours NO_COLOR and similar settings through picocli's {@link Ansi}. */
 public final class Theme {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -20,7 +20,7 @@ public final class Theme {
         this.ansi = ansi;
     }
 
-    /** A happening's plain line, dressed up. */
+    /** Styles the plain line of an event. */
     String colour(OutputEvent event, String plain) {
         if (event instanceof Received received) {
             String time = CLOCK.format(received.sentAt().atZone(ZoneId.systemDefault()));
@@ -42,18 +42,18 @@ public final class Theme {
         return event instanceof Failed ? style("red", plain) : style("green", plain);
     }
 
-    /** What makes room for a new picture on a terminal; nothing where escape sequences are not wanted. */
+    /** Returns the escape sequence that clears the screen, or empty if escape sequences are disabled. */
     public Optional<String> clearScreen() {
         return ansi.enabled() ? Optional.of("\033[H\033[2J") : Optional.empty();
     }
 
-    /** Text, whoever wrote it, in a picocli style such as {@code bold,green}; plain where colour is off. Without any other escape sequence. */
+    /** Neutralises untrusted text and applies a picocli style such as {@code bold,green}, unless colour is off. */
     public String style(String style, String text) {
         String harmless = TerminalText.neutralise(text);
         if (!ansi.enabled()) {
             return harmless;
         }
-        // Not Ansi.string: it would read markup out of the text itself.
+        // Ansi.string would interpret markup in the text itself.
         var styles = Ansi.Style.parse(style);
         return Ansi.Style.on(styles) + harmless + Ansi.Style.off(styles);
     }

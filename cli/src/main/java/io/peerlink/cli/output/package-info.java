@@ -1,4 +1,4 @@
-/** What the commands print: plain lines, tables, JSON, and text made safe for terminals. */
+/** Output formatting: plain lines, tables, JSON, and text that is safe for terminals. */
 @NullMarked
 package io.peerlink.cli.output;
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /**
- * The shell at a terminal (JLine): history, completion of commands and of names seen so far, what comes in printed above
- * the line being typed, and a prompt that shows who one is and whether the link is up.
+ * The JLine shell for a terminal. It keeps a history, completes commands and known names, and prints incoming messages above the input
+ * line. The prompt shows the peer and the connection state.
  */
 final class InteractiveShell {
     private final CommonOptions options;
@@ -38,9 +38,7 @@ final class InteractiveShell {
     private final ShellCommands commands;
     private final CommandLine line;
 
-    /**
-     * @param encrypt whether it starts with end-to-end encryption of what is sent
-     */
+    /** @param encrypt true to start with end-to-end encryption enabled */
     InteractiveShell(CommonOptions options, boolean encrypt) throws IOException {
         this.options = options;
         this.theme = options.theme();
@@ -78,7 +76,7 @@ final class InteractiveShell {
                         line.execute(words.toArray(String[]::new));
                     }
                 } catch (UserInterruptException e) {
-                    // Ctrl-C drops the line; the next one is asked for.
+                    // Ctrl-C discards the current line.
                 } catch (EndOfFileException e) {
                     break;
                 }
@@ -125,7 +123,7 @@ final class InteractiveShell {
         }
     }
 
-    /** Where JLine keeps what was typed: for the owner's eyes, since it holds the texts of messages. */
+    /** Returns JLine's history file. Only its owner can read it, because it contains message texts. */
     private static @Nullable Path historyFile() throws IOException {
         Path directory = UserDirectories.ofProcess().state().orElse(null);
         // Without a file, JLine keeps the history in memory.

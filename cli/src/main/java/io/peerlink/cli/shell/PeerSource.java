@@ -8,28 +8,28 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
 import java.time.Duration;
 
-/** Where the shell gets attached peers from; a seam for tests. */
+/** Creates attached clients for the shell. Tests substitute their own implementation. */
 interface PeerSource {
-    /** How long a request stays without an outcome at the least. */
+    /** The minimum request timeout of a shell. */
     Duration REQUEST_TIMEOUT_MIN = Duration.ofSeconds(30);
 
     /** Whether this machine has a key for the name. */
     boolean hasKey(String name);
 
     /**
-     * Attaches as the name; blocks until done or refused.
+     * Attaches as the named peer, and blocks until the attach succeeds or fails.
      *
-     * @param register make a key and register the name if need be
-     * @throws io.peerlink.client.PeerLinkException the refusal
+     * @param register true to create a key and register the name if necessary
+     * @throws io.peerlink.client.PeerLinkException if the attach fails
      */
     PeerLinkClient attach(String name, boolean register, ConnectionListener connections);
 
-    /** A shell lives on through a change of leader, so its requests wait for one even where the user is impatient. */
+    /** Raises a short {@code --timeout} to the minimum, so that a shell's requests survive a leader change. */
     static Duration requestTimeout(Duration given) {
         return given.compareTo(REQUEST_TIMEOUT_MIN) < 0 ? REQUEST_TIMEOUT_MIN : given;
     }
 
-    /** Peers of the cluster that the options name, with keys of this machine. */
+    /** Returns a source for the cluster in the options, using this machine's keys. */
     static PeerSource of(CommonOptions options) {
         return new PeerSource() {
             @Override
@@ -47,7 +47,7 @@ interface PeerSource {
                 try {
                     client.connect();
                     if (register) {
-                        // Whoever reads that the name is registered may send to it end to end encrypted at once.
+                        // Once "Registered" is printed, other peers must be able to send encrypted messages.
                         KeyPublication.await(client, requestTimeout(options.timeout()));
                     }
                     return client;

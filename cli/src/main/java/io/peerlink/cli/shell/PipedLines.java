@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Lines of a pipe, read on a thread of their own: whoever waits in a pipe's read cannot be called away from it. */
+/** Reads lines from a pipe on a separate thread, because a blocked read cannot be interrupted. */
 final class PipedLines implements AutoCloseable {
     private final UserLines input;
     private final ExecutorService reader = Executors.newSingleThreadExecutor(task -> {
@@ -23,7 +23,7 @@ final class PipedLines implements AutoCloseable {
         this.input = new UserLines(input);
     }
 
-    /** The next line; empty at the end. */
+    /** Reads the next line. The result is empty at the end of the input. */
     CompletableFuture<Optional<UserText>> next() {
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -36,7 +36,7 @@ final class PipedLines implements AutoCloseable {
                 reader);
     }
 
-    /** Asks for no more lines. A read that hangs is left to the daemon thread. */
+    /** Stops reading. A blocked read stays on the daemon thread. */
     @Override
     public void close() {
         reader.shutdown();

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /**
- * Which messages a receipt is about. The session's log knows what it sent itself; for the rest of the range the
- * conversation's history is read, page by page.
+ * Finds this peer's messages in a receipt's range. It uses the session's log if that covers the range, and otherwise pages through the
+ * conversation's history.
  */
 final class ReceiptLookup {
     private static final int PAGE_MAX = 1_000;
@@ -36,11 +36,11 @@ final class ReceiptLookup {
         long upTo = receipt.upToSequence();
         return log.knowsAll(conversation, from, upTo)
                 ? CompletableFuture.completedFuture(log.ours(conversation, from, upTo))
-                : oursBefore(upTo + 1).exceptionally(ReceiptLookup::noneIfForgotten);
+                : oursBefore(upTo + 1).exceptionally(ReceiptLookup::emptyIfUnknownConversation);
     }
 
-    /** A receipt may be read weeks after its message was deleted, in a group that the sender left. */
-    private static List<MessageId> noneIfForgotten(Throwable failure) {
+    /** A receipt can arrive weeks after its message was trimmed, for a group that the sender has left. */
+    private static List<MessageId> emptyIfUnknownConversation(Throwable failure) {
         if (Failure.of(failure).code().equals(ErrorCode.UNKNOWN_CONVERSATION.name())) {
             return List.of();
         }
@@ -61,7 +61,7 @@ final class ReceiptLookup {
     }
 
     private CompletableFuture<List<MessageId>> withOlder(HistoryPage page) {
-        // The same range comes again from each other recipient.
+        // Cache the page, because every other recipient sends a receipt for the same range.
         page.messages().forEach(this::note);
         List<MessageId> ours = page.messages().stream()
                 .filter(message -> message.from().equals(client.name()))

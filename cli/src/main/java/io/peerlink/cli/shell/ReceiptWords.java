@@ -7,16 +7,16 @@ import io.peerlink.client.Receipt;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a receipt is told: to programs message by message, to people at once for a whole range. */
+/** Converts a receipt to output events: one per message in JSON, and one per range in text where possible. */
 final class ReceiptWords {
     private ReceiptWords() {}
 
     /**
-     * What is printed of a receipt.
+     * Returns the events to print for a receipt.
      *
-     * @param spanned our messages in its range, ascending
-     * @param concerned those of them that it is about
-     * @param lastSent the newest message of this shell, which goes without saying
+     * @param spanned this peer's messages in the receipt's range, ascending
+     * @param concerned the subset to which the receipt applies
+     * @param lastSent this shell's newest message, whose id is omitted in text output
      */
     static List<StateChanged> of(
             Receipt receipt,
@@ -39,7 +39,7 @@ final class ReceiptWords {
                 id, receipt.kind(), receipt.peer(), receipt.at(), which, receipt.failure(), receipt.job());
     }
 
-    /** As people call it: what is between two peers goes by the other one's name. */
+    /** Formats a message id for display. A direct conversation is named after the other peer. */
     private static String name(Receipt receipt, MessageId id) {
         return id.conversation().indexOf('~') < 0 ? id.toString() : receipt.peer() + "/" + id.sequence();
     }

@@ -13,26 +13,26 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which messages this session sent or saw, so that a receipt's range can be told message by message. Keeps the last
- * {@value #MESSAGES_MAX}, and as many that were not delivered. Thread-safe.
+ * Records the messages that this session sent or received, to expand a receipt's range into messages. It keeps the last {@value
+ * #MESSAGES_MAX} messages, and the same number of delivery failures. Thread-safe.
  */
 final class SentLog {
     private static final int MESSAGES_MAX = 100_000;
 
     private final Map<String, NavigableMap<Long, Boolean>> byConversation = new HashMap<>();
     private final ArrayDeque<MessageId> order = new ArrayDeque<>();
-    /** The oldest first. */
+    /** Oldest first. */
     private final Set<Ending> endings = new LinkedHashSet<>();
 
-    /** A message that a peer will never get. */
+    /** A message that will never be delivered to a peer. */
     private record Ending(MessageId message, String peer) {}
 
-    /** A message of ours got its id. */
+    /** Records a message that this peer sent. */
     synchronized void sent(MessageId id) {
         note(id, true);
     }
 
-    /** A message of somebody else came in. */
+    /** Records a message from another peer. */
     synchronized void received(MessageId id) {
         note(id, false);
     }
@@ -54,8 +54,8 @@ final class SentLog {
     }
 
     /**
-     * Of our messages that a receipt spans, those that it concerns: what has expired, or was not owed any more, stays so whatever later ranges
-     * span it.
+     * Returns the spanned messages to which a receipt applies. A message that expired, failed or was dropped for this recipient is excluded
+     * from later DELIVERED and READ ranges.
      */
     synchronized List<MessageId> concerned(Receipt receipt, List<MessageId> spanned) {
         if (receipt.job()) {

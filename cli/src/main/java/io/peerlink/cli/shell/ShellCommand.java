@@ -59,8 +59,8 @@ public final class ShellCommand implements Callable<Integer> {
     }
 
     /**
-     * Reads commands from a pipe: no prompt, goes on after an error, ends with the pipe or with a session that the routers
-     * ended. The first failure decides the exit code.
+     * Runs commands from a pipe, without a prompt. It continues after an error, and stops when the input or the session ends. The first
+     * failure determines the exit code.
      */
     static int piped(ShellSession session, InputStream input, Printer printer, String ownName) {
         try (session;

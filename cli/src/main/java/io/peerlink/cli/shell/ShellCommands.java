@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Parameters;
 
-/** The shell's commands, in any case. Each method only translates from words to {@link ShellSession}. */
+/** The shell's case-insensitive commands. Each method only translates its arguments to a {@link ShellSession} call. */
 @Command(name = "")
 final class ShellCommands {
     private static final String HISTORY_LIMIT = "20";
@@ -35,7 +35,6 @@ final class ShellCommands {
     private final String ownName;
     private boolean quit;
 
-    /** A switch with words. */
     enum OnOff {
         ON,
         OFF
@@ -50,12 +49,12 @@ final class ShellCommands {
         this.ownName = ownName;
     }
 
-    /** Ready to execute the words of a line. Failures are told through the session, whose exit code they decide. */
+    /** Creates the parser for input lines. It reports failures to the session, which determines the exit code. */
     CommandLine commandLine() {
         return new CommandLine(this)
                 .setSubcommandsCaseInsensitive(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                // Its texts go into lines of ours, which have their own colours and width.
+                // Picocli's texts are embedded in the shell's output, which applies its own colours.
                 .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF))
                 // A text may begin with an @.
                 .setExpandAtFiles(false)
@@ -111,7 +110,7 @@ final class ShellCommands {
 
     @Command(name = "CONVERSATIONS", header = "List conversations with unread counts.")
     void conversations(@Parameters(arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
-        Page<Conversation> page = session.ask(client -> client.chat().conversations("", limit));
+        Page<Conversation> page = session.query(client -> client.chat().conversations("", limit));
         page.items().forEach(conversation -> session.names().add(conversation.name()));
         printer.print(ChatTables.conversations(page.items(), printer.format()));
         noteMore(page, "conversations");
@@ -119,16 +118,16 @@ final class ShellCommands {
 
     @Command(name = "PRESENCE", header = "Show whether peers are online.")
     void presence(@Parameters(arity = "1..*", paramLabel = "PEER") List<String> peers) {
-        printer.print(ChatTables.presence(session.ask(client -> client.chat().presence(peers))));
+        printer.print(ChatTables.presence(session.query(client -> client.chat().presence(peers))));
     }
 
     @Command(name = "PEERS", header = "Search the directory.")
     void peers(@Parameters(arity = "0..1", paramLabel = "PREFIX", defaultValue = "") String prefix) {
-        Page<Profile> page = session.ask(client -> client.chat().search(prefix, "", "", PAGE_SIZE));
+        Page<Profile> page = session.query(client -> client.chat().search(prefix, "", "", PAGE_SIZE));
         List<String> found = page.items().stream().map(Profile::peer).toList();
         session.names().addAll(found);
         printer.print(ChatTables.peers(
-                page.items(), session.ask(client -> client.chat().presence(found)), printer.format()));
+                page.items(), session.query(client -> client.chat().presence(found)), printer.format()));
         noteMore(page, "peers");
     }
 
@@ -144,17 +143,17 @@ final class ShellCommands {
 
     @Command(name = "QUEUES", header = "List your queues.")
     void queues() {
-        printer.print(QueueTables.queues(session.ask(client -> client.queues()), printer.format()));
+        printer.print(QueueTables.queues(session.query(client -> client.queues()), printer.format()));
     }
 
     @Command(name = "QUEUE_INFO", header = "Show a queue's settings and counts.")
     void queueInfo(@Parameters(paramLabel = "QUEUE") String queue) {
-        printer.print(QueueTables.info(session.ask(client -> client.queue(queue).info()), printer.format()));
+        printer.print(QueueTables.info(session.query(client -> client.queue(queue).info()), printer.format()));
     }
 
     @Command(name = "DEAD_LETTERS", header = "List a queue's oldest dead letters.")
     void deadLetters(@Parameters(paramLabel = "QUEUE") String queue) {
-        Page<DeadLetter> page = session.ask(client -> client.queue(queue).deadLetters("", PAGE_SIZE));
+        Page<DeadLetter> page = session.query(client -> client.queue(queue).deadLetters("", PAGE_SIZE));
         printer.print(QueueTables.deadLetters(page.items(), printer.format()));
         noteMore(page, "queue dead");
     }
@@ -175,7 +174,7 @@ final class ShellCommands {
 
     @Command(name = "KEYS", header = "Show a peer's key and safety number.")
     void keys(@Parameters(paramLabel = "PEER") String peer) {
-        printer.print(ResultTables.keys(session.ask(client -> client.keys(peer)), printer.format()));
+        printer.print(ResultTables.keys(session.query(client -> client.keys(peer)), printer.format()));
     }
 
     @Command(name = "ACCEPT_KEY", header = "Pin a peer's key.")
@@ -207,24 +206,24 @@ final class ShellCommands {
     @Command(name = "INVITE", header = "Invite a peer to a group.")
     void invite(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.invite(peer), new OutputEvent.Changed("Invited", fold(peer), fold(group)));
+                group, managed -> managed.invite(peer), new OutputEvent.Changed("Invited", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "REMOVE", aliases = "KICK", header = "Remove a peer from a group.")
     void remove(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.remove(peer), new OutputEvent.Changed("Removed", fold(peer), fold(group)));
+                group, managed -> managed.remove(peer), new OutputEvent.Changed("Removed", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "BAN", header = "Remove a peer and prevent it from rejoining.")
     void ban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
-        session.manage(group, managed -> managed.ban(peer), new OutputEvent.Changed("Banned", fold(peer), fold(group)));
+        session.manage(group, managed -> managed.ban(peer), new OutputEvent.Changed("Banned", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "UNBAN", header = "Lift a peer's ban.")
     void unban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.unban(peer), new OutputEvent.Changed("Unbanned", fold(peer), fold(group)));
+                group, managed -> managed.unban(peer), new OutputEvent.Changed("Unbanned", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "ROLE", header = "Set a role: reader, member, admin or owner.")
@@ -235,7 +234,7 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.setRole(peer, role),
-                new OutputEvent.Changed("Made " + fold(role.name()), fold(peer), fold(group)));
+                new OutputEvent.Changed("Made " + lowerCase(role.name()), lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "TRANSFER", header = "Transfer ownership to another member.")
@@ -243,17 +242,17 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.handOver(peer),
-                new OutputEvent.Changed("Made owner", fold(peer), fold(group)));
+                new OutputEvent.Changed("Made owner", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "DELETE_GROUP", header = "Delete a group that you own.")
     void deleteGroup(@Parameters(paramLabel = "GROUP") String group) {
-        session.manage(group, managed -> managed.delete(), new OutputEvent.Changed("Deleted", "", fold(group)));
+        session.manage(group, managed -> managed.delete(), new OutputEvent.Changed("Deleted", "", lowerCase(group)));
     }
 
     @Command(name = "INVITATIONS", header = "List your invitations (LEAVE_GROUP declines).")
     void invitations() {
-        printer.print(ResultTables.invitations(session.ask(client -> client.invitations())));
+        printer.print(ResultTables.invitations(session.query(client -> client.invitations())));
     }
 
     @Command(name = "BLOCK", header = "Block a peer's direct messages and invitations.")
@@ -268,10 +267,10 @@ final class ShellCommands {
 
     @Command(name = "BLOCKED", header = "List the peers you have blocked.")
     void blocked() {
-        printer.print(ResultTables.blocked(session.ask(client -> client.blocked())));
+        printer.print(ResultTables.blocked(session.query(client -> client.blocked())));
     }
 
-    private static String fold(String name) {
+    private static String lowerCase(String name) {
         return name.toLowerCase(Locale.ROOT);
     }
 
@@ -287,12 +286,12 @@ final class ShellCommands {
                                 "no message was sent in this shell yet",
                                 "give an id, such as team/5"));
         printer.note(message.toString());
-        printer.print(ResultTables.status(session.ask(client -> client.status(message))));
+        printer.print(ResultTables.status(session.query(client -> client.status(message))));
     }
 
     @Command(name = "PENDING", header = "List unacknowledged messages to you or a peer.")
     void pending(@Parameters(arity = "0..1", paramLabel = "PEER") @Nullable String peer) {
-        PendingMessages pending = session.ask(client -> client.pending(Optional.ofNullable(peer)));
+        PendingMessages pending = session.query(client -> client.pending(Optional.ofNullable(peer)));
         printer.note(pending.count() + " waiting" + (peer == null ? "" : " for " + peer));
         printer.print(ResultTables.pending(pending, printer.format()));
     }
@@ -303,19 +302,19 @@ final class ShellCommands {
             @Parameters(index = "1", arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
         String conversation = session.conversation(name);
         printer.print(
-                ResultTables.history(session.ask(client -> client.history(conversation, 0, limit)), printer.format()));
+                ResultTables.history(session.query(client -> client.history(conversation, 0, limit)), printer.format()));
     }
 
     @Command(name = "GROUPS", header = "List your groups.")
     void groups() {
-        List<String> groups = session.ask(client -> client.groups());
+        List<String> groups = session.query(client -> client.groups());
         session.names().addAll(groups);
         printer.print(ResultTables.groups(groups));
     }
 
     @Command(name = "MEMBERS", header = "List the members of a group.")
     void members(@Parameters(paramLabel = "GROUP") String group) {
-        printer.print(ResultTables.members(session.ask(client -> client.members(group))));
+        printer.print(ResultTables.members(session.query(client -> client.members(group))));
     }
 
     @Command(name = "READ", header = "Mark a conversation or message as read.")

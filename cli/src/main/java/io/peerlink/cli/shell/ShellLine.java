@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Splits a line of the shell into words. The text of a message is taken as it stands: quotes and blanks are the sender's. */
+/** Splits a shell line into words. A message text is kept verbatim, including its quotes and spaces. */
 final class ShellLine {
     private static final Set<String> WITH_TEXT = Set.of("SEND_MSG", "SEND", "REQUEST", "REPLY");
 
     private ShellLine() {}
 
-    /** Words for picocli; empty for a blank line or a comment. */
+    /** Returns the arguments for picocli, or an empty list for a blank line or a comment. */
     static List<String> words(String line) {
         String trimmed = skipBlanks(line).stripTrailing();
         if (trimmed.isEmpty() || trimmed.startsWith("#")) {

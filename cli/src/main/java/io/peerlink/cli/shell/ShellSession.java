@@ -39,14 +39,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One peer's live session in the shell: what the commands do and what comes in. Commands run on the shell's thread; outcomes,
- * messages and receipts arrive on the client's callback thread and are printed as they come.
+ * One peer's session in the shell. Commands run on the shell's thread. Outcomes, messages and receipts are printed as they arrive on the
+ * client's callback thread.
  */
 final class ShellSession implements AutoCloseable {
     private static final Duration ATTACH_PAUSE = Duration.ofMillis(200);
 
     private final PeerSource peers;
-    private final Duration patience;
+    private final Duration timeout;
     private final Printer printer;
     private final ConnectionListener connections;
     private final SentLog log = new SentLog();
@@ -54,7 +54,7 @@ final class ShellSession implements AutoCloseable {
     private final ConcurrentHashMap<Long, CompletableFuture<Void>> outstanding = new ConcurrentHashMap<>();
     private final AtomicLong requestNumber = new AtomicLong();
     private volatile @Nullable PeerLinkClient client;
-    /** Why there is no client, if it was tried and the cause is another than a name that nobody has. */
+    /** The reason why the last attach failed. Null if the name is merely unregistered. */
     private volatile @Nullable PeerLinkException notAttached;
 
     private volatile @Nullable MessageId lastSent;
@@ -70,19 +70,17 @@ final class ShellSession implements AutoCloseable {
     private volatile @Nullable Consumer<String> activity;
     private CompletableFuture<Void> receiptsShown = CompletableFuture.completedFuture(null);
 
-    /**
-     * @param patience how long an answer is waited for
-     */
-    ShellSession(PeerSource peers, Duration patience, Printer printer, ConnectionListener connections) {
+    /** @param timeout how long to wait for a response */
+    ShellSession(PeerSource peers, Duration timeout, Printer printer, ConnectionListener connections) {
         this.peers = peers;
-        this.patience = patience;
+        this.timeout = timeout;
         this.printer = printer;
         this.connections = connections;
     }
 
     /**
-     * Attaches if this machine has a key for the name. That the routers do not know it is no failure: REGISTER may come next. While the
-     * cluster is down, this method returns after a moment and the attach continues in the background.
+     * Attaches if this machine has a key for the name. An unregistered name is not a failure, because REGISTER may follow. While the
+     * cluster is down, this method returns after a short wait and the attach continues in the background.
      */
     void attachIfRegistered(String name) {
         if (name.isEmpty() || !peers.hasKey(name)) {
@@ -133,7 +131,7 @@ final class ShellSession implements AutoCloseable {
     }
 
     /**
-     * What a person does to become somebody here; empty if that is so, or nothing helps.
+     * Returns advice on how to attach, or an empty string if the shell is attached or there is no advice.
      *
      * @param name the name given with {@code --id}; may be empty
      */
@@ -148,11 +146,11 @@ final class ShellSession implements AutoCloseable {
         return refusal.retryable() ? "Not attached: type REGISTER to try again" : refusal.hint();
     }
 
-    /** Registers the name (again, if it is ours already) and attaches. */
+    /** Registers the name and attaches. Succeeds if the name already has this machine's key. */
     void register(String name) {
         firstAttempt.join();
         PeerLinkClient current = attaching.isDone() ? client : client();
-        if (current != null && !current.name().equals(fold(name))) {
+        if (current != null && !current.name().equals(lowerCase(name))) {
             throw new CliException(
                     ExitCode.CONFLICT,
                     "CONFLICT",
@@ -169,9 +167,9 @@ final class ShellSession implements AutoCloseable {
 
     private PeerLinkClient attach(String name, boolean register) {
         CompletableFuture<PeerLinkException> refusal = new CompletableFuture<>();
-        PeerLinkClient fresh;
+        PeerLinkClient attached;
         try {
-            fresh = peers.attach(name, register, event -> {
+            attached = peers.attach(name, register, event -> {
                 connections.onEvent(event);
                 if (event instanceof ConnectionEvent.Refused refused) {
                     refusal.complete(refused.error());
@@ -181,21 +179,21 @@ final class ShellSession implements AutoCloseable {
             notAttached = e.code() == ErrorCode.NOT_REGISTERED ? null : e;
             throw e;
         }
-        client = fresh;
+        client = attached;
         if (closing) {
-            fresh.close();
-            return fresh;
+            attached.close();
+            return attached;
         }
-        fresh.onReceipt(this::onReceipt);
-        fresh.subscribe(this::onMessage);
+        attached.onReceipt(this::onReceipt);
+        attached.subscribe(this::onMessage);
         Consumer<String> lines = activity;
         if (lines != null) {
-            fresh.chat().watch(List.of(), new LiveActivity(fresh.name(), lines));
+            attached.chat().watch(List.of(), new LiveActivity(attached.name(), lines));
         }
-        names.add(fresh.name());
-        // Heard of only now: a refusal of the first attach is what attach throws.
+        names.add(attached.name());
+        // Handle refusals only from here on. A refusal of the first attach was thrown above.
         refusal.thenAccept(this::end);
-        return fresh;
+        return attached;
     }
 
     private void end(PeerLinkException refusal) {
@@ -203,12 +201,12 @@ final class ShellSession implements AutoCloseable {
         ended.complete(null);
     }
 
-    /** Completes when the routers refused this session for good, after that was printed: nothing will work any more. */
+    /** Returns a future that completes after the routers have permanently refused this session and the error is printed. */
     CompletableFuture<Void> ended() {
         return ended;
     }
 
-    /** The peer this shell is, once attached. */
+    /** Returns the client, once it has attached. */
     Optional<PeerLinkClient> attached() {
         return Optional.ofNullable(client);
     }
@@ -257,7 +255,7 @@ final class ShellSession implements AutoCloseable {
     /** Answers a message's sender. A conversation's name selects its newest message. */
     void reply(String id, String text) {
         MessageId original = message(id);
-        MessageStatus status = ask(client -> client.status(original));
+        MessageStatus status = query(client -> client.status(original));
         if (status.sender().equals(client().name()) && !id.contains("/")) {
             throw new IllegalArgumentException(
                     "the newest message, " + original + ", is your own; give an id from HISTORY");
@@ -268,28 +266,28 @@ final class ShellSession implements AutoCloseable {
     /** Sends a request, and blocks until its reply is printed. */
     void request(String to, String text) {
         awaitOutcomes();
-        printer.print(OutputEvent.Received.of(client().request(compose(to, text), patience)));
+        printer.print(OutputEvent.Received.of(client().request(compose(to, text), timeout)));
     }
 
     void createQueue(String name, QueueOptions options) {
         names.add(name);
-        tellWhenDone(() -> client().queue(name).create(options), done -> new OutputEvent.QueueCreated(fold(name)));
+        submitAndPrint(() -> client().queue(name).create(options), done -> new OutputEvent.QueueCreated(lowerCase(name)));
     }
 
     void joinQueue(String name) {
         names.add(name);
-        tellWhenDone(() -> client().queue(name).join(), done -> new OutputEvent.Joined(fold(name)));
+        submitAndPrint(() -> client().queue(name).join(), done -> new OutputEvent.Joined(lowerCase(name)));
     }
 
     private void send(String to, OutgoingMessage message) {
-        tellWhenDone(message.to(), () -> client().sendAsync(message), receipt -> {
+        submitAndPrint(message.to(), () -> client().sendAsync(message), receipt -> {
             log.sent(receipt.id());
             lastSent = receipt.id();
             return new OutputEvent.Sent(receipt.id(), to, receipt.recipients());
         });
     }
 
-    /** Whether what is sent from now on is end to end encrypted. */
+    /** Enables or disables end-to-end encryption of subsequent messages. */
     void encrypt(boolean on) {
         encrypting = on;
     }
@@ -298,45 +296,45 @@ final class ShellSession implements AutoCloseable {
         return encrypting;
     }
 
-    /** Takes this key of a peer for the one that counts. */
+    /** Pins a peer's key. */
     void acceptKey(String peer, String fingerprint) {
-        tellWhenDone(
+        submitAndPrint(
                 () -> client().acceptKeys(peer, fingerprint),
                 keys -> new OutputEvent.KeyAccepted(keys.peer(), keys.fingerprint()));
     }
 
     void createGroup(String group) {
         names.add(group);
-        tellWhenDone(() -> client().createGroup(group), change -> new OutputEvent.GroupCreated(change.group()));
+        submitAndPrint(() -> client().createGroup(group), change -> new OutputEvent.GroupCreated(change.group()));
     }
 
     void createPrivateGroup(String group) {
         names.add(group);
-        tellWhenDone(() -> client().createPrivateGroup(group), change -> new OutputEvent.GroupCreated(change.group()));
+        submitAndPrint(() -> client().createPrivateGroup(group), change -> new OutputEvent.GroupCreated(change.group()));
     }
 
-    /** Does something to a group, or to a peer in it, and tells it as {@code done}. */
+    /** Applies a change to a group, and prints {@code done} if it succeeds. */
     void manage(String group, Function<ManagedGroup, CompletableFuture<?>> change, OutputEvent done) {
-        tellWhenDone(() -> change.apply(client().manage(group)), any -> done);
+        submitAndPrint(() -> change.apply(client().manage(group)), any -> done);
     }
 
     void setBlocked(String peer, boolean blocked) {
-        tellWhenDone(
+        submitAndPrint(
                 () -> blocked ? client().block(peer) : client().unblock(peer),
-                any -> new OutputEvent.Changed(blocked ? "Blocked" : "Unblocked", fold(peer), ""));
+                any -> new OutputEvent.Changed(blocked ? "Blocked" : "Unblocked", lowerCase(peer), ""));
     }
 
     void joinGroup(String group) {
         names.add(group);
-        tellWhenDone(() -> client().joinGroup(group), change -> new OutputEvent.Joined(change.group()));
+        submitAndPrint(() -> client().joinGroup(group), change -> new OutputEvent.Joined(change.group()));
     }
 
     void leaveGroup(String group) {
-        tellWhenDone(() -> client().leaveGroup(group), change -> new OutputEvent.Left(change.group()));
+        submitAndPrint(() -> client().leaveGroup(group), change -> new OutputEvent.Left(change.group()));
     }
 
     void markRead(String what) {
-        // Asked here: the request itself is made under the lock that receipts wait for.
+        // Resolve the name first. The request is submitted under the lock that receipt handling also needs.
         Supplier<CompletableFuture<ReadMark>> request;
         if (what.indexOf('/') >= 0) {
             MessageId upTo = message(what);
@@ -345,36 +343,36 @@ final class ShellSession implements AutoCloseable {
             String conversation = conversation(what);
             request = () -> client().markRead(conversation);
         }
-        tellWhenDone(request, done -> new OutputEvent.MarkedRead(done.conversation()));
+        submitAndPrint(request, done -> new OutputEvent.MarkedRead(done.conversation()));
     }
 
-    /** Names have no case; the routers keep them in lower case. */
-    private static String fold(String name) {
+    /** Names are case-insensitive, and routers store them in lower case. */
+    private static String lowerCase(String name) {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** A conversation by the name that people use for it. Blocks. */
+    /** Resolves a typed name to a conversation id. Blocks. */
     String conversation(String typed) {
-        return ask(client -> ConversationName.resolve(client, typed));
+        return query(client -> ConversationName.resolve(client, typed));
     }
 
-    /** A message, as {@link ConversationName#resolveMessage} takes it. Blocks. */
+    /** Resolves a typed message id with {@link ConversationName#resolveMessage}. Blocks. */
     MessageId message(String typed) {
-        return ask(client -> ConversationName.resolveMessage(client, typed));
+        return query(client -> ConversationName.resolveMessage(client, typed));
     }
 
-    /** Asks the cluster, after everything asked for before has its outcome, so that the answer includes it. */
-    <T> T ask(Function<PeerLinkClient, CompletableFuture<T>> question) {
+    /** Runs a query after all earlier requests have completed, so that the result reflects them. */
+    <T> T query(Function<PeerLinkClient, CompletableFuture<T>> query) {
         awaitOutcomes();
         try {
-            return ClusterWait.forResponse(client(), question.apply(client()), patience);
+            return ClusterWait.forResponse(client(), query.apply(client()), timeout);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
             throw new CliException(
                     ExitCode.UNAVAILABLE,
                     "UNAVAILABLE",
-                    "no response within " + patience.toSeconds() + " s (--timeout)",
+                    "no response within " + timeout.toSeconds() + " s (--timeout)",
                     "try again");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -382,39 +380,40 @@ final class ShellSession implements AutoCloseable {
         }
     }
 
-    private <T> void tellWhenDone(
-            Supplier<? extends CompletableFuture<? extends T>> request, Function<T, OutputEvent> happening) {
-        tellWhenDone("", request, happening);
+    private <T> void submitAndPrint(
+            Supplier<? extends CompletableFuture<? extends T>> request, Function<T, OutputEvent> toEvent) {
+        submitAndPrint("", request, toEvent);
     }
 
     /**
-     * Synchronized with {@link #onReceipt}: a receipt never finds a request that is made but not noted yet.
+     * Submits a request and prints its outcome. It is synchronized with {@link #onReceipt}, so that a receipt cannot arrive between the
+     * submission and its entry in {@code outstanding}.
      *
-     * @param to whom a message is for; empty if it is about something else
+     * @param to the recipient of a message; empty for other requests
      */
-    private synchronized <T> void tellWhenDone(
-            String to, Supplier<? extends CompletableFuture<? extends T>> request, Function<T, OutputEvent> happening) {
-        int asked = line;
-        // The printing is part of what is waited for: whoever waits for outcomes has seen their lines.
-        CompletableFuture<Void> told = request.get().handle((value, failure) -> {
+    private synchronized <T> void submitAndPrint(
+            String to, Supplier<? extends CompletableFuture<? extends T>> request, Function<T, OutputEvent> toEvent) {
+        int inputLine = line;
+        // The future includes the printing, so awaitOutcomes returns only after the lines are printed.
+        CompletableFuture<Void> printed = request.get().handle((value, failure) -> {
             if (failure == null) {
-                printer.print(happening.apply(value));
+                printer.print(toEvent.apply(value));
             } else {
-                fail(failure, asked, to);
+                fail(failure, inputLine, to);
             }
             return null;
         });
         Long number = requestNumber.incrementAndGet();
-        outstanding.put(number, told);
-        told.whenComplete((done, failure) -> outstanding.remove(number));
+        outstanding.put(number, printed);
+        printed.whenComplete((done, failure) -> outstanding.remove(number));
     }
 
-    /** From now on commands are those of this line of a pipe, counted from 1. */
+    /** Sets the line number of the current piped command, starting at 1. */
     void atLine(int number) {
         line = number;
     }
 
-    /** Prints what went wrong with the command that is being read; the first failure decides the shell's exit code. */
+    /** Prints a failure of the current command. The first failure determines the shell's exit code. */
     void failCommand(Throwable thrown) {
         fail(thrown, line, "");
     }
@@ -423,12 +422,12 @@ final class ShellSession implements AutoCloseable {
         fail(thrown, 0, "");
     }
 
-    private void fail(Throwable thrown, int asked, String to) {
+    private void fail(Throwable thrown, int inputLine, String to) {
         Failure failure = Failure.of(thrown);
         if (firstFailure == ExitCode.OK) {
             firstFailure = failure.exitCode();
         }
-        printer.print(new OutputEvent.Failed(failure, asked, to));
+        printer.print(new OutputEvent.Failed(failure, inputLine, to));
     }
 
     ExitCode exitCode() {
@@ -451,8 +450,8 @@ final class ShellSession implements AutoCloseable {
     }
 
     /**
-     * A receipt covers a range. It waits for the outcomes of what is on its way, which may be messages of the range, and looks
-     * up what an earlier session sent.
+     * Prints a receipt. It first waits for the requests in flight, which may be in the receipt's range, and then looks up any messages from
+     * earlier sessions.
      */
     private synchronized void onReceipt(Receipt receipt) {
         receiptsShown = receiptsShown
@@ -462,7 +461,7 @@ final class ShellSession implements AutoCloseable {
                                 receipt, spanned, log.concerned(receipt, spanned), lastSent, printer.format())
                         .forEach(printer::print))
                 .exceptionally(failure -> {
-                    // A session that ends takes its questions with it; that it ends has been said.
+                    // Queries fail when the session ends, and that was already reported.
                     if (!closing && !ended.isDone()) {
                         fail(failure);
                     }
@@ -474,7 +473,7 @@ final class ShellSession implements AutoCloseable {
         return CompletableFuture.allOf(outstanding.values().toArray(new CompletableFuture<?>[0]));
     }
 
-    /** Waits until everything asked for has its outcome; each ends by itself at the client's request time-out. */
+    /** Waits until every request has an outcome. The client's request timeout bounds the wait. */
     void awaitOutcomes() {
         outcomes().join();
     }
@@ -483,16 +482,16 @@ final class ShellSession implements AutoCloseable {
         return receiptsShown;
     }
 
-    /** Ends the session: outcomes first, the receipts that came with them, confirmations of what was shown. */
+    /** Waits for outcomes and their receipts, confirms the printed messages, and closes the client. */
     @Override
     public void close() {
         awaitOutcomes();
         receiptsShown()
-                .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         PeerLinkClient current = client;
         if (current != null && !ended.isDone()) {
-            current.drain(patience);
+            current.drain(timeout);
         }
         closing = true;
         current = client;

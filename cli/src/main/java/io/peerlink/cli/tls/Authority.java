@@ -39,11 +39,11 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
-/** Signs certificates with a key of its own. P-256 throughout: every TLS library knows it. */
+/** A certificate authority. It uses P-256 keys, which every TLS library supports. */
 final class Authority {
-    private static final Duration OWN_LIFE = Duration.ofDays(3650);
+    private static final Duration CA_VALIDITY = Duration.ofDays(3650);
     /** Routers' clocks may be behind this machine's. */
-    private static final Duration EARLIER = Duration.ofHours(1);
+    private static final Duration BACKDATING = Duration.ofHours(1);
 
     private static final int SERIAL_BITS = 127;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -62,20 +62,20 @@ final class Authority {
     record Issued(X509Certificate certificate, PrivateKey key) {}
 
     /**
-     * A new one.
+     * Creates a CA.
      *
-     * @param purpose goes into its name
+     * @param purpose becomes part of its name
      */
     static Authority create(String purpose) throws IOException, GeneralSecurityException {
         KeyPair keys = newKeys();
         X500Name name = name("PeerLink " + purpose + " CA " + new BigInteger(64, RANDOM).toString(36));
-        X509v3CertificateBuilder builder = builder(name, OWN_LIFE, name, keys.getPublic())
+        X509v3CertificateBuilder builder = builder(name, CA_VALIDITY, name, keys.getPublic())
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         return new Authority(name, keys.getPrivate(), sign(builder, keys.getPrivate()));
     }
 
-    /** The one of these files. */
+    /** Loads a CA from its certificate and key files. */
     static Authority read(Path certificateFile, Path keyFile) throws IOException, GeneralSecurityException {
         X509Certificate certificate = certificate(certificateFile);
         PrivateKey key = KeyFactory.getInstance("EC")
@@ -99,17 +99,17 @@ final class Authority {
                 .toList();
     }
 
-    /** Its own certificate and key. */
+    /** Returns the CA's own certificate and key. */
     Issued own() {
         return new Issued(certificate, key);
     }
 
     /**
-     * A certificate for a host, as a server and as a client.
+     * Issues a host certificate that is valid for both server and client authentication.
      *
-     * @param hosts names and addresses of the same host; one that is given twice counts once
+     * @param hosts names and addresses of one host; duplicates are ignored
      */
-    Issued issue(List<String> hosts, Duration life) throws IOException, GeneralSecurityException {
+    Issued issue(List<String> hosts, Duration validity) throws IOException, GeneralSecurityException {
         KeyPair keys = newKeys();
         GeneralName[] names = hosts.stream()
                 .map(host ->
@@ -117,7 +117,7 @@ final class Authority {
                 .distinct()
                 .toArray(GeneralName[]::new);
         KeyPurposeId[] both = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
-        X509v3CertificateBuilder builder = builder(name, life, name(hosts.get(0)), keys.getPublic())
+        X509v3CertificateBuilder builder = builder(name, validity, name(hosts.get(0)), keys.getPublic())
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(both))
@@ -129,14 +129,14 @@ final class Authority {
         return new Issued(sign(builder, key), keys.getPrivate());
     }
 
-    private static X509v3CertificateBuilder builder(X500Name issuer, Duration life, X500Name subject, PublicKey key)
+    private static X509v3CertificateBuilder builder(X500Name issuer, Duration validity, X500Name subject, PublicKey key)
             throws IOException, GeneralSecurityException {
         Instant now = Instant.now();
         return new JcaX509v3CertificateBuilder(
                         issuer,
                         new BigInteger(SERIAL_BITS, RANDOM),
-                        Date.from(now.minus(EARLIER)),
-                        Date.from(now.plus(life)),
+                        Date.from(now.minus(BACKDATING)),
+                        Date.from(now.plus(validity)),
                         subject,
                         key)
                 .addExtension(

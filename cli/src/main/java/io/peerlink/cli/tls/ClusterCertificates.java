@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The directory that holds a cluster's two authorities (one for what clients see, one for routers among each other) and, in one
- * directory for each host, all that its router needs. Only its owner may look into it.
+ * The directory with a cluster's two CAs: one for client connections and one for Raft. Each host has a subdirectory with the files that its
+ * router needs. Only the owner can access the directory.
  */
 public final class ClusterCertificates {
     private static final String AUTHORITY = "ca.pem";
@@ -29,7 +29,7 @@ public final class ClusterCertificates {
     private static final String KEY = "router.key";
     private static final String RAFT_CERTIFICATE = "raft.pem";
     private static final String RAFT_KEY = "raft.key";
-    /** A DNS name or an IPv4 address; also fit to be a directory's name. */
+    /** A DNS name or an IPv4 address. Every match is also a safe directory name. */
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?");
 
     private static final Pattern IPV6_LETTERS = Pattern.compile("[0-9a-fA-F:.]+");
@@ -45,9 +45,9 @@ public final class ClusterCertificates {
     }
 
     /**
-     * Makes the authorities of a new cluster.
+     * Creates the CAs of a new cluster.
      *
-     * @throws CliException CONFLICT if the directory holds some already, USAGE if it is a file
+     * @throws CliException CONFLICT if the directory already has CAs, or USAGE if it is a file
      */
     public static ClusterCertificates create(Path directory) throws IOException, GeneralSecurityException {
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
@@ -64,15 +64,15 @@ public final class ClusterCertificates {
             }
         }
         OwnerOnly.directory(directory);
-        ClusterCertificates made =
+        ClusterCertificates created =
                 new ClusterCertificates(directory, Authority.create("client"), Authority.create("raft"));
-        write(made.raft.own(), directory.resolve(RAFT_AUTHORITY), directory.resolve(RAFT_AUTHORITY_KEY));
-        write(made.clients.own(), directory.resolve(AUTHORITY), directory.resolve(AUTHORITY_KEY));
-        return made;
+        write(created.raft.own(), directory.resolve(RAFT_AUTHORITY), directory.resolve(RAFT_AUTHORITY_KEY));
+        write(created.clients.own(), directory.resolve(AUTHORITY), directory.resolve(AUTHORITY_KEY));
+        return created;
     }
 
     /**
-     * Reads the authorities of a cluster.
+     * Loads a cluster's CAs.
      *
      * @throws CliException NOT_FOUND if there are none
      */
@@ -90,16 +90,16 @@ public final class ClusterCertificates {
                 Authority.read(directory.resolve(RAFT_AUTHORITY), directory.resolve(RAFT_AUTHORITY_KEY)));
     }
 
-    /** What clients are given: the certificate of the authority that they trust. */
+    /** Returns the CA certificate that clients must trust. */
     public Path authority() {
         return directory.resolve(AUTHORITY);
     }
 
     /**
-     * Checks the names of a host, before anything is written.
+     * Splits and validates a host's names. Call it before writing any file.
      *
-     * @param names names and addresses with commas between; the first one names the directory
-     * @throws CliException USAGE
+     * @param names comma-separated names and addresses; the first one names the directory
+     * @throws CliException USAGE if a name is invalid
      */
     public static List<String> hostNames(String names) {
         List<String> hosts = List.of(names.split(",", -1));
@@ -118,7 +118,7 @@ public final class ClusterCertificates {
 
     private static boolean isIpv6(String host) {
         try {
-            // In brackets nothing is looked up, whatever it is.
+            // The brackets prevent a DNS lookup.
             return IPV6_LETTERS.matcher(host).matches()
                     && InetAddress.getByName("[" + host + "]").getAddress().length > 0;
         } catch (UnknownHostException e) {
@@ -127,15 +127,14 @@ public final class ClusterCertificates {
     }
 
     /**
-     * Makes what the router on a host needs.
+     * Writes the certificates and keys for a host's router.
      *
-     * @param hosts as {@link #hostNames} gives them
-     * @param replace whether certificates that are there may be replaced; each file is old or new, never half, and the new ones name
-     *     the hosts of the old ones, too
+     * @param hosts the result of {@link #hostNames}
+     * @param replace true to replace existing certificates; each file is replaced atomically, and the old host names are kept
      * @return the host's directory
-     * @throws CliException CONFLICT if there are some
+     * @throws CliException CONFLICT if certificates exist and {@code replace} is false
      */
-    public Path issue(List<String> hosts, Duration life, boolean replace) throws IOException, GeneralSecurityException {
+    public Path issue(List<String> hosts, Duration validity, boolean replace) throws IOException, GeneralSecurityException {
         Path host = directory.resolve(hosts.get(0));
         if (!replace && Files.exists(host)) {
             throw new CliException(
@@ -159,8 +158,8 @@ public final class ClusterCertificates {
         if (Files.exists(host.resolve(CERTIFICATE))) {
             names.addAll(Authority.hosts(host.resolve(CERTIFICATE)));
         }
-        write(clients.issue(names, life), host.resolve(CERTIFICATE), host.resolve(KEY));
-        write(raft.issue(names, life), host.resolve(RAFT_CERTIFICATE), host.resolve(RAFT_KEY));
+        write(clients.issue(names, validity), host.resolve(CERTIFICATE), host.resolve(KEY));
+        write(raft.issue(names, validity), host.resolve(RAFT_CERTIFICATE), host.resolve(RAFT_KEY));
         return host;
     }
 
@@ -174,7 +173,7 @@ public final class ClusterCertificates {
         PemFile.write(file, PemFile.CERTIFICATE, certificate.getEncoded());
     }
 
-    /** The lines of a router's configuration, under {@code peerlink}, that name the files of its host. */
+    /** Returns the configuration lines, under {@code peerlink}, that refer to a host's files. */
     public static String configuration(Path host) {
         return String.format(
                 Locale.ROOT,

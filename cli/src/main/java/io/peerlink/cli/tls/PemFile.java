@@ -15,14 +15,14 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/** A certificate or a key (PKCS#8) in a file. */
+/** Reads and writes PEM files that hold a certificate or a PKCS#8 key. */
 final class PemFile {
     static final String CERTIFICATE = "CERTIFICATE";
     static final String KEY = "PRIVATE KEY";
 
     private PemFile() {}
 
-    /** Writes it for its owner alone, or for those who could read the one before; all or nothing: who reads the file meanwhile sees the old or the new one. */
+    /** Writes the file atomically. A new file is readable only by its owner. A replaced file keeps its owner and permissions. */
     static void write(Path file, String label, byte[] der) throws IOException {
         StringWriter text = new StringWriter();
         try (PemWriter writer = new PemWriter(text)) {
@@ -31,8 +31,8 @@ final class PemFile {
         Path temporary = OwnerOnly.file(file.resolveSibling("." + file.getFileName() + ".new"));
         Files.writeString(temporary, text.toString());
         if (Files.exists(file)) {
-            // Routers may run as another user than who renews.
-            OwnerOnly.copyRights(file, temporary);
+            // The router may run as a different user than the one who renews the certificate.
+            OwnerOnly.copyPermissions(file, temporary);
         }
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }

@@ -1,4 +1,4 @@
-/** A cluster's authorities and the certificates that they give to routers. */
+/** A cluster's certificate authorities and the certificates that they issue to routers. */
 @NullMarked
 package io.peerlink.cli.tls;
 

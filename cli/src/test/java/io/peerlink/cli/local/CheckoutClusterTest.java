@@ -30,7 +30,7 @@ final class CheckoutClusterTest {
     }
 
     @Test
-    void knowsWhetherItSpeaksTls() throws IOException {
+    void detectsWhetherTheLocalClusterUsesTls() throws IOException {
         assertThat(CheckoutCluster.isPlain(OWN)).isTrue();
         assertThat(CheckoutCluster.authority(OWN)).isEmpty();
 
@@ -42,7 +42,7 @@ final class CheckoutClusterTest {
     }
 
     @Test
-    void saysNothingOfOthers() throws IOException {
+    void ignoresAddressesOfOtherClusters() throws IOException {
         for (String other : List.of("127.0.0.1:8404", "127.0.0.1:8400", "localhost:8401", "10.0.0.1:8401")) {
             assertThat(CheckoutCluster.isPlain(List.of("127.0.0.1:8401", other)))
                     .as(other)

@@ -45,7 +45,7 @@ final class PrinterTest {
     private final List<String> lines = new ArrayList<>();
 
     @Test
-    void plainLinesAreTheContract() {
+    void plainLinesHaveAStableFormat() {
         print(OutputFormat.PLAIN, true);
 
         assertThat(lines)
@@ -66,7 +66,7 @@ final class PrinterTest {
     }
 
     @Test
-    void whetherAMessageIsSealedStandsWhereNoTextOfItCan() {
+    void messageTextCannotForgeTheSealedMarker() {
         Printer plain = new Printer(OutputFormat.PLAIN, true, new Theme(Ansi.OFF), lines::add);
         for (Encryption encryption : Encryption.values()) {
             String text = encryption.isReadable() ? "hi" : "";
@@ -86,7 +86,7 @@ final class PrinterTest {
     }
 
     @Test
-    void jsonTellsOfASealInAFieldOfItsOwn() {
+    void jsonHasAnEncryptionField() {
         Printer json = new Printer(OutputFormat.JSON, true, new Theme(Ansi.OFF), lines::add);
         json.print(new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.VERIFIED, false, body("hi")));
         json.print(new OutputEvent.Received(ID, "bob", Optional.empty(), AT, Encryption.NONE, false, body("hi")));
@@ -103,9 +103,9 @@ final class PrinterTest {
         assertThat(lines.get(4)).endsWith(" bob [sealed, again] : hi");
     }
 
-    /** Who reads JSON gets the very bytes: what listen has printed is confirmed. */
+    /** JSON must contain the exact bytes, because listen confirms each message that it prints. */
     @Test
-    void bytesThatAreNoTextAreNotMadeIntoText() {
+    void binaryBodiesAreNotDecodedAsText() {
         byte[] bytes = {(byte) 0x89, 'P', 'N', 'G', 0, (byte) 0xff};
         Body picture = Body.of(
                 "image/png", Encryption.NONE, bytes, new String(bytes, java.nio.charset.StandardCharsets.UTF_8));
@@ -131,7 +131,7 @@ final class PrinterTest {
     }
 
     @Test
-    void errorsTellWhatTheyAreAbout() {
+    void errorsNameTheirLineOrRecipient() {
         Failure failure = new Failure(ExitCode.NOT_FOUND, "UNKNOWN_NAME", "no such name", "look");
         for (OutputFormat format : List.of(OutputFormat.PLAIN, OutputFormat.JSON)) {
             Printer printer = new Printer(format, true, new Theme(Ansi.OFF), lines::add);
@@ -165,7 +165,7 @@ final class PrinterTest {
     }
 
     @Test
-    void jsonIsOneObjectALine() {
+    void jsonHasOneObjectPerLine() {
         print(OutputFormat.JSON, true);
 
         assertThat(lines).hasSize(ALL.size()).allMatch(line -> line.startsWith("{") && !line.contains("\n"));
@@ -179,7 +179,7 @@ final class PrinterTest {
     }
 
     @Test
-    void whatMovesATerminalIsHarmlessInEveryFormatAndReadersOfJsonGetItAll() {
+    void controlCharactersAreEscapedInEveryFormatAndPreservedInJson() {
         String evil = "\u001b[2J\u009b\u202eli\u2028\udb40\udc41";
         OutputEvent received =
                 new OutputEvent.Received(ID, evil, Optional.of(evil), AT, Encryption.NONE, false, body(evil));
@@ -217,7 +217,7 @@ final class PrinterTest {
     }
 
     @Test
-    void whatNobodyKnowsIsNullInJson() {
+    void unknownValuesAreNullInJson() {
         Table table = new Table(List.of("text", "n"), List.of(List.of("-", Table.NOT_KNOWN)));
 
         new Printer(OutputFormat.PLAIN, true, new Theme(Ansi.OFF), lines::add).print(table);
@@ -226,9 +226,9 @@ final class PrinterTest {
         assertThat(lines).containsExactly("- -", "{\"text\":\"-\",\"n\":null}");
     }
 
-    /** The table in docs/command-line.md. */
+    /** Compares the output with the table in docs/command-line.md. */
     @Test
-    void typesAndFieldsOfJsonAreThoseDocumented() throws IOException {
+    void jsonTypesAndFieldsMatchTheDocumentation() throws IOException {
         Map<String, List<String>> documented = new HashMap<>();
         for (String line : Files.readAllLines(Path.of("../docs/command-line.md"))) {
             String[] cells = line.split("\\|", -1);

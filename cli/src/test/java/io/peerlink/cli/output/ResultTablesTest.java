@@ -31,7 +31,7 @@ final class ResultTablesTest {
     }
 
     @Test
-    void aTraceTellsWhatBecameOfTheMessageAtEachRecipientInTheOrderOfTime() {
+    void traceListsEachRecipientsEventsChronologically() {
         assertThat(trace(
                         new RecipientStatus("ann", State.READ, THIRD, Optional.of(FIRST)),
                         new RecipientStatus("ben", State.SENT, SENT, Optional.empty()),
@@ -45,7 +45,7 @@ final class ResultTablesTest {
     }
 
     @Test
-    void programsAreToldThatMoreWaitsThanIsListed() {
+    void jsonRowsIncludeTheTotalPendingCount() {
         MessageId id = new MessageId("team", 1);
         PendingMessages pending = new PendingMessages(250, false, List.of(new PendingMessages.Entry(id, "alice")));
 
@@ -58,7 +58,7 @@ final class ResultTablesTest {
     }
 
     @Test
-    void aTraceTellsForWhomTheMessageCameTooLate() {
+    void traceShowsRecipientsThatNeverReceivedTheMessage() {
         assertThat(trace(
                         new RecipientStatus("ann", State.EXPIRED, END, Optional.empty()),
                         new RecipientStatus("ben", State.DELIVERED, FIRST, Optional.of(FIRST))))

@@ -13,7 +13,7 @@ final class TerminalTextTest {
     }
 
     @Test
-    void escapeSequencesLoseTheirPower() {
+    void escapeSequencesAreNeutralised() {
         assertThat(TerminalText.neutralise("\u001b[31mred\u001b]0;title\u0007")).isEqualTo("␛[31mred␛]0;title␇");
     }
 

@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Help.Ansi;
 
 final class ThemeTest {
-    /** As the reason for which a link was lost, or a router's id in the prompt. */
+    /** Router text appears in disconnect reasons and in the prompt. */
     @Test
-    void whatARouterSaysColoursNothing() {
+    void textFromARouterIsNeutralised() {
         String evil = "gone\u001b]0;title\u0007\nforged";
 
         assertThat(new Theme(Ansi.OFF).style("bold", evil)).isEqualTo("gone␛]0;title␇␊forged");

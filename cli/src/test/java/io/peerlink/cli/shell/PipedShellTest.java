@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 
-/** The shell in plain mode against a client that answers from a script. */
+/** Tests the shell in plain mode against a scripted client. */
 final class PipedShellTest {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final ScriptedPeer peer = new ScriptedPeer();
@@ -51,7 +51,7 @@ final class PipedShellTest {
 
         assertThat(lines)
                 .containsSubsequence("Registered alice", "Group g created", "Joined g", "Left g")
-                // The scripted peer answers a send on another thread than the rest.
+                // The scripted peer completes a send on a separate thread.
                 .containsSubsequence("Registered alice", "Sent", "Delivered to bob")
                 .hasSize(6);
         assertThat(exit).isZero();
@@ -80,7 +80,7 @@ final class PipedShellTest {
     }
 
     @Test
-    void onlyWhoIsNotRegisteredIsToldToRegister() throws IOException {
+    void suggestsRegisterOnlyForAnUnregisteredName() throws IOException {
         peer.hasKey = true;
         ShellSession shell = session();
         for (ErrorCode code : List.of(ErrorCode.NOT_REGISTERED, ErrorCode.WRONG_KEY)) {
@@ -124,7 +124,7 @@ final class PipedShellTest {
     }
 
     @Test
-    void goesOnAfterErrorsAndExitsWithTheFirst() throws IOException {
+    void continuesAfterErrorsAndExitsWithTheFirstCode() throws IOException {
         int exit = run(
                 "alice", "REGISTER", "NONSENSE", "SEND_MSG", "SEND_MSG ghost boo", "SEND_MSG bob hello", "QUIT", "X");
 
@@ -198,7 +198,7 @@ final class PipedShellTest {
     }
 
     @Test
-    void textThatBeginsWithAnAtIsNoFileToExpand(@TempDir Path directory) throws IOException {
+    void leadingAtSignIsNotExpandedAsAFile(@TempDir Path directory) throws IOException {
         Path notes = Files.writeString(directory.resolve("notes"), "secret words");
 
         run("alice", "REGISTER", "SEND_MSG bob @" + notes);
@@ -207,7 +207,7 @@ final class PipedShellTest {
     }
 
     @Test
-    void encryptionIsASwitch() throws IOException {
+    void encryptionCanBeToggled() throws IOException {
         run("alice", "REGISTER", "SEND_MSG bob 1", "encrypt ON", "SEND_MSG bob 2", "Encrypt off", "SEND_MSG bob 3");
 
         assertThat(peer.sent).containsExactly("bob: 1", "sealed bob: 2", "bob: 3");
@@ -215,18 +215,18 @@ final class PipedShellTest {
     }
 
     @Test
-    void namesHaveNoCase() throws IOException {
+    void namesAreCaseInsensitive() throws IOException {
         run("alice", "REGISTER", "READ TEAM", "READ Bob", "READ Team/5");
 
         assertThat(peer.marked).containsExactly("team", "alice~bob", "team/5");
     }
 
     @Test
-    void sessionThatTheRoutersEndIsToldAndEndsTheShell() throws Exception {
+    void shellReportsAnEndedSessionAndExits() throws Exception {
         peer.hasKey = true;
         ShellSession session = session();
         PeerLinkException refusal = new PeerLinkException(ErrorCode.NOT_REGISTERED, "nobody", "", false);
-        // Nobody writes to the pipe or closes it: only the refusal can end the shell.
+        // The pipe stays open and empty, so only the refusal can end the shell.
         try (PipedInputStream silence = new PipedInputStream(new PipedOutputStream())) {
             Printer printer = printer();
             CompletableFuture<Integer> exit =
@@ -239,7 +239,7 @@ final class PipedShellTest {
     }
 
     @Test
-    void requestsOutliveAChangeOfLeader() {
+    void requestTimeoutCoversALeaderChange() {
         assertThat(PeerSource.requestTimeout(Duration.ofSeconds(2))).isEqualTo(Duration.ofSeconds(30));
         assertThat(PeerSource.requestTimeout(Duration.ofSeconds(90))).isEqualTo(Duration.ofSeconds(90));
     }

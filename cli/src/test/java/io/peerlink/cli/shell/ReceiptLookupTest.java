@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Against a history of which every third message is ours. */
+/** Uses a history in which this peer sent every third message. */
 final class ReceiptLookupTest {
     private static final long FROM = 10;
     private static final long UP_TO = 3_509;
@@ -40,7 +40,7 @@ final class ReceiptLookupTest {
         assertThat(pages).containsExactly(1_000, 1_000, 1_000, 500);
     }
 
-    /** Each member of a group tells of the same messages. */
+    /** Each group member sends a receipt for the same messages. */
     @Test
     void aRangeIsReadOnce() {
         SentLog log = new SentLog();
@@ -54,7 +54,7 @@ final class ReceiptLookupTest {
     }
 
     @Test
-    void whatTheSessionSentItselfNeedsNoHistory() {
+    void messagesSentByThisSessionNeedNoHistoryQuery() {
         SentLog log = new SentLog();
         log.sent(new MessageId("alice~bob", FROM));
         Receipt receipt = new Receipt(Receipt.Kind.READ, "bob", "alice~bob", FROM, FROM, Instant.EPOCH);
@@ -65,7 +65,7 @@ final class ReceiptLookupTest {
     }
 
     @Test
-    void aReceiptOfAGroupThatIsForgottenIsAboutNothing() {
+    void receiptForAnUnknownConversationMatchesNoMessages() {
         assertThat(lookUp(ErrorCode.UNKNOWN_CONVERSATION).join()).isEmpty();
         assertThat(lookUp(ErrorCode.UNAVAILABLE)).isCompletedExceptionally();
     }
@@ -80,7 +80,7 @@ final class ReceiptLookupTest {
     }
 
     @Test
-    void whatExpiredIsNotToldAsDelivered() {
+    void expiredMessageIsNotReportedAsDelivered() {
         SentLog log = new SentLog();
         List<MessageId> three =
                 List.of(new MessageId("alice~bob", 1), new MessageId("alice~bob", 2), new MessageId("alice~bob", 3));
@@ -110,7 +110,7 @@ final class ReceiptLookupTest {
 
     private HistoryPage page(long before, int limit) throws ReflectiveOperationException {
         pages.add(limit);
-        // The SDK alone makes these; a test has no other way to one.
+        // The constructor is internal to the SDK, so the test needs reflection.
         Constructor<HistoryMessage> constructor =
                 HistoryMessage.class.getDeclaredConstructor(Messages.class, int.class, Opener.class);
         constructor.setAccessible(true);

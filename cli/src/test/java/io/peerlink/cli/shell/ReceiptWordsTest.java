@@ -18,7 +18,7 @@ final class ReceiptWordsTest {
     private static final MessageId LAST_SENT = new MessageId("alice~bob", 17);
 
     @Test
-    void theMessageSentLastGoesWithoutSaying() {
+    void omitsTheIdOfTheLastSentMessage() {
         assertThat(lines(Receipt.Kind.DELIVERED, "alice~bob", OutputFormat.PLAIN, 17))
                 .containsExactly("Delivered to bob");
         assertThat(lines(Receipt.Kind.DELIVERED, "alice~bob", OutputFormat.PLAIN, 16))
@@ -27,7 +27,7 @@ final class ReceiptWordsTest {
     }
 
     @Test
-    void aRangeIsOneLineForPeopleAndOneForEachMessageForPrograms() {
+    void rangeIsOneLineInTextAndOnePerMessageInJson() {
         assertThat(lines(Receipt.Kind.READ, "alice~bob", OutputFormat.PLAIN, 13, 15, 17))
                 .containsExactly("Read by bob up to bob/17");
         assertThat(lines(Receipt.Kind.READ, "alice~bob", OutputFormat.JSON, 13, 15, 17))
@@ -35,7 +35,7 @@ final class ReceiptWordsTest {
     }
 
     @Test
-    void noRangeClaimsWhatDidNotArrive() {
+    void rangeExcludesUndeliveredMessages() {
         assertThat(lines(Receipt.Kind.EXPIRED, "alice~bob", OutputFormat.PLAIN, 13, 15))
                 .containsExactly("Not delivered, expired: bob (bob/13)", "Not delivered, expired: bob (bob/15)");
         List<MessageId> spanned = ids("alice~bob", 13, 14, 15);

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 final class ShellLineTest {
     @Test
-    void textIsTakenAsItStands() {
+    void messageTextIsKeptVerbatim() {
         assertThat(ShellLine.words("SEND_MSG bob it's  \"fine\" -- really "))
                 .containsExactly("SEND_MSG", "--", "bob", "it's  \"fine\" -- really");
     }
@@ -17,7 +17,7 @@ final class ShellLineTest {
     }
 
     @Test
-    void missingTextGivesNoWordForIt() {
+    void missingTextAddsNoArgument() {
         assertThat(ShellLine.words("SEND_MSG bob")).containsExactly("SEND_MSG", "--", "bob");
         assertThat(ShellLine.words("SEND_MSG")).containsExactly("SEND_MSG", "--");
     }
@@ -28,7 +28,7 @@ final class ShellLineTest {
     }
 
     @Test
-    void blankLinesAndCommentsAreNothing() {
+    void blankLinesAndCommentsAreIgnored() {
         assertThat(ShellLine.words("   ")).isEmpty();
         assertThat(ShellLine.words("# SEND_MSG bob hi")).isEmpty();
     }

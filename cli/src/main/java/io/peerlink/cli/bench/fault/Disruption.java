@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What is done to the leader, and undone once another leads. */
+/** A fault that is injected into the leader, and reverted after the failover. */
 enum Disruption {
-    /** SIGKILL: the process is gone, its ports are closed. */
+    /** SIGKILL: the process exits and its ports close. */
     KILL {
         @Override
         void inject(LocalRouter leader) {
@@ -23,7 +23,7 @@ enum Disruption {
             router.start();
         }
     },
-    /** SIGSTOP: silent, with all connections open. Continued after another leads. */
+    /** SIGSTOP: the process stops responding, but its connections stay open. It resumes after the failover. */
     PAUSE {
         @Override
         void inject(LocalRouter leader) throws InterruptedException {
@@ -35,7 +35,7 @@ enum Disruption {
             signal("CONT", router);
         }
     },
-    /** Leadership is given away on an operator's request; the router stays. */
+    /** An operator transfers the leadership, and the router keeps running. */
     TRANSFER {
         @Override
         void inject(LocalRouter leader) {
@@ -47,7 +47,7 @@ enum Disruption {
             // Nothing was broken.
         }
     },
-    /** SIGTERM, as for a planned restart: the leader hands over first. */
+    /** SIGTERM, as for a planned restart: the leader transfers its leadership first. */
     RESTART {
         @Override
         void inject(LocalRouter leader) {

@@ -24,11 +24,11 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /**
- * Sends at a fixed rate to one receiver while leader after leader is taken away, and measures how long acknowledgements stay
- * away each time. Open loop: a send that is due leaves, answered or not, so that a stall is not hidden.
+ * Sends at a fixed rate to one receiver while it disrupts one leader after another, and measures each gap in acknowledgements. The load is
+ * open-loop: sends do not wait for earlier ones, so a stall shows in the latencies.
  */
 final class FailoverBench {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final BenchCluster bench;
     private final LocalCluster cluster;
@@ -41,34 +41,33 @@ final class FailoverBench {
     private final AtomicLong errors = new AtomicLong();
 
     /**
-     * What to do.
+     * The parameters of a run.
      *
-     * @param rounds leaders to take away, at least one
-     * @param time no further round begins after so long
+     * @param rounds the number of failovers, at least one
+     * @param time no new round starts after this time
      * @param rate sends per second
-     * @param size bytes in a body, at least enough for its number
-     * @param warmUp undisturbed sending before the first round: processes that have just started are still compiling what they
-     *     do
+     * @param size the body size in bytes; a body is at least as long as its number
+     * @param warmUp the time without faults before the first round, for JIT compilation
      */
     record Plan(Disruption disruption, int rounds, Duration time, int rate, int size, Duration warmUp) {}
 
     /**
-     * One leader taken away.
+     * The result of one failover.
      *
-     * @param gapMs the longest time between two acknowledgements around it
-     * @param diskMs the longest time that the disk under all routers took for one block meanwhile
+     * @param gapMs the longest time between two acknowledgements in the round
+     * @param diskMs the slowest fsync of the routers' shared disk in the round
      */
     record Round(long gapMs, long diskMs) {}
 
     /**
-     * What happened.
+     * The results of a run.
      *
-     * @param rate acknowledgements a second, from the end of the warm-up on
-     * @param micros until the acknowledgement of what was due in that time, in microseconds
-     * @param longestGapMs in the whole run, the returns of the routers included
-     * @param heldBack sends that were due and did not leave, as too many had no outcome or this process was too slow
+     * @param rate acknowledgements per second after the warm-up
+     * @param micros acknowledgement latencies after the warm-up, in microseconds
+     * @param longestGapMs the longest gap in the whole run, including router restarts
+     * @param heldBack scheduled sends that were skipped, because too many were in flight or this process was too slow
      * @param errors sends that failed
-     * @param perSecond acknowledgements in each second since the warm-up
+     * @param perSecond acknowledgements in each second after the warm-up
      */
     record Result(
             List<Round> rounds,
@@ -83,7 +82,7 @@ final class FailoverBench {
             long heldBack,
             long errors,
             List<Long> perSecond) {
-        /** The gap that so much of the rounds did not go beyond: 0.5 for the median, 1 for the worst. */
+        /** Returns a quantile of the rounds' gaps: 0.5 for the median, 1 for the maximum. */
         long gapMs(double share) {
             List<Long> sorted = rounds.stream().map(Round::gapMs).sorted().toList();
             return sorted.get((int) ((sorted.size() - 1) * share));
@@ -103,26 +102,26 @@ final class FailoverBench {
     /**
      * Runs all rounds.
      *
-     * @param progress told each round
+     * @param progress called after each round
      */
     Result run(Consumer<Round> progress) throws InterruptedException, IOException {
         cluster.start();
-        cluster.awaitLeader(PATIENCE);
+        cluster.awaitLeader(TIMEOUT);
         try (DiskWatch disk = new DiskWatch(bench.directory());
-                PeerLinkClient receiver = bench.connect("receiver", PATIENCE);
-                PeerLinkClient sender = bench.connect("sender", PATIENCE);
+                PeerLinkClient receiver = bench.connect("receiver", TIMEOUT);
+                PeerLinkClient sender = bench.connect("sender", TIMEOUT);
                 Pacer pacer = new Pacer(plan.rate, due -> send(sender, due))) {
             receiver.subscribe(message -> ledger.presented(numberOf(message.text())));
             Polling.until(
                     "the warm-up to finish",
-                    PATIENCE.plus(plan.warmUp),
+                    TIMEOUT.plus(plan.warmUp),
                     () -> ledger.acknowledgedCount() >= plan.rate * plan.warmUp.toMillis() / 1_000);
             acknowledgements.open();
             List<Round> rounds = rounds(disk, progress);
             acknowledgements.close();
             heldBack.addAndGet(pacer.stop());
             await("all sends to complete", () -> unsettled.get() == 0);
-            Polling.atMost(PATIENCE, () -> ledger.presentedCount() >= ledger.acknowledgedCount());
+            Polling.atMost(TIMEOUT, () -> ledger.presentedCount() >= ledger.acknowledgedCount());
             return result(rounds);
         }
     }
@@ -154,7 +153,7 @@ final class FailoverBench {
                 acknowledgements.eachSecond());
     }
 
-    /** One send. Its time counts from when it was due, so that what a gap held up counts for all of it. */
+    /** Sends one message. Latency counts from its scheduled time, which avoids coordinated omission. */
     private void send(PeerLinkClient sender, long dueNanos) {
         if (unsettled.get() >= LoadBench.UNSETTLED_MAX) {
             heldBack.incrementAndGet();
@@ -183,10 +182,10 @@ final class FailoverBench {
     }
 
     private Round round(DiskWatch disk) throws InterruptedException, IOException {
-        await("all three routers to be in sync", this::inStep);
+        await("all three routers to be in sync", this::allInSync);
         int before = ledger.acknowledgedCount();
         await("one second of acknowledgements", () -> ledger.acknowledgedCount() >= before + plan.rate);
-        LocalRouter leader = cluster.awaitLeader(PATIENCE);
+        LocalRouter leader = cluster.awaitLeader(TIMEOUT);
         int first = ledger.acknowledgedCount() - 1;
         long began = System.nanoTime();
         plan.disruption.inject(leader);
@@ -197,7 +196,7 @@ final class FailoverBench {
         return round;
     }
 
-    private boolean inStep() {
+    private boolean allInSync() {
         List<RouterInfo> routers = cluster.routers().stream()
                 .map(router -> cluster.info(router, false))
                 .flatMap(Optional::stream)
@@ -212,6 +211,6 @@ final class FailoverBench {
     }
 
     private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        Polling.until(what, PATIENCE, condition);
+        Polling.until(what, TIMEOUT, condition);
     }
 }

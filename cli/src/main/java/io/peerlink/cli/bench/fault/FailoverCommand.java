@@ -137,7 +137,7 @@ public final class FailoverCommand implements Callable<Integer> {
             BenchEnvironment environment = BenchEnvironment.here(
                     spec.root().version()[0], tls, Optional.of(SyncLatency.measure(cluster.directory())));
             FailoverBench.Plan plan = new FailoverBench.Plan(fault, kills, duration, rate, size, warmUp);
-            FailoverBench.Result result = new FailoverBench(cluster, plan).run(this::tell);
+            FailoverBench.Result result = new FailoverBench(cluster, plan).run(this::printRound);
             report(result, environment, earlier);
             if (drawing.isPresent()) {
                 Map<String, Histogram> micros = Map.of("until acknowledged", result.micros());
@@ -145,13 +145,13 @@ public final class FailoverCommand implements Callable<Integer> {
             }
             good = result.good();
             if (good) {
-                cluster.drop();
+                cluster.markSuccessful();
             }
         }
         return good ? ExitCode.OK.number() : ExitCode.FAILED.number();
     }
 
-    private void tell(FailoverBench.Round round) {
+    private void printRound(FailoverBench.Round round) {
         if (!quiet) {
             System.err.println("gap " + round.gapMs() + " ms, disk " + round.diskMs() + " ms");
         }
@@ -231,7 +231,7 @@ public final class FailoverCommand implements Callable<Integer> {
         return figures;
     }
 
-    /** Names and values, a line each; what there is of each round stands in one field, with spaces between. */
+    /** Returns a header line and a value line. An array becomes one field of space-separated values. */
     static List<String> csv(JsonObject figures) {
         String values = figures.asMap().values().stream()
                 .map(value -> value.isJsonArray()

@@ -18,31 +18,31 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Fills a cluster and measures how long a follower takes to be back in step after it was away. Not thread-safe. */
+/** Fills a cluster and measures how long a follower takes to catch up after an outage. Not thread-safe. */
 final class RecoveryBench {
-    /** So little of the log is kept that whoever is away for {@link #BEYOND_THE_LOG_MB} needs a checkpoint. */
+    /** Keeps so little log that a follower which misses {@link #BEYOND_THE_LOG_MB} needs a checkpoint. */
     static final String CONFIG = "raft.keep-entries = 100";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int BODY_BYTES = 64 << 10;
     private static final int IN_FLIGHT = 200;
     private static final int MEGABYTE = 1_000_000;
-    /** More than two of Ratis' log segments of 32 MiB: the closed ones are dropped behind a checkpoint. */
+    /** More than two of Ratis' 32 MiB log segments. Ratis purges only closed segments after a checkpoint. */
     private static final int BEYOND_THE_LOG_MB = 80;
 
     private final BenchCluster bench;
     private final LocalCluster cluster;
-    /** Bytes that a table cannot compress. */
+    /** Generates incompressible bodies. */
     private final Random random = new Random(1);
 
     /**
-     * What was measured.
+     * The results of a run.
      *
-     * @param megabytes of messages in the state before the first measurement
-     * @param restartedMs after SIGKILL with nothing missed
-     * @param awayMs after the log was dropped that it would have needed
-     * @param awayInstalled whether it really took a checkpoint from the leader then
-     * @param replacedMs a new router in the place of one that lost its disk
+     * @param megabytes the size of the stored messages before the first measurement
+     * @param restartedMs the recovery time after SIGKILL, with no missed entries
+     * @param awayMs the recovery time after the leader purged the entries that the follower missed
+     * @param awayInstalled true if that recovery installed a checkpoint from the leader
+     * @param replacedMs the time to replace a router that lost its disk
      */
     record Result(int megabytes, long restartedMs, long awayMs, boolean awayInstalled, long replacedMs) {}
 
@@ -51,13 +51,13 @@ final class RecoveryBench {
         this.cluster = bench.routers();
     }
 
-    /** Does everything once. */
+    /** Measures each kind of recovery once. */
     Result run(int megabytes) throws InterruptedException {
         cluster.start();
-        cluster.awaitLeader(PATIENCE);
+        cluster.awaitLeader(TIMEOUT);
         fill("filler", megabytes);
         for (LocalRouter router : cluster.routers()) {
-            awaitInStep(router);
+            awaitCatchUp(router);
         }
         LocalRouter follower = follower();
         follower.kill();
@@ -70,9 +70,9 @@ final class RecoveryBench {
                 admin().checkpoint(router.clientAddress());
             }
         }
-        long offered = info(cluster.awaitLeader(PATIENCE)).log().checkpoint();
+        long offered = info(cluster.awaitLeader(TIMEOUT)).log().checkpoint();
         long away = measure(follower, follower::start);
-        // One that it made by itself, out of the log, would lie elsewhere.
+        // A checkpoint that the follower took itself would have a different index.
         boolean installed = info(follower).log().checkpoint() == offered;
 
         follower.kill();
@@ -82,34 +82,34 @@ final class RecoveryBench {
         return new Result(megabytes, restarted, away, installed, replaced);
     }
 
-    private interface Return {
+    private interface Recovery {
         void begin() throws InterruptedException;
     }
 
-    private long measure(LocalRouter router, Return how) throws InterruptedException {
+    private long measure(LocalRouter router, Recovery recovery) throws InterruptedException {
         long start = System.nanoTime();
-        how.begin();
-        awaitInStep(router);
+        recovery.begin();
+        awaitCatchUp(router);
         return Duration.ofNanos(System.nanoTime() - start).toMillis();
     }
 
-    private void replace(LocalRouter gone, LocalRouter successor) throws InterruptedException {
+    private void replace(LocalRouter lost, LocalRouter successor) throws InterruptedException {
         successor.join();
         Polling.until(
                 "a response from " + successor.id(),
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.info(successor, false).isPresent());
         admin().replace(
-                        gone.id(),
+                        lost.id(),
                         new RouterAddress(successor.id(), successor.clientAddress(), successor.raftAddress()));
     }
 
     private ClusterAdmin admin() {
-        return new ClusterAdmin(cluster.servers(), PATIENCE);
+        return new ClusterAdmin(cluster.servers(), TIMEOUT);
     }
 
     private LocalRouter follower() {
-        LocalRouter leader = cluster.awaitLeader(PATIENCE);
+        LocalRouter leader = cluster.awaitLeader(TIMEOUT);
         return cluster.routers().stream()
                 .filter(router -> !router.id().equals(leader.id()))
                 .findFirst()
@@ -122,27 +122,27 @@ final class RecoveryBench {
     }
 
     private long committed() {
-        return info(cluster.awaitLeader(PATIENCE)).log().committed();
+        return info(cluster.awaitLeader(TIMEOUT)).log().committed();
     }
 
-    private void awaitInStep(LocalRouter router) throws InterruptedException {
+    private void awaitCatchUp(LocalRouter router) throws InterruptedException {
         long committed = committed();
         Polling.until(
                 router.id() + " to catch up",
-                PATIENCE,
+                TIMEOUT,
                 () -> cluster.info(router, false)
                         .map(info -> info.log().applied() >= committed)
                         .orElse(false));
     }
 
-    /** Messages to a peer that is away. */
+    /** Sends messages to an offline peer. */
     private void fill(String name, int megabytes) throws InterruptedException {
-        try (PeerLinkClient absent = bench.connect(name + "-absent", PATIENCE)) {
-            absent.drain(PATIENCE);
+        try (PeerLinkClient absent = bench.connect(name + "-absent", TIMEOUT)) {
+            absent.drain(TIMEOUT);
         }
         Semaphore window = new Semaphore(IN_FLIGHT);
         AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
-        try (PeerLinkClient writer = bench.connect(name, PATIENCE)) {
+        try (PeerLinkClient writer = bench.connect(name, TIMEOUT)) {
             for (long sent = 0; sent < (long) megabytes * MEGABYTE && failed.get() == null; sent += BODY_BYTES) {
                 byte[] body = new byte[BODY_BYTES];
                 random.nextBytes(body);

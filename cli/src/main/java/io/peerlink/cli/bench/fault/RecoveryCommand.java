@@ -65,7 +65,7 @@ public final class RecoveryCommand implements Callable<Integer> {
                         result.awayInstalled() ? "by checkpoint" : "by log",
                         result.replacedMs());
                 results.add(result);
-                cluster.drop();
+                cluster.markSuccessful();
             }
         }
         if (json) {

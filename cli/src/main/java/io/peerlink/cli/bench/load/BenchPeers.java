@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Connects the peers of one benchmark run. Their names have a random prefix, so that runs do not affect each other. */
 final class BenchPeers {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<String> servers;
     private final RouterTrust trust;
@@ -32,8 +32,8 @@ final class BenchPeers {
                 .identity(Identity.generate(name(suffix)))
                 .maxInFlight(LoadBench.UNSETTLED_MAX)
                 .maxBufferedBytes(Long.MAX_VALUE)
-                .connectTimeout(PATIENCE)
-                .requestTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
+                .requestTimeout(TIMEOUT)
                 .agent("peerlink-bench")
                 .build()
                 .connect();

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.HdrHistogram.Histogram;
 
-/** A run's figures under names that stay: one JSON object, flat but for lists of routers, seconds and rounds. */
+/** A run's results as one JSON object with stable field names. It is flat, except for arrays of routers, seconds and rounds. */
 public final class Figures {
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
     private static final List<String> COMPARED = List.of(
@@ -35,7 +35,7 @@ public final class Figures {
             "max_gap_ms",
             "routers_cpu_ms",
             "routers_rss_mb");
-    /** What the load was: figures of two runs that differ in one of these say little about each other. */
+    /** The workload parameters. Two runs that differ in any of them are not comparable. */
     private static final List<String> LOAD = List.of(
             "workload",
             "fault",
@@ -120,7 +120,7 @@ public final class Figures {
         object.add("routers", each);
     }
 
-    /** What a run was measured on. */
+    /** Adds the fields that describe the machine and the build. */
     public static void addEnvironment(JsonObject object, BenchEnvironment environment) {
         object.addProperty("version", environment.version());
         object.addProperty("processors", environment.processors());
@@ -134,7 +134,7 @@ public final class Figures {
         });
     }
 
-    /** Percentiles under names that begin with {@code prefix}. */
+    /** Adds latency percentiles, in fields that start with {@code prefix}. */
     public static void add(JsonObject to, String prefix, Histogram micros) {
         to.addProperty(prefix + "p50_us", micros.getValueAtPercentile(50));
         to.addProperty(prefix + "p90_us", micros.getValueAtPercentile(90));
@@ -143,7 +143,7 @@ public final class Figures {
         to.addProperty(prefix + "max_us", micros.getMaxValue());
     }
 
-    /** What {@code --json} printed: the last line of a file. */
+    /** Reads the {@code --json} output of an earlier run from the last line of a file. */
     public static Figures read(Path file) {
         try {
             List<String> lines = Files.readAllLines(file);
@@ -161,7 +161,7 @@ public final class Figures {
                 "create one with --json");
     }
 
-    /** Prints what both have, with the ratio of now to earlier, and in what the two loads differ. */
+    /** Prints the ratio of each figure that both runs have, and any differences between their workloads. */
     public void compare(Printer printer, Figures earlier) {
         if (earlier.object.has("good") && !earlier.object.get("good").getAsBoolean()) {
             printer.note("the earlier run failed: its figures say little");
@@ -173,7 +173,7 @@ public final class Figures {
         printer.print(new Table(List.of("figure", "earlier", "now", "ratio"), comparedTo(earlier)));
     }
 
-    /** Name, earlier, now, and now as a multiple of earlier: of what both have. */
+    /** Returns a row for each figure that both runs have: the name, the earlier value, the current value and their ratio. */
     private List<List<Object>> comparedTo(Figures earlier) {
         return COMPARED.stream()
                 .filter(name -> object.has(name) && earlier.object.has(name) && earlier.number(name) > 0)
@@ -185,18 +185,18 @@ public final class Figures {
                 .toList();
     }
 
-    /** In what the two loads differ, as far as both files tell: "size 1024, now 100". Empty if they were the same. */
+    /** Lists the workload parameters that both runs recorded with different values, such as "size 1024, now 100". */
     private List<String> differencesFrom(Figures earlier) {
         return LOAD.stream()
                 .filter(name -> object.has(name) && earlier.object.has(name))
-                // At a fixed rate it is but a bound.
+                // At a fixed rate, in_flight is only an upper bound.
                 .filter(name -> !name.equals("in_flight") || number("target_rate") == 0)
                 .filter(name -> !Objects.equals(object.get(name), earlier.object.get(name)))
                 .map(name -> name + " " + earlier.text(name) + ", now " + text(name))
                 .toList();
     }
 
-    /** Two lines: names, and values. Without the lists. */
+    /** Returns a header line and a value line. Arrays are omitted. */
     List<String> csv() {
         List<Map.Entry<String, JsonElement>> flat = object.entrySet().stream()
                 .filter(entry -> entry.getValue().isJsonPrimitive())

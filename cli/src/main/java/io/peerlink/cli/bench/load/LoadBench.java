@@ -24,23 +24,23 @@ import java.util.function.LongConsumer;
 import org.HdrHistogram.Histogram;
 
 /**
- * Puts load on a cluster and measures it. Sends at a fixed rate leave when they are due, answered or not (open loop); without a
- * rate each outcome lets the next send go (closed loop). Afterwards it looks whether all that was acknowledged was delivered.
+ * Generates load on a cluster and measures it. With a fixed rate, sends follow a schedule (open loop). Otherwise each outcome triggers the
+ * next send (closed loop). Afterwards it checks that every acknowledged message was delivered.
  */
 public final class LoadBench implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** How much longer than the load a sender's token is valid. It covers the setup of the other clients. */
     private static final Duration TOKEN_MARGIN = Duration.ofDays(1);
-    /** Below the routers' limit of unsettled requests, so that a stall is answered and not refused. */
+    /** Below the routers' limit on unsettled requests, so that a stall delays sends instead of failing them. */
     public static final int UNSETTLED_MAX = 15_000;
 
-    /** Deliveries that may be on their way to this process, or wait in it: they share its heap. */
+    /** The total credit of all receivers. It bounds the deliveries that this process holds on its heap. */
     private static final int CREDIT_ALL = 100_000;
 
     private static final int CREDIT_MIN = 100;
     private static final int CREDIT_MAX = 10_000;
     private static final int AWAY_AT_ONCE = 32;
-    /** For one of them, on average. */
+    /** The average time allowed for one offline member to join. */
     private static final int AWAY_MS_MAX = 100;
 
     private final List<String> servers;
@@ -55,24 +55,24 @@ public final class LoadBench implements AutoCloseable {
     private final List<LoadSender> senders = new ArrayList<>();
     private final List<LoadReceiver> receivers = new ArrayList<>();
     private final List<PeerLinkClient> idle = new ArrayList<>();
-    /** A run's names are its own: what an earlier run left in an inbox is not counted. */
+    /** A unique name prefix, so that messages from an earlier run are not counted. */
     private final String run = "bench-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + "-";
 
     private final AtomicInteger joinedAway = new AtomicInteger();
-    /** Whose send is due next, and how many did not leave: the pacer's, until it has stopped. */
-    private int turn;
+    /** The next sender, and the number of skipped sends. Only the pacer's thread accesses them until it stops. */
+    private int nextSender;
 
     private long heldBack;
     private long unconfirmed;
 
     /**
-     * What was measured.
+     * The results of a run.
      *
-     * @param rate of what the workload times: acknowledged sends, or deliveries, a second
-     * @param micros its latencies
+     * @param rate acknowledged sends or deliveries per second, depending on the workload
+     * @param micros the latencies of those events
      * @param errors sends that failed, and receivers whose confirmations did not arrive
-     * @param heldBack sends that were due and did not leave, as too many had no outcome or this process was too slow
-     * @param perSecond of what the workload times, how many happened in each whole second
+     * @param heldBack scheduled sends that were skipped, because too many were in flight or this process was too slow
+     * @param perSecond the number of those events in each full second
      */
     record Result(
             double rate,
@@ -87,14 +87,14 @@ public final class LoadBench implements AutoCloseable {
             long heldBack,
             List<Long> perSecond,
             List<RouterUsage> routers) {
-        /** Whether all that was acknowledged was delivered once, nothing failed, and there was something to time. */
+        /** Returns true if every acknowledged message was delivered once, nothing failed, and at least one latency was recorded. */
         boolean good() {
             return lost == 0
                     && doubled == 0
                     && errors == 0
                     && heldBack == 0
                     && micros.getTotalCount() > 0
-                    && routers.stream().allMatch(RouterUsage::isWhole);
+                    && routers.stream().allMatch(RouterUsage::ranThroughout);
         }
     }
 
@@ -119,10 +119,10 @@ public final class LoadBench implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Runs the workload; {@code seconds} is told once a second, warm-up included, how many happened in that second. */
+    /** Runs the workload. {@code seconds} receives the event count of each second, including the warm-up. */
     Result run(LongConsumer seconds) throws InterruptedException {
         connect();
-        // What this process keeps is set apart now, not in pauses of 40 ms that would be measured as the routers' time.
+        // Promote long-lived objects now. Otherwise GC pauses of 40 ms in this process would count as router latency.
         System.gc();
         Optional<Pacer> pacer = Optional.empty();
         if (plan.rate() > 0) {
@@ -143,7 +143,7 @@ public final class LoadBench implements AutoCloseable {
         }
         senders.forEach(LoadSender::stop);
         Polling.until(
-                "all sends to complete", PATIENCE, () -> senders.stream().allMatch(sender -> sender.unsettled() == 0));
+                "all sends to complete", TIMEOUT, () -> senders.stream().allMatch(sender -> sender.unsettled() == 0));
         return result(awaitDeliveries(), since(before, after));
     }
 
@@ -151,8 +151,8 @@ public final class LoadBench implements AutoCloseable {
         for (int i = 0; i < plan.receivers(); i++) {
             LoadReceiver receiver = new LoadReceiver(client("r" + i, 1), deliveries);
             receivers.add(receiver);
-            if (plan.shape().readsAlong()) {
-                receiver.read();
+            if (plan.shape().receivesDuringRun()) {
+                receiver.subscribe();
             }
         }
         for (int i = 0; i < plan.idle(); i++) {
@@ -172,7 +172,7 @@ public final class LoadBench implements AutoCloseable {
                     .map(receiver -> receiver.client().joinGroup(run + "group"))
                     .toList()
                     .forEach(joined -> joined.join());
-            joinAndLeave();
+            addOfflineMembers();
         }
     }
 
@@ -192,29 +192,29 @@ public final class LoadBench implements AutoCloseable {
         return plan.via() == Via.HTTP ? web.get().http(token, to) : web.get().webSocket(token, to);
     }
 
-    /** Those members that are away. */
-    private void joinAndLeave() throws InterruptedException {
-        ExecutorService several = Executors.newFixedThreadPool(AWAY_AT_ONCE);
+    /** Adds the offline members to the group. */
+    private void addOfflineMembers() throws InterruptedException {
+        ExecutorService executor = Executors.newFixedThreadPool(AWAY_AT_ONCE);
         try {
             for (int i = 0; i < plan.away(); i++) {
                 String name = "a" + i;
-                several.submit(() -> {
+                executor.submit(() -> {
                     try (PeerLinkClient member = client(name, 1)) {
                         member.joinGroup(run + "group").join();
                         joinedAway.incrementAndGet();
                     }
                 });
             }
-            several.shutdown();
+            executor.shutdown();
             Polling.until(
                     "the offline members to join",
-                    PATIENCE.plusMillis((long) AWAY_MS_MAX * plan.away()),
-                    several::isTerminated);
+                    TIMEOUT.plusMillis((long) AWAY_MS_MAX * plan.away()),
+                    executor::isTerminated);
             if (joinedAway.get() < plan.away()) {
                 throw new IllegalStateException("only " + joinedAway + " of " + plan.away() + " members could join");
             }
         } finally {
-            several.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
@@ -227,26 +227,26 @@ public final class LoadBench implements AutoCloseable {
                 .maxInFlight(Math.max(1, inFlight))
                 .maxBufferedBytes(Long.MAX_VALUE)
                 .credit(Math.max(CREDIT_MIN, Math.min(CREDIT_MAX, CREDIT_ALL / plan.receivers())))
-                .connectTimeout(PATIENCE)
-                .requestTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
+                .requestTimeout(TIMEOUT)
                 .agent("peerlink-bench");
         return builder.build().connect();
     }
 
     private void watch(Duration time, LongConsumer seconds) throws InterruptedException {
         long start = System.nanoTime();
-        long before = happened();
+        long before = eventCount();
         for (long passed = 0; passed < time.toNanos(); ) {
             passed = Math.min(time.toNanos(), passed + TimeUnit.SECONDS.toNanos(1));
             TimeUnit.NANOSECONDS.sleep(start + passed - System.nanoTime());
-            long count = happened();
+            long count = eventCount();
             seconds.accept(count - before);
             before = count;
         }
     }
 
-    private long happened() {
-        return plan.shape().readsAlong() ? delivered() : acknowledged();
+    private long eventCount() {
+        return plan.shape().receivesDuringRun() ? delivered() : acknowledged();
     }
 
     private long acknowledged() {
@@ -254,13 +254,13 @@ public final class LoadBench implements AutoCloseable {
     }
 
     private LoadMeter primary() {
-        return plan.shape().readsAlong() ? deliveries : acknowledgements;
+        return plan.shape().receivesDuringRun() ? deliveries : acknowledgements;
     }
 
-    /** On the pacer's thread. */
+    /** Runs on the pacer's thread. */
     private void sendNext(long due) {
-        LoadSender sender = senders.get(turn);
-        turn = (turn + 1) % senders.size();
+        LoadSender sender = senders.get(nextSender);
+        nextSender = (nextSender + 1) % senders.size();
         if (sender.unsettled() < UNSETTLED_MAX) {
             sender.send(due);
         } else {
@@ -268,20 +268,20 @@ public final class LoadBench implements AutoCloseable {
         }
     }
 
-    /** Returns how many deliveries there must be. */
+    /** Waits for the deliveries, and returns their expected number. */
     private long awaitDeliveries() throws InterruptedException {
-        if (!plan.shape().readsAlong()) {
-            receivers.forEach(LoadReceiver::read);
+        if (!plan.shape().receivesDuringRun()) {
+            receivers.forEach(LoadReceiver::subscribe);
         }
         long due = acknowledged() * (plan.shape() == Workload.Shape.FANOUT ? plan.receivers() : 1);
         long seen = -1;
-        // As long as it goes on it may take its time.
+        // Keep waiting while deliveries make progress.
         while (delivered() < due && delivered() > seen) {
             seen = delivered();
             Polling.atMost(Duration.ofSeconds(10), () -> delivered() >= due);
         }
         unconfirmed =
-                receivers.stream().filter(receiver -> !receiver.drain(PATIENCE)).count();
+                receivers.stream().filter(receiver -> !receiver.drain(TIMEOUT)).count();
         return due;
     }
 

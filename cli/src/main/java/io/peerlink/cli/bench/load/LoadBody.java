@@ -3,13 +3,13 @@ package io.peerlink.cli.bench.load;
 import java.nio.ByteBuffer;
 
 /**
- * The first bytes of a body: which message of its sender it is, and when it was due.
+ * The header of a benchmark body: its number and its scheduled send time.
  *
- * @param number from 0, without holes
- * @param dueNanos {@link System#nanoTime}: sender and receiver are one process
+ * @param number consecutive for each sender, starting at 0
+ * @param dueNanos a {@link System#nanoTime} value, which is comparable because sender and receiver share a process
  */
 record LoadBody(long number, long dueNanos) {
-    /** The least a body has. */
+    /** The minimum body size. */
     static final int BYTES = 2 * Long.BYTES;
 
     byte[] bytes(int size) {

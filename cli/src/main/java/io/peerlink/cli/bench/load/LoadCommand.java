@@ -23,9 +23,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What the commands that put load on a cluster have in common: options, and the run itself. */
+/** The options and the run logic that the load benchmarks share. */
 abstract class LoadCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int SESSIONS_MAX = 10_000;
     private static final int AWAY_MAX = 100_000;
     private static final int RATE_MAX = 1_000_000;
@@ -131,12 +131,12 @@ abstract class LoadCommand implements Callable<Integer> {
         this.usualInFlight = usualInFlight;
     }
 
-    /** How many peers are sent to. */
+    /** Returns the number of receiving peers. */
     int receivers(int sending) {
         return sending;
     }
 
-    /** How many members of the group are not connected. */
+    /** Returns the number of offline group members. */
     int away() {
         return 0;
     }
@@ -150,7 +150,7 @@ abstract class LoadCommand implements Callable<Integer> {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         boolean onlyJson = options.format() == OutputFormat.JSON;
         if (!onlyJson) {
-            // With headers also when nobody watches: figures without names are of no use in a file either.
+            // Always use the table format, because redirected figures also need their column headers.
             report.print(new Printer(OutputFormat.TABLE, true, options.theme(), System.out::println), earlier);
         }
         if (drawing.isPresent()) {
@@ -187,7 +187,7 @@ abstract class LoadCommand implements Callable<Integer> {
             if (via.usesWebPort()) {
                 cluster.routers().withWeb();
             }
-            cluster.start(PATIENCE);
+            cluster.start(TIMEOUT);
             LoadBench bench = new LoadBench(
                     cluster.routers().servers(),
                     cluster.routers().routers().stream()
@@ -198,7 +198,7 @@ abstract class LoadCommand implements Callable<Integer> {
                     plan);
             LoadReport report = run(bench, plan, environment);
             if (report.result().good()) {
-                cluster.drop();
+                cluster.markSuccessful();
             }
             return report;
         }

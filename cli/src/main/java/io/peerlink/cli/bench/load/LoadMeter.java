@@ -9,36 +9,38 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Counts and times what falls into a window. A time is taken from the moment in which the send was due, so that at a fixed
- * rate a stall counts for all that it held up (coordinated omission, Gil Tene). Thread-safe.
+ * Records the count and latency of events in a measurement window. Latency counts from the scheduled send time, which avoids coordinated
+ * omission. Thread-safe.
  */
 public final class LoadMeter {
     private static final long LONGEST_MICROS = TimeUnit.HOURS.toMicros(1);
     private static final int DIGITS = 3;
-    /** What happens later counts for the last of them. */
+    /** The number of per-second buckets. Later events go into the last bucket. */
     private static final int SECONDS_MAX = (int) TimeUnit.DAYS.toSeconds(1);
 
     private final Histogram micros = new ConcurrentHistogram(LONGEST_MICROS, DIGITS);
-    private final AtomicLong happened = new AtomicLong();
+    private final AtomicLong events = new AtomicLong();
     private final AtomicIntegerArray seconds = new AtomicIntegerArray(SECONDS_MAX);
     private volatile long from = Long.MAX_VALUE;
     private volatile long until = Long.MAX_VALUE;
 
-    /** The window begins. */
+    /** Starts the measurement window. */
     public void open() {
         from = System.nanoTime();
     }
 
-    /** The window ends. */
+    /** Ends the measurement window. */
     public void close() {
         until = System.nanoTime();
     }
 
-    /** It has just happened. What was due in the window is timed, also if it happens later; what happens in it is counted. */
+    /**
+     * Records an event. It is counted if it occurs in the window. It is timed if it was scheduled in the window, even if it occurs later.
+     */
     public void add(long dueNanos) {
         long now = System.nanoTime();
         if (from != Long.MAX_VALUE && now - from >= 0 && (until == Long.MAX_VALUE || now - until < 0)) {
-            happened.incrementAndGet();
+            events.incrementAndGet();
             seconds.incrementAndGet((int) Math.min(SECONDS_MAX - 1, TimeUnit.NANOSECONDS.toSeconds(now - from)));
         }
         if (from != Long.MAX_VALUE && dueNanos - from >= 0 && (until == Long.MAX_VALUE || dueNanos - until < 0)) {
@@ -46,17 +48,17 @@ public final class LoadMeter {
         }
     }
 
-    /** How often it happened in the window. */
+    /** Returns the number of events in the window. */
     long count() {
-        return happened.get();
+        return events.get();
     }
 
-    /** How often a second, on average over the window. */
+    /** Returns the average number of events per second in the window. */
     public double perSecond() {
-        return happened.get() * 1e9 / (until - from);
+        return events.get() * 1e9 / (until - from);
     }
 
-    /** How often in each whole second of the window; all in one if it was shorter. */
+    /** Returns the event count of each full second. A window shorter than a second has one entry. */
     public List<Long> eachSecond() {
         long whole = Math.min(SECONDS_MAX, Math.max(1, TimeUnit.NANOSECONDS.toSeconds(until - from)));
         return IntStream.range(0, (int) whole)
@@ -64,7 +66,7 @@ public final class LoadMeter {
                 .toList();
     }
 
-    /** Microseconds. */
+    /** Returns the latencies in microseconds. */
     public Histogram micros() {
         return micros;
     }

@@ -21,7 +21,7 @@ import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.internal.chartpart.IChart;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
-/** A load run drawn: latency over percentiles (as HdrHistogram's plotter shows them), and how many happened in each second. */
+/** Plots a load run: latency by percentile, in the style of HdrHistogram's plotter, and throughput per second. */
 public final class LoadPlot {
     private static final Set<String> FORMATS = Set.of("svg", "png");
     private static final int WIDTH = 900;
@@ -31,7 +31,7 @@ public final class LoadPlot {
     private final Path file;
     private final String format;
 
-    /** Refuses a name that ends in neither .svg nor .png, or a directory that does not exist, before any load is made. */
+    /** Checks the file extension (.svg or .png) and the directory, so that a bad path fails before the run. */
     public LoadPlot(Path file) {
         String name = file.toString();
         this.file = file;
@@ -47,12 +47,12 @@ public final class LoadPlot {
     }
 
     /**
-     * What is drawn.
+     * The data to plot.
      *
-     * @param bench its name
-     * @param micros latencies under the names of their lines
-     * @param counted what the rate is of
-     * @param perSecond how many of them in each second
+     * @param bench the benchmark's name
+     * @param micros the latencies, by series name
+     * @param counted the label of the throughput axis
+     * @param perSecond the event count of each second
      */
     public record Picture(String bench, Map<String, Histogram> micros, String counted, List<Long> perSecond) {}
 
@@ -71,7 +71,7 @@ public final class LoadPlot {
         return chart;
     }
 
-    /** The axis shows one in how many is slower, so that each further nine has the same room. */
+    /** Labels the axis, whose value is 1 / (1 - quantile). Each additional nine therefore has the same width. */
     private static String percentile(double oneIn) {
         return String.format(Locale.ROOT, "%.6f", 100 - 100 / oneIn).replaceAll("\\.?0+$", "") + " %";
     }
@@ -115,7 +115,7 @@ public final class LoadPlot {
         return chart;
     }
 
-    /** Charts of one size below each other. */
+    /** Equally sized charts, stacked vertically. */
     private record Stacked(List<XYChart> charts) implements IChart {
         @Override
         public void paint(Graphics2D graphics, int width, int height) {

@@ -8,28 +8,27 @@ import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 
-/** Tells the person who waits how far a run is, a bar on a terminal, else a line for each second. */
+/** Shows a run's progress: as a bar on a terminal, and otherwise as one line per second. */
 sealed interface LoadProgress extends LongConsumer, AutoCloseable {
-    /** Told once a second, warm-up included, how many happened in that second. */
+    /** Receives the event count of each second, including the warm-up. */
     @Override
     void accept(long count);
 
     @Override
     void close();
 
-    /** On standard error; {@code terminal}: whether that is one. */
-    static LoadProgress of(boolean wanted, boolean terminal, Workload plan) {
-        return of(wanted, terminal, plan, System.err);
+    /** Creates a display on standard error. {@code terminal} is true if that stream is a terminal. */
+    static LoadProgress of(boolean enabled, boolean terminal, Workload plan) {
+        return of(enabled, terminal, plan, System.err);
     }
 
-    static LoadProgress of(boolean wanted, boolean terminal, Workload plan, PrintStream to) {
-        if (!wanted) {
+    static LoadProgress of(boolean enabled, boolean terminal, Workload plan, PrintStream to) {
+        if (!enabled) {
             return new Silent();
         }
         return terminal ? new Bar(plan, to) : new Lines(to);
     }
 
-    /** Nobody wants to know. */
     record Silent() implements LoadProgress {
         @Override
         public void accept(long count) {}
@@ -38,7 +37,7 @@ sealed interface LoadProgress extends LongConsumer, AutoCloseable {
         public void close() {}
     }
 
-    /** A line each. */
+    /** Prints one line per second. */
     record Lines(PrintStream to) implements LoadProgress {
         @Override
         public void accept(long count) {
@@ -49,7 +48,7 @@ sealed interface LoadProgress extends LongConsumer, AutoCloseable {
         public void close() {}
     }
 
-    /** A bar in seconds. */
+    /** Shows a progress bar that advances once per second. */
     final class Bar implements LoadProgress {
         private static final int COLUMNS = 100;
         private final ProgressBar bar;

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One peer that reads and confirms. It notices what comes again or behind a later one. */
+/** A peer that receives and confirms messages. It detects duplicates and reordering. */
 final class LoadReceiver implements AutoCloseable {
     private final PeerLinkClient client;
     private final LoadMeter deliveries;
-    /** By sender. Written by the handler, one message at a time. */
+    /** The next expected number of each sender. Only the handler writes it, one message at a time. */
     private final Map<String, Long> nextNumbers = new ConcurrentHashMap<>();
 
     private final AtomicLong delivered = new AtomicLong();
@@ -22,8 +22,7 @@ final class LoadReceiver implements AutoCloseable {
         this.deliveries = deliveries;
     }
 
-    /** Begins to read. */
-    void read() {
+    void subscribe() {
         client.subscribe(this::onMessage);
     }
 
@@ -39,17 +38,16 @@ final class LoadReceiver implements AutoCloseable {
         }
     }
 
-    /** Messages that were read. */
     long delivered() {
         return delivered.get();
     }
 
-    /** Messages that came again, or behind a later one. */
+    /** Returns the number of duplicate or reordered messages. */
     long doubled() {
         return doubled.get();
     }
 
-    /** Waits until all that was read is confirmed. */
+    /** Waits until every received message is confirmed. */
     boolean drain(Duration limit) {
         return client.drain(limit);
     }

@@ -11,13 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
-/**
- * A load run's outcome, for people.
- *
- * @param plan what was asked for
- * @param result what was measured
- * @param environment what it was measured on
- */
+/** Formats the results of a load run. */
 public record LoadReport(Workload plan, LoadBench.Result result, BenchEnvironment environment) {
     private static final List<String> TIMED = List.of("ms until", "a second", "p50", "p90", "p99", "p99.9", "max");
 
@@ -28,17 +22,17 @@ public record LoadReport(Workload plan, LoadBench.Result result, BenchEnvironmen
     LoadPlot.Picture picture() {
         Map<String, Histogram> micros = new LinkedHashMap<>();
         micros.put("until acknowledged", result.acknowledgedMicros());
-        if (plan.shape().readsAlong()) {
+        if (plan.shape().receivesDuringRun()) {
             micros.put("until delivered", result.micros());
         }
         return new LoadPlot.Picture(
                 plan.shape().name().toLowerCase(Locale.ROOT),
                 micros,
-                plan.shape().readsAlong() ? "deliveries" : "sends",
+                plan.shape().receivesDuringRun() ? "deliveries" : "sends",
                 result.perSecond());
     }
 
-    /** With ratios if there is something {@code earlier} to compare with. */
+    /** Prints the report, with ratios if an {@code earlier} run is given. */
     void print(Printer printer, Optional<Figures> earlier) {
         printer.note(environment.line());
         if (plan.via() == Via.HTTP) {
@@ -60,7 +54,7 @@ public record LoadReport(Workload plan, LoadBench.Result result, BenchEnvironmen
                 result.errors(),
                 result.heldBack()));
         result.routers().stream()
-                .filter(router -> !router.isWhole())
+                .filter(router -> !router.ranThroughout())
                 .forEach(router ->
                         printer.note("router " + router.id() + " ended meanwhile: the figures are of the others"));
         if (result.micros().getTotalCount() == 0) {
@@ -69,7 +63,7 @@ public record LoadReport(Workload plan, LoadBench.Result result, BenchEnvironmen
         earlier.ifPresent(before -> figures().compare(printer, before));
     }
 
-    /** A table of what {@link #row} makes. */
+    /** Builds a table from rows of {@link #row}. */
     public static Table times(List<List<Object>> rows) {
         return new Table(TIMED, rows);
     }
@@ -77,13 +71,13 @@ public record LoadReport(Workload plan, LoadBench.Result result, BenchEnvironmen
     private List<List<Object>> timed() {
         List<List<Object>> rows = new ArrayList<>();
         rows.add(row("acknowledged", result.acknowledgedRate(), result.acknowledgedMicros()));
-        if (plan.shape().readsAlong()) {
+        if (plan.shape().receivesDuringRun()) {
             rows.add(row("delivered", result.rate(), result.micros()));
         }
         return rows;
     }
 
-    /** How often a second something happened, and percentiles of how long it took. */
+    /** Returns a row with an event's rate and its latency percentiles. */
     public static List<Object> row(String until, double rate, Histogram micros) {
         if (micros.getTotalCount() == 0) {
             return List.of(until, String.format(Locale.ROOT, "%,.0f", rate), "none", "none", "none", "none", "none");

@@ -3,7 +3,7 @@ package io.peerlink.cli.bench.load;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One peer that sends. Any thread may ask for the next send. */
+/** A peer that sends the load. Thread-safe. */
 final class LoadSender implements AutoCloseable {
     private final SendChannel channel;
     private final int size;
@@ -20,7 +20,7 @@ final class LoadSender implements AutoCloseable {
         this.acknowledgements = acknowledgements;
     }
 
-    /** Sends, and sends again with each outcome, so that so many are under way until {@link #stop}. */
+    /** Keeps this many sends in flight until {@link #stop}. */
     void keepInFlight(int sends) {
         for (int i = 0; i < sends; i++) {
             next();
@@ -34,9 +34,9 @@ final class LoadSender implements AutoCloseable {
     }
 
     /**
-     * One send. Its latency counts from when it was due.
+     * Sends one message. Its latency counts from the scheduled time.
      *
-     * @return completes, never exceptionally, when it has an outcome
+     * @return a future that completes with the outcome, and never fails
      */
     CompletableFuture<Boolean> send(long dueNanos) {
         unsettled.incrementAndGet();
@@ -53,12 +53,11 @@ final class LoadSender implements AutoCloseable {
         });
     }
 
-    /** Numbers rise in the order of sending. */
+    /** Synchronized so that messages are sent in the order of their numbers. */
     private synchronized CompletableFuture<?> submit(long dueNanos) {
         return channel.send(new LoadBody(number++, dueNanos).bytes(size));
     }
 
-    /** Sends nothing more. */
     void stop() {
         stopped = true;
     }

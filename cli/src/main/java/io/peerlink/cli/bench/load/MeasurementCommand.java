@@ -63,10 +63,10 @@ abstract class MeasurementCommand implements Callable<Integer> {
         }
         try (BenchCluster cluster = new BenchCluster("", false, options.asksForTls())) {
             SyncLatency sync = SyncLatency.measure(cluster.directory());
-            cluster.start(BenchPeers.PATIENCE);
+            cluster.start(BenchPeers.TIMEOUT);
             int code = run(command, cluster.routers().servers(), cluster.trust(), Optional.of(sync));
             if (code == ExitCode.OK.number()) {
-                cluster.drop();
+                cluster.markSuccessful();
             }
             return code;
         }

@@ -3,19 +3,19 @@ package io.peerlink.cli.bench.load;
 import java.time.Duration;
 
 /**
- * What a load run is to do.
+ * The parameters of a load run.
  *
- * @param shape who sends to whom
- * @param senders sessions that send
- * @param receivers peers that are sent to; a direct sender has one of them, a group all
- * @param idle further peers that are connected and do nothing
- * @param away further members of the group that are not connected
- * @param ownConnections whether no two clients share a connection
- * @param inFlight sends without an outcome, of each sender; ignored at a fixed rate
- * @param size bytes in a body
- * @param rate sends a second of all senders together; 0: as many as {@code inFlight} lets through
- * @param warmUp load that is not measured
- * @param time load that is measured
+ * @param shape the traffic pattern
+ * @param senders the number of sending sessions
+ * @param receivers the number of receiving peers; a direct sender uses one, and a group contains all
+ * @param idle additional peers that are connected but idle
+ * @param away additional group members that are offline
+ * @param ownConnections true if each client has a dedicated connection
+ * @param inFlight the sends in flight per sender; ignored at a fixed rate
+ * @param size the body size in bytes
+ * @param rate total sends per second; 0 means limited only by {@code inFlight}
+ * @param warmUp the duration of the warm-up
+ * @param time the duration of the measurement
  * @param via how the clients reach the cluster
  */
 record Workload(
@@ -31,19 +31,19 @@ record Workload(
         Duration warmUp,
         Duration time,
         Via via) {
-    /** Who sends to whom, and what is timed. */
+    /** The traffic pattern and the event that is timed. */
     enum Shape {
-        /** Direct; until the send is acknowledged. Receivers read when the time is over. */
+        /** Direct messages, timed until the acknowledgement. Receivers subscribe after the run. */
         SEND,
-        /** As SEND, for how long one takes. */
+        /** Like SEND, with defaults for measuring latency. */
         LATENCY,
-        /** Direct; until the receiver has it, which confirms each. */
+        /** Direct messages, timed until delivery. The receiver confirms each one. */
         DELIVER,
-        /** One group; until a member has it, which confirms each. */
+        /** Messages to one group, timed until delivery to each member. Members confirm each one. */
         FANOUT;
 
         /** Whether receivers read while the load runs. */
-        boolean readsAlong() {
+        boolean receivesDuringRun() {
             return this == DELIVER || this == FANOUT;
         }
     }

@@ -13,7 +13,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 
-/** Three routers in a temporary directory. They are gone at the end, also after Ctrl-C; not if this process is killed. */
+/** Three routers in a temporary directory. The directory is deleted on close and on Ctrl-C, but not after SIGKILL. */
 public final class BenchCluster implements AutoCloseable {
     private static final int ROUTERS = 3;
     private static final String HOST = "127.0.0.1";
@@ -24,28 +24,28 @@ public final class BenchCluster implements AutoCloseable {
     private final Thread cleanUp;
     private final boolean keep;
     private RouterTrust trust = RouterTrust.plainText();
-    private boolean dropped;
+    private boolean successful;
 
     /**
-     * Prepares the routers; starts none.
+     * Configures the routers without starting them.
      *
      * @param extraConfig HOCON lines for each router, under {@code peerlink}
-     * @param keep leave data and logs also if all is well
-     * @param tls whether they speak TLS, with clients and with each other
+     * @param keep true to keep data and logs after a successful run
+     * @param tls true to use TLS for clients and between routers
      */
     public BenchCluster(String extraConfig, boolean keep, boolean tls) throws IOException {
         this.keep = keep;
         this.directory = Files.createTempDirectory("peerlink-bench-");
         String config = extraConfig;
         if (tls) {
-            ClusterCertificates made = certificates(directory.resolve("tls"));
+            ClusterCertificates created = certificates(directory.resolve("tls"));
             config += '\n'
                     + ClusterCertificates.configuration(directory.resolve("tls").resolve(HOST));
-            trust = RouterTrust.authority(made.authority());
+            trust = RouterTrust.authority(created.authority());
         }
         this.cluster = LocalCluster.prepare(LocalCluster.home(), directory, ROUTERS, config)
                 .trusting(trust);
-        // Ctrl-C must leave neither routers behind nor gigabytes of data.
+        // Ctrl-C must not leave router processes or gigabytes of data behind.
         this.cleanUp = new Thread(
                 () -> {
                     cluster.close();
@@ -59,25 +59,24 @@ public final class BenchCluster implements AutoCloseable {
 
     private static ClusterCertificates certificates(Path directory) throws IOException {
         try {
-            ClusterCertificates made = ClusterCertificates.create(directory);
-            made.issue(List.of(HOST), CERTIFICATES_VALID, false);
-            return made;
+            ClusterCertificates created = ClusterCertificates.create(directory);
+            created.issue(List.of(HOST), CERTIFICATES_VALID, false);
+            return created;
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot create certificates: " + e.getMessage(), e);
         }
     }
 
-    /** Starts all, and waits until each can play its part: two alone are quicker. */
-    public void start(Duration patience) throws InterruptedException {
+    /** Starts the routers and waits until all three have joined. A run with only two would be misleadingly fast. */
+    public void start(Duration timeout) throws InterruptedException {
         cluster.start();
-        cluster.awaitLeader(patience);
+        cluster.awaitLeader(timeout);
         Polling.until(
                 "all three routers to be ready",
-                patience,
+                timeout,
                 () -> cluster.routers().stream().allMatch(cluster::canElect));
     }
 
-    /** How clients tell these routers. */
     public RouterTrust trust() {
         return trust;
     }
@@ -86,34 +85,34 @@ public final class BenchCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** Where data and logs lie. */
+    /** Returns the directory with the data and logs. */
     public Path directory() {
         return directory;
     }
 
-    /** A peer of its own with this name, attached. Any thread. */
-    public PeerLinkClient connect(String name, Duration patience) {
+    /** Registers and attaches a new peer. Thread-safe. */
+    public PeerLinkClient connect(String name, Duration timeout) {
         return PeerLinkClient.builder()
                 .servers(cluster.servers())
                 .trust(trust)
                 .identity(Identity.generate(name))
-                .connectTimeout(patience)
-                .requestTimeout(patience)
+                .connectTimeout(timeout)
+                .requestTimeout(timeout)
                 .agent("peerlink-bench")
                 .build()
                 .connect();
     }
 
-    /** All is well: nobody will want data and logs. Without this they stay. */
-    public void drop() {
-        dropped = true;
+    /** Marks the run as successful, so that {@link #close} deletes the data and logs. */
+    public void markSuccessful() {
+        successful = true;
     }
 
     @Override
     public void close() {
         cluster.close();
         Runtime.getRuntime().removeShutdownHook(cleanUp);
-        if (keep || !dropped) {
+        if (keep || !successful) {
             System.err.println("data and logs are in " + directory);
         } else {
             cluster.delete();

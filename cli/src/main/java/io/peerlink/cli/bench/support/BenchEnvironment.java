@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What figures depend on beside PeerLink. Told with them, because without it they mean nothing.
+ * The environment of a benchmark run, which is reported with its results.
  *
- * @param version of PeerLink
- * @param processors of this machine, for the load and, if they are ours, the routers
- * @param os name, release and architecture
- * @param java version of the virtual machine that makes the load
- * @param tls whether the load comes by TLS
- * @param sync of the routers' disk; empty if the routers are not ours
+ * @param version the PeerLink version
+ * @param processors the CPU count of this machine, which runs the load and any temporary cluster
+ * @param os the name, release and architecture
+ * @param java the version of the JVM that generates the load
+ * @param tls true if the load uses TLS
+ * @param sync the fsync latency of the routers' disk; empty for an existing cluster
  */
 public record BenchEnvironment(
         String version, int processors, String os, String java, boolean tls, Optional<SyncLatency> sync) {
@@ -29,7 +29,7 @@ public record BenchEnvironment(
                 sync);
     }
 
-    /** One line for people. */
+    /** Returns a one-line summary. */
     public String line() {
         return version + " on " + processors + " processors, " + os + ", Java " + java + ", " + (tls ? "by TLS, " : "")
                 + sync.map(BenchEnvironment::disk)

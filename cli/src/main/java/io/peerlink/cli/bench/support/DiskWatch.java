@@ -10,9 +10,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Syncs one block on a disk again and again and remembers when that took long, so that a disk that stands still is told from a
- * router that does. The block is overwritten in place: no sync of it waits for the file system's journal, so it is the least that
- * any sync takes. A thread of its own; bound: {@value #STALLS_MAX} stalls, the latest.
+ * Repeatedly syncs one block and records the slow syncs, to distinguish disk stalls from router stalls. The block is overwritten in place,
+ * so its sync never waits for the file system's journal and is a lower bound for any sync. Runs on its own thread, and keeps the latest
+ * {@value #STALLS_MAX} stalls.
  */
 public final class DiskWatch implements AutoCloseable {
     private static final int BLOCK_BYTES = 4_096;
@@ -30,7 +30,7 @@ public final class DiskWatch implements AutoCloseable {
 
     private record Stall(long beganNanos, long endedNanos) {}
 
-    /** Watches the disk under a directory, in a file that is gone once this is closed. */
+    /** Starts to probe the disk with a file in this directory. Closing deletes the file. */
     public DiskWatch(Path directory) throws IOException {
         channel = FileChannel.open(
                 directory.resolve("disk.watch"),
@@ -52,13 +52,13 @@ public final class DiskWatch implements AutoCloseable {
                 failure = e;
                 return;
             }
-            note(began, System.nanoTime());
+            recordSync(began, System.nanoTime());
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
-    /** Takes note of a sync between two {@link System#nanoTime}. */
-    void note(long beganNanos, long endedNanos) {
+    /** Records a sync. Both arguments are {@link System#nanoTime} values. */
+    void recordSync(long beganNanos, long endedNanos) {
         if (endedNanos - beganNanos < STALL_NANOS) {
             return;
         }
@@ -71,10 +71,10 @@ public final class DiskWatch implements AutoCloseable {
     }
 
     /**
-     * The longest sync that ended since then, in milliseconds; 0 if none took {@value #STALL_NANOS} ns.
+     * Returns the slowest sync that ended after the given time, in milliseconds, or 0 if none took {@value #STALL_NANOS} ns.
      *
-     * @param sinceNanos as {@link System#nanoTime}
-     * @throws IOException if the disk has failed meanwhile
+     * @param sinceNanos a {@link System#nanoTime} value
+     * @throws IOException if a probe has failed
      */
     public long longestMs(long sinceNanos) throws IOException {
         IOException failed = failure;

@@ -6,9 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * What was acknowledged to a sender and what a receiver was given, in order; the count at the end of a run. Thread-safe.
- */
+/** Records acknowledged and received messages in order, to count losses, duplicates and reordering after a run. Thread-safe. */
 public final class Ledger {
     private final List<Integer> acknowledged = new ArrayList<>();
     private final List<Long> acknowledgedAtNanos = new ArrayList<>();
@@ -33,23 +31,23 @@ public final class Ledger {
         return presented.size();
     }
 
-    /** Ids of what was acknowledged, in order of acknowledgement. */
+    /** Returns the ids of the acknowledged messages, in order of acknowledgement. */
     public synchronized List<MessageId> ids() {
         return List.copyOf(ids);
     }
 
-    /** Acknowledged messages that were never presented. */
+    /** Counts the acknowledged messages that were never received. */
     public synchronized long lost() {
         Set<Integer> seen = new HashSet<>(presented);
         return acknowledged.stream().filter(number -> !seen.contains(number)).count();
     }
 
-    /** Presentations beyond the first of each message. */
+    /** Counts the duplicate deliveries. */
     public synchronized long doubled() {
         return presented.size() - presented.stream().distinct().count();
     }
 
-    /** Presentations that came after one with a higher number. */
+    /** Counts the messages that arrived after one with a higher number. */
     public synchronized long outOfOrder() {
         int highest = -1;
         long count = 0;
@@ -68,9 +66,9 @@ public final class Ledger {
     }
 
     /**
-     * The longest time between two acknowledgements, in milliseconds.
+     * Returns the longest time between two acknowledgements, in milliseconds.
      *
-     * @param first number of the first acknowledgement that counts, in order of arrival
+     * @param first the index of the first acknowledgement to consider, in order of arrival
      */
     public synchronized long longestGapMs(int first) {
         long longest = 0;

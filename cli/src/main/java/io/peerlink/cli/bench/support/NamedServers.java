@@ -7,11 +7,11 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The routers that are named on a bench's own command line: an address in the environment must not bring load on a cluster. */
+/** Reads {@code --servers} from the command line only. {@code PEERLINK_SERVERS} must not direct a benchmark at a production cluster. */
 public final class NamedServers {
     private NamedServers() {}
 
-    /** Those of {@code --servers}, wherever it stands; empty: the bench starts its own. */
+    /** Returns {@code --servers} from any command level. Empty means that the benchmark starts its own cluster. */
     public static Optional<List<String>> in(CommandSpec spec) {
         for (CommandLine line = spec.commandLine(); line != null; line = line.getParent()) {
             if (line.getParseResult().hasMatchedOption("--servers")) {
@@ -23,9 +23,9 @@ public final class NamedServers {
     }
 
     /**
-     * For a bench that takes routers away.
+     * Rejects {@code --servers}, for a benchmark that stops routers.
      *
-     * @throws CliException if routers are named
+     * @throws CliException if the option is given
      */
     public static void refuse(CommandSpec spec) {
         if (in(spec).isPresent()) {

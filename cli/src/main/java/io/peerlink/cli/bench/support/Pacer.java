@@ -4,16 +4,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
-/** Calls at a fixed rate, on a thread of its own, and tells each call when it was due: what comes late is made up for at once. */
+/** Runs a callback at a fixed rate on its own thread, and passes it the scheduled time. Late calls run immediately to catch up. */
 public final class Pacer implements AutoCloseable {
-    /** Later than this is not a moment's delay: calls take longer than there is time for. */
+    /** A larger delay means that the callback cannot sustain the rate. */
     private static final long LATE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private final Thread thread;
-    /** Own thread until it has ended. */
+    /** Written by the pacer's thread, and read after it has ended. */
     private long missed;
 
-    /** Begins at once; {@code rate} is in calls a second, {@code call} is given a {@link System#nanoTime}. */
+    /** Starts immediately. {@code rate} is in calls per second, and {@code call} receives a {@link System#nanoTime} value. */
     public Pacer(int rate, LongConsumer call) {
         long step = TimeUnit.SECONDS.toNanos(1) / rate;
         thread = new Thread(() -> pace(step, call), "pacer");
@@ -36,7 +36,7 @@ public final class Pacer implements AutoCloseable {
         missed = late > LATE_NANOS_MAX ? late / step : 0;
     }
 
-    /** No call begins after this. Returns how many were due by now and did not begin, if it is more than a second behind. */
+    /** Stops the calls. Returns the number of missed calls if the pacer is more than a second behind, and otherwise 0. */
     public long stop() throws InterruptedException {
         thread.interrupt();
         thread.join();

@@ -35,14 +35,14 @@ public record RouterUsage(String id, long pid, long cpuMs, OptionalLong resident
         }
     }
 
-    /** The same router with the processor time since {@code before}. */
+    /** Returns this sample with the CPU time since {@code before}. */
     public RouterUsage since(RouterUsage before) {
         boolean same = pid != 0 && pid == before.pid;
         return new RouterUsage(id, same ? pid : 0, same ? cpuMs - before.cpuMs : 0, residentMb);
     }
 
-    /** Whether it was there all the time: two routers alone carry more. */
-    public boolean isWhole() {
+    /** Returns true if the router ran throughout the measurement. Two routers alone would give a misleadingly high rate. */
+    public boolean ranThroughout() {
         return pid != 0;
     }
 }

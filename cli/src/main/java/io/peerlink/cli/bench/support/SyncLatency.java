@@ -10,11 +10,11 @@ import java.util.Set;
 import org.HdrHistogram.Histogram;
 
 /**
- * How long a disk takes to sync 4 KiB: the floor under every acknowledgement.
+ * The time that a disk takes to sync 4 KiB, which is a lower bound for the acknowledgement latency.
  *
  * @param p50Micros the median, in microseconds
  * @param p99Micros the 99th percentile, in microseconds
- * @param inMemory there is no disk, and a sync does nothing
+ * @param inMemory true if the file system is in memory, where a sync does nothing
  */
 public record SyncLatency(long p50Micros, long p99Micros, boolean inMemory) {
     private static final Set<String> MEMORY = Set.of("tmpfs", "ramfs");

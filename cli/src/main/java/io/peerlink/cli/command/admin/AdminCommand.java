@@ -112,7 +112,7 @@ public final class AdminCommand implements Runnable {
         print(code, options().printer(), System.err);
     }
 
-    /** In plain lines the code is alone on standard output, so that a script can take it from there. */
+    /** In the plain format, only the code goes to standard output, so that a script can capture it. */
     static void print(InviteCode code, Printer printer, PrintStream errors) {
         if (printer.format() == OutputFormat.PLAIN) {
             printer.note(code.code());

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
         header = "Create TLS certificates for a cluster.",
         subcommands = {TlsInitCommand.class, TlsIssueCommand.class, HelpCommand.class})
 public final class TlsCommand implements Runnable {
-    /** Where docs/installation.md has it. */
+    /** The directory that docs/installation.md uses. */
     private static final Path ON_ROUTER = Path.of("/etc/peerlink");
 
     @Spec
@@ -27,8 +27,8 @@ public final class TlsCommand implements Runnable {
         throw new ParameterException(Objects.requireNonNull(spec).commandLine(), "tls needs a command: init or issue");
     }
 
-    /** Tells what to do with what was made for a host. The authorities are seldom on it, so its paths are those of the copy. */
-    static void tell(Path host) {
+    /** Prints how to install a host's files. The paths refer to the copy on that host, because the CAs are usually kept elsewhere. */
+    static void printInstructions(Path host) {
         System.out.println("# for " + host.getFileName() + ": copy " + host.toAbsolutePath() + " there as " + ON_ROUTER
                 + ", and put into the configuration:");
         System.out.print(ClusterCertificates.configuration(ON_ROUTER));

@@ -48,11 +48,11 @@ final class TlsInitCommand implements Callable<Integer> {
     public Integer call() throws IOException, GeneralSecurityException {
         List<List<String>> named =
                 hosts.stream().map(ClusterCertificates::hostNames).toList();
-        ClusterCertificates made = ClusterCertificates.create(directory);
+        ClusterCertificates created = ClusterCertificates.create(directory);
         for (List<String> host : named) {
-            TlsCommand.tell(made.issue(host, valid, false));
+            TlsCommand.printInstructions(created.issue(host, valid, false));
         }
-        System.out.println("# for clients: --ca " + made.authority().toAbsolutePath());
+        System.out.println("# for clients: --ca " + created.authority().toAbsolutePath());
         return ExitCode.OK.number();
     }
 }

@@ -46,7 +46,7 @@ final class TlsIssueCommand implements Callable<Integer> {
                 hosts.stream().map(ClusterCertificates::hostNames).toList();
         ClusterCertificates cluster = ClusterCertificates.open(directory);
         for (List<String> host : named) {
-            TlsCommand.tell(cluster.issue(host, valid, replace));
+            TlsCommand.printInstructions(cluster.issue(host, valid, replace));
         }
         return ExitCode.OK.number();
     }

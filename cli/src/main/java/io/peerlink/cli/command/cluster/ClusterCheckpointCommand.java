@@ -61,7 +61,7 @@ final class ClusterCheckpointCommand implements Callable<Integer> {
         return worst.number();
     }
 
-    /** The routers that are meant by an id, or all. */
+    /** Returns the router with this id, or all routers. */
     static List<ScanResult> choose(CommonOptions options, String router) {
         List<ScanResult> results;
         try (ClusterClient cluster = options.cluster()) {

@@ -42,9 +42,9 @@ final class ClusterLeaderCommand implements Callable<Integer> {
         long deadline = System.nanoTime() + (wait == null ? 0 : wait.toNanos());
         try (ClusterClient cluster = new ClusterClient(CALL_LIMIT, options.trust())) {
             while (true) {
-                Optional<String> leader = leading(cluster, options.servers());
+                Optional<String> leader = findLeader(cluster, options.servers());
                 if (leader.isPresent()) {
-                    tell(leader.get(), options);
+                    printLeader(leader.get(), options);
                     return ExitCode.OK.number();
                 }
                 if (System.nanoTime() >= deadline) {
@@ -59,8 +59,8 @@ final class ClusterLeaderCommand implements Callable<Integer> {
         }
     }
 
-    /** A bare id, which scripts put into other commands, unless they ask for JSON. */
-    private static void tell(String leader, CommonOptions options) {
+    /** Prints only the id, for use in scripts, unless the format is JSON. */
+    private static void printLeader(String leader, CommonOptions options) {
         if (options.format() == OutputFormat.JSON) {
             options.printer().print(new Table(List.of("leader"), List.of(List.of(leader))));
         } else {
@@ -68,12 +68,12 @@ final class ClusterLeaderCommand implements Callable<Integer> {
         }
     }
 
-    /** The id of the router that takes sessions. Advertised addresses are tried only if no given server leads or relays. */
-    private static Optional<String> leading(ClusterClient cluster, List<String> servers) {
+    /** Returns the id of the ready leader. Advertised addresses are tried only if no given server leads or relays. */
+    private static Optional<String> findLeader(ClusterClient cluster, List<String> servers) {
         Set<String> answered = new HashSet<>();
         Map<Leadership.Leader, String> named = new LinkedHashMap<>();
         for (String server : servers) {
-            Leadership router = ask(cluster, server, named.isEmpty()).orElse(null);
+            Leadership router = query(cluster, server, named.isEmpty()).orElse(null);
             if (router != null) {
                 if (router.ready()) {
                     return Optional.of(router.routerId());
@@ -84,8 +84,8 @@ final class ClusterLeaderCommand implements Callable<Integer> {
         }
         return named.keySet().stream()
                 .filter(leader -> !answered.contains(leader.routerId()))
-                .flatMap(leader -> ask(cluster, Objects.requireNonNull(named.get(leader)), false)
-                        .or(() -> ask(cluster, leader.address(), true))
+                .flatMap(leader -> query(cluster, Objects.requireNonNull(named.get(leader)), false)
+                        .or(() -> query(cluster, leader.address(), true))
                         .stream())
                 .filter(Leadership::ready)
                 .map(Leadership::routerId)
@@ -93,7 +93,7 @@ final class ClusterLeaderCommand implements Callable<Integer> {
     }
 
     /** @param mustBeTrusted whether an untrusted router fails the command instead of being skipped */
-    private static Optional<Leadership> ask(ClusterClient cluster, String server, boolean mustBeTrusted) {
+    private static Optional<Leadership> query(ClusterClient cluster, String server, boolean mustBeTrusted) {
         try {
             return Optional.of(cluster.leadership(server));
         } catch (PeerLinkException e) {

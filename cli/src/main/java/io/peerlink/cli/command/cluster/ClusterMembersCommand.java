@@ -43,7 +43,7 @@ final class ClusterMembersCommand implements Callable<Integer> {
                         .toList());
     }
 
-    /** Who is in the cluster after a change. */
+    /** Prints the members after a membership change. */
     static void print(CommonOptions options, List<RouterAddress> members) {
         options.printer()
                 .print(new Table(

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code peerlink cluster restore}: the router's own program does it, on the router's machine. */
+/** {@code peerlink cluster restore}. It delegates to {@code peerlink-server} on the router's machine. */
 @Command(
         name = "restore",
         header = "Create a new cluster from a backup.",

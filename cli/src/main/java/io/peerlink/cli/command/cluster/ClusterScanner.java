@@ -72,7 +72,7 @@ final class ClusterScanner {
                 .map(address -> new Target(address, Optional.empty()))
                 .toList();
         while (!next.isEmpty()) {
-            // At once: one that is switched off keeps its caller waiting.
+            // Query in parallel, because a host that is down blocks its call until the timeout.
             List<CompletableFuture<Response>> responses = next.stream()
                     .filter(target -> seen.add(target.address()))
                     .map(target -> CompletableFuture.supplyAsync(() -> fetch(target), THREADS))
@@ -140,11 +140,11 @@ final class ClusterScanner {
     }
 
     /** Fills in the ids of unreachable routers, and drops the failed addresses of routers reached elsewhere. */
-    private static List<ScanResult> named(List<ScanResult> results, Set<String> met) {
+    private static List<ScanResult> named(List<ScanResult> results, Set<String> reached) {
         List<ScanResult> named = new ArrayList<>();
         for (ScanResult result : results) {
             String id = result.routerId().isEmpty() ? idOf(result.address(), results) : result.routerId();
-            if (result.info().isPresent() || !met.contains(id)) {
+            if (result.info().isPresent() || !reached.contains(id)) {
                 named.add(new ScanResult(result.address(), result.route(), id, result.info(), result.failure()));
             }
         }

@@ -76,7 +76,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         while (true) {
             boolean led = refresh(options);
-            // Who reads from a pipe may have seen enough.
+            // Stop when the reader of the pipe has exited.
             if (!watch || System.out.checkError()) {
                 return led ? ExitCode.OK.number() : ExitCode.UNAVAILABLE.number();
             }
@@ -156,7 +156,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return row.subList(0, columns);
     }
 
-    /** As people know it; for them the leader is marked. */
+    /** Returns the role to display. The leader is marked with an asterisk, except in JSON. */
     static String role(RouterInfo router, OutputFormat format) {
         if (router.role() != RouterInfo.Role.LEADER) {
             return router.role().name();

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code peerlink config}: the router's own program reads its configuration, with the environment of this shell. */
+/** {@code peerlink config}. It delegates to {@code peerlink-server}, which inherits this process's environment. */
 @Command(
         name = "config",
         header = "Show or check a router's configuration.",

@@ -63,7 +63,7 @@ public final class DoctorCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         if (config != null) {
-            return examineHere(config, options);
+            return checkThisMachine(config, options);
         }
         try (ClusterClient cluster = options.cluster()) {
             examine(cluster, ClusterScanner.of(cluster::router, options.servers()));
@@ -74,8 +74,8 @@ public final class DoctorCommand implements Callable<Integer> {
                 : ExitCode.OK.number();
     }
 
-    /** The router's own program does it, and prints a line for each finding. */
-    private int examineHere(Path file, CommonOptions options) throws IOException, InterruptedException {
+    /** Runs {@code peerlink-server doctor}, which prints one line for each finding. */
+    private int checkThisMachine(Path file, CommonOptions options) throws IOException, InterruptedException {
         ProcessBuilder router = new ProcessBuilder(
                         LocalCluster.home().resolve("bin/peerlink-server").toString(), "doctor", "-c", file.toString())
                 .inheritIO();
@@ -90,7 +90,7 @@ public final class DoctorCommand implements Callable<Integer> {
         return process.waitFor();
     }
 
-    /** Level, check, detail and advice; empty if the line is something else, such as one of the log. */
+    /** Parses a finding into level, check, detail and advice. Returns empty for any other line, such as a log line. */
     static Optional<List<Object>> finding(String line) {
         Matcher found = FINDING.matcher(line);
         return found.matches()
@@ -174,14 +174,14 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** Against this machine's clock; the time of the call is the uncertainty. */
+    /** Compares a router's clock with this machine's. The call's duration is the measurement uncertainty. */
     private void clock(ClusterClient cluster, String address, String routerId) {
         Instant before = Instant.now();
-        Instant told;
+        Instant routerTime;
         try {
-            told = cluster.router(address).clock();
+            routerTime = cluster.router(address).clock();
         } catch (PeerLinkException e) {
-            // It answered a moment ago.
+            // The router responded to the previous query, so this is only a warning.
             add(
                     WARN,
                     "clock",
@@ -191,8 +191,8 @@ public final class DoctorCommand implements Callable<Integer> {
             return;
         }
         Instant after = Instant.now();
-        Duration ahead = Duration.between(after, told);
-        Duration behind = Duration.between(told, before);
+        Duration ahead = Duration.between(after, routerTime);
+        Duration behind = Duration.between(routerTime, before);
         Duration skew = ahead.compareTo(behind) > 0 ? ahead : behind;
         if (skew.isNegative()) {
             add(OK, "clock", routerId, "as here", "");

@@ -3,7 +3,7 @@ package io.peerlink.cli.command.cluster;
 import io.peerlink.client.admin.RouterInfo.RouterAddress;
 import picocli.CommandLine.Option;
 
-/** Where a router that is to come can be reached, as its own configuration says. */
+/** The addresses of a router to add, which must match its configuration. */
 final class NewRouterAddress {
     @Option(
             names = "--client",

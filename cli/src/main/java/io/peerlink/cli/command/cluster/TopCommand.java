@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         })
 public final class TopCommand implements Callable<Integer> {
     private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
-    /** Keys are read between two pictures, and a machine that is switched off does not answer at all. */
+    /** Bounds each refresh. Key presses are read only between refreshes, and a host that is down never responds. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
 
     @Spec
@@ -78,7 +78,7 @@ public final class TopCommand implements Callable<Integer> {
             do {
                 List<ScanResult> results = refresh(cluster, options);
                 screen.show(title(options, results), table.next(results));
-            } while (!screen.isLeft(pause));
+            } while (!screen.awaitQuit(pause));
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Turns one look at the routers after another into tables; remembers the look before, for the rates. One thread. */
+/** Turns successive scans into tables. It keeps the previous scan to compute rates. Not thread-safe. */
 final class TopTable {
     private static final List<String> COLUMNS = List.of(
             "router",
@@ -87,16 +87,16 @@ final class TopTable {
                 router.disk().free() / MB);
     }
 
-    /** A second; by the router's own uptime, so that neither clocks nor a slow answer distort it. */
+    /** Returns a rate per second. It uses the router's uptime, so clock skew and slow responses do not distort it. */
     private Object rate(RouterInfo now, Count count) {
         RouterInfo last = before.get(now.routerId());
-        OptionalLong more = last == null ? OptionalLong.empty() : more(last, now, count);
+        OptionalLong more = last == null ? OptionalLong.empty() : perSecond(last, now, count);
         return more.isPresent() ? more.getAsLong() : Table.NOT_KNOWN;
     }
 
-    private static OptionalLong more(RouterInfo last, RouterInfo now, Count count) {
+    private static OptionalLong perSecond(RouterInfo last, RouterInfo now, Count count) {
         long ms = now.uptime().minus(last.uptime()).toMillis();
-        // It has started again meanwhile, or it is too old to tell.
+        // The router has restarted, or its version does not report load.
         if (ms <= 0 || last.load().isEmpty() || now.load().isEmpty()) {
             return OptionalLong.empty();
         }
@@ -104,7 +104,7 @@ final class TopTable {
         return more < 0 ? OptionalLong.empty() : OptionalLong.of(more * 1_000 / ms);
     }
 
-    /** A count since a router's start. */
+    /** Reads a counter that starts at zero when the router starts. */
     @FunctionalInterface
     private interface Count {
         long of(RouterInfo.Load load);

@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
             "  peerlink --id bob --output json listen | jq -r .text"
         })
 public final class ListenCommand implements Callable<Integer> {
-    /** What waits for who listens on. */
+    /** The placeholder backlog without {@code --waiting}, where the command listens indefinitely. */
     private static final PendingMessages ENDLESS = new PendingMessages(Long.MAX_VALUE, false, List.of());
 
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
@@ -169,11 +169,11 @@ public final class ListenCommand implements Callable<Integer> {
         }
         // The routers report when the inbox is empty, whatever they counted at first.
         AtomicLong left = new AtomicLong(now.more() ? count : Math.min(count, now.count()));
-        CompletableFuture<Void> enough = new CompletableFuture<>();
+        CompletableFuture<Void> finished = new CompletableFuture<>();
         CompletableFuture<Subscription> subscription = new CompletableFuture<>();
         Runnable end = () -> {
             subscription.join().close();
-            enough.complete(null);
+            finished.complete(null);
         };
         AtomicBoolean printing = new AtomicBoolean();
         subscription.complete(task.client().subscribe(options, message -> {
@@ -184,7 +184,7 @@ public final class ListenCommand implements Callable<Integer> {
                 }
             } catch (CliException e) {
                 subscription.join().close();
-                enough.completeExceptionally(e);
+                finished.completeExceptionally(e);
                 return;
             }
             printing.set(false);
@@ -196,19 +196,19 @@ public final class ListenCommand implements Callable<Integer> {
         }));
         stop.thenRun(end);
         if (waiting) {
-            endWhenNoneWaits(task.client(), enough, peek ? standstillOf(left, printing) : () -> false, end);
+            endWhenBacklogIsEmpty(task.client(), finished, peek ? peekFinished(left, printing) : () -> false, end);
         }
-        task.awaitUnlessRefused(enough);
+        task.awaitUnlessRefused(finished);
         if (!peek) {
             requireConfirmed(task);
         }
     }
 
     /**
-     * What is only looked at goes on waiting. All of it was shown if no more came since the last look, and none waits for a slow reader of
-     * ours.
+     * Detects the end of the backlog for {@code --peek}, which leaves messages pending. The result is true if no message arrived since the
+     * previous poll and none is being printed.
      */
-    static BooleanSupplier standstillOf(AtomicLong left, AtomicBoolean printing) {
+    static BooleanSupplier peekFinished(AtomicLong left, AtomicBoolean printing) {
         AtomicLong before = new AtomicLong(-1);
         return () -> {
             long now = printing.get() ? -1 : left.get();
@@ -216,16 +216,16 @@ public final class ListenCommand implements Callable<Integer> {
         };
     }
 
-    /** Asks the routers now and then: another session of this peer may have confirmed some of what waited. */
-    static void endWhenNoneWaits(
-            PeerLinkClient client, CompletableFuture<Void> enough, BooleanSupplier allCame, Runnable end) {
+    /** Polls the pending count, because another session of this peer may confirm part of the backlog. */
+    static void endWhenBacklogIsEmpty(
+            PeerLinkClient client, CompletableFuture<Void> finished, BooleanSupplier allReceived, Runnable end) {
         LATER.execute(() -> client.pending(Optional.empty()).whenComplete((now, failure) -> {
             if (failure != null) {
-                enough.completeExceptionally(failure);
-            } else if ((now.count() == 0 && !now.more()) || allCame.getAsBoolean()) {
+                finished.completeExceptionally(failure);
+            } else if ((now.count() == 0 && !now.more()) || allReceived.getAsBoolean()) {
                 end.run();
-            } else if (!enough.isDone()) {
-                endWhenNoneWaits(client, enough, allCame, end);
+            } else if (!finished.isDone()) {
+                endWhenBacklogIsEmpty(client, finished, allReceived, end);
             }
         }));
     }

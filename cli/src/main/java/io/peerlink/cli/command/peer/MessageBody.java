@@ -11,7 +11,7 @@ import java.nio.charset.Charset;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what {@code peerlink send} was given into a message whose content type is true. */
+/** Converts the input of {@code peerlink send} to a message whose content type matches its bytes. */
 final class MessageBody {
     private static final String BINARY = "application/octet-stream";
     private static final Pattern DECLARES_UTF_8 = Pattern.compile("(?i)^$|charset=\"?utf-?8");

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The recipient and the content of a message, as {@code send} and {@code request} take them. */
+/** The recipient and content options of {@code send} and {@code request}. */
 final class MessageOptions {
     @Parameters(index = "0", paramLabel = "TO", description = "the name of a peer, a group or a queue")
     private String to = "";

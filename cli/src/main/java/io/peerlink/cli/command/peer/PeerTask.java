@@ -31,7 +31,7 @@ final class PeerTask {
         this.refusal = refusal;
     }
 
-    /** What a command does once attached. */
+    /** The body of a command, which runs after the client has attached. */
     interface Action {
         void run(PeerTask task) throws Exception;
     }
@@ -41,9 +41,9 @@ final class PeerTask {
     }
 
     /**
-     * As {@link #run(CommandSpec, Action)}.
+     * Like {@link #run(CommandSpec, Action)}.
      *
-     * @param settings what the client needs beyond what the options say
+     * @param settings applies the command's own client settings
      */
     static int run(CommandSpec spec, UnaryOperator<ClientBuilder> settings, Action action) throws Exception {
         CommonOptions options = CommonOptions.of(spec);
@@ -92,14 +92,14 @@ final class PeerTask {
         return options;
     }
 
-    /** Waits for something that may take for ever, such as a message, as long as the client is of use. */
+    /** Waits for an event without a timeout. Fails if the routers end the session permanently. */
     void awaitUnlessRefused(CompletableFuture<Void> event) throws InterruptedException, ExecutionException {
         CompletableFuture.anyOf(event, refusal).get();
     }
 
     /**
-     * Waits for an answer. The client's requests end at the time-out that the user gave and know best how; only if not even
-     * that happens, this says that the outcome is unknown.
+     * Waits for a response. The client's own request timeout normally fires first, with a more precise error. If it does not, this method
+     * reports an unknown outcome.
      */
     <T> T await(CompletableFuture<T> future) throws InterruptedException {
         Duration limit = options.timeout();

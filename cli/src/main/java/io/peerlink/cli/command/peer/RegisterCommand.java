@@ -65,7 +65,7 @@ public final class RegisterCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         String who = name == null ? options.requireId() : name;
-        // Before a key is made.
+        // Read the code first, so that an unreadable file leaves no new key behind.
         String code = AROUND_CODE.matcher(code()).replaceAll("");
         Path directory = Identity.defaultDirectory();
         ClientBuilder peer = newKey
@@ -78,7 +78,7 @@ public final class RegisterCommand implements Callable<Integer> {
             if (newKey) {
                 Identity.adoptNext(directory, who);
             }
-            // So that others can send to it end to end encrypted from now on.
+            // Other peers can then send encrypted messages as soon as the command returns.
             KeyPublication.await(client, options.timeout());
             options.printer().print(new OutputEvent.Registered(client.name()));
         }

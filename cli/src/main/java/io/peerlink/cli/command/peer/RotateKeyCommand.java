@@ -18,8 +18,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code peerlink rotate-key}. The new key is on disk before anybody hears of it, and takes the old one's place only once it
- * counts; after a crash anywhere in between, the same command finds out which of the two does and finishes.
+ * {@code peerlink rotate-key}. The command saves the new key before it sends it, and replaces the old key file only after the routers
+ * accept it. After a crash in between, running the command again detects which key is valid and completes the rotation.
  */
 @Command(
         name = "rotate-key",
@@ -53,7 +53,7 @@ public final class RotateKeyCommand implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    /** The routers dropped the former key for sealed messages, which was signed with the old one; the new one has another. */
+    /** Publishes a new encryption key. The routers dropped the previous one, because the old identity key had signed it. */
     private static void publishKey(CommonOptions options, String name) {
         ClientBuilder peer = CommonOptions.sealing(options.existingPeer(name)).requestTimeout(options.timeout());
         try (PeerLinkClient client = peer.build()) {
@@ -65,9 +65,10 @@ public final class RotateKeyCommand implements Callable<Integer> {
     }
 
     /**
-     * An earlier run, or this one without an answer, may have got so far that the new key counts: then it attaches.
+     * Checks whether the rotation took effect despite the failure, in an earlier run or with a lost response. If so, the new key can
+     * attach.
      *
-     * @throws PeerLinkException if it did not, or if that cannot be found out
+     * @throws PeerLinkException if it did not take effect, or if its outcome is unknown
      */
     static void requireDone(PeerLinkException failure, Runnable attachWithNext) {
         if (failure.code() != ErrorCode.WRONG_KEY && failure.code() != ErrorCode.OUTCOME_UNKNOWN) {
@@ -76,7 +77,7 @@ public final class RotateKeyCommand implements Callable<Integer> {
         try {
             attachWithNext.run();
         } catch (PeerLinkException e) {
-            // Nobody could tell now: the rotation may have been carried out.
+            // If the check was inconclusive, keep OUTCOME_UNKNOWN: the rotation may have been applied.
             throw e.code() == ErrorCode.WRONG_KEY || failure.code() == ErrorCode.OUTCOME_UNKNOWN ? failure : e;
         }
     }

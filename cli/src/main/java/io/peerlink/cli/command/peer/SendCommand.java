@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
             "  peerlink --id alice send bob --encrypt for your eyes only"
         })
 public final class SendCommand implements Callable<Integer> {
-    /** How far a send is waited for. */
+    /** The values of {@code --wait}. */
     enum WaitFor {
         SENT,
         DELIVERED,
@@ -90,17 +90,17 @@ public final class SendCommand implements Callable<Integer> {
         });
     }
 
-    /** Asks for the status until everybody is there: a question sees what a subscription might have missed. */
+    /** Polls the status until every recipient reaches the state. Unlike a subscription, a query cannot miss a receipt. */
     private void awaitRecipients(PeerTask task, SendReceipt receipt) throws InterruptedException {
         long deadline = System.nanoTime() + task.options().timeout().toNanos();
         Map<String, State> shown = new HashMap<>();
         while (true) {
             MessageStatus status = statusOf(task, receipt.id());
             status.recipients().forEach(recipient -> show(task, status, recipient, shown));
-            // Nobody reads a job, so its confirmation ends every wait.
+            // Jobs have no read state, so the confirmation ends every wait.
             WaitFor goal = status.job().isPresent() ? WaitFor.DELIVERED : waitFor;
             if (status.recipients().stream().noneMatch(recipient -> isOpen(goal, recipient.state()))) {
-                requireEveryone(goal, status);
+                requireAllReached(goal, status);
                 return;
             }
             if (System.nanoTime() > deadline) {
@@ -116,7 +116,7 @@ public final class SendCommand implements Callable<Integer> {
         }
     }
 
-    /** Whatever goes wrong here, the message is sent: who took it for a failed send would send it twice. */
+    /** Queries the status. Any error states that the message was sent, so that the user does not send a duplicate. */
     static MessageStatus statusOf(PeerTask task, MessageId sent) throws InterruptedException {
         try {
             return task.await(task.client().status(sent));
@@ -150,8 +150,8 @@ public final class SendCommand implements Callable<Integer> {
         return state == State.SENT || (state == State.DELIVERED && waitFor == WaitFor.READ);
     }
 
-    /** Fails if a recipient will never have it. */
-    static void requireEveryone(WaitFor waitFor, MessageStatus status) {
+    /** Throws if the message will never be delivered to one of its recipients. */
+    static void requireAllReached(WaitFor waitFor, MessageStatus status) {
         String without = status.recipients().stream()
                 .filter(recipient -> recipient.state() == State.LEFT
                         || recipient.state() == State.EXPIRED

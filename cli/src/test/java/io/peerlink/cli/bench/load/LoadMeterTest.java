@@ -23,7 +23,7 @@ final class LoadMeterTest {
     }
 
     @Test
-    void aStallCountsForAllThatWasDueMeanwhile() {
+    void stallAffectsEverySendScheduledDuringIt() {
         meter.open();
         long due = System.nanoTime();
         meter.close();
@@ -35,7 +35,7 @@ final class LoadMeterTest {
     }
 
     @Test
-    void timesFromWhenItWasDue() {
+    void measuresLatencyFromTheScheduledTime() {
         meter.open();
         long due = System.nanoTime();
         long later = due + 2_000_000;

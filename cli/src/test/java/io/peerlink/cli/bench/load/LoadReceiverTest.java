@@ -12,26 +12,26 @@ import org.junit.jupiter.api.Test;
 final class LoadReceiverTest {
     private MessageHandler handler = message -> {};
     private final LoadReceiver receiver = new LoadReceiver(
-            standIn(PeerLinkClient.class, (proxy, method, arguments) -> {
+            stub(PeerLinkClient.class, (proxy, method, arguments) -> {
                 handler = (MessageHandler) arguments[0];
                 return null;
             }),
             new LoadMeter());
 
-    private static <T> T standIn(Class<T> type, InvocationHandler answers) {
+    private static <T> T stub(Class<T> type, InvocationHandler answers) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
     }
 
     private void deliver(String from, long number) throws Exception {
-        handler.onMessage(standIn(
+        handler.onMessage(stub(
                 IncomingMessage.class,
                 (proxy, method, arguments) ->
                         method.getName().equals("from") ? from : new LoadBody(number, 0).bytes(100)));
     }
 
     @Test
-    void noticesWhatComesAgainOrBehindALaterOne() throws Exception {
-        receiver.read();
+    void detectsDuplicatesAndReordering() throws Exception {
+        receiver.subscribe();
         deliver("ann", 0);
         deliver("ben", 0);
         deliver("ann", 1);

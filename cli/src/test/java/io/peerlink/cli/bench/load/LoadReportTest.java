@@ -70,7 +70,7 @@ final class LoadReportTest {
     }
 
     @Test
-    void aTableHasRatesLatenciesAndWhatEachRouterUsed() {
+    void tableShowsRatesLatenciesAndRouterUsage() {
         assertThat(printed(report(Workload.Shape.DELIVER, 1_000, 1_500, 0), Optional.empty()))
                 .containsExactly(
                         "peerlink 1 on 2 processors, Linux, Java 17, a disk that syncs 4 KiB in 0.25 ms (p50), 0.90 ms (p99);"
@@ -84,7 +84,7 @@ final class LoadReportTest {
     }
 
     @Test
-    void saysWhereNothingIsSynced() {
+    void warnsAboutAnInMemoryFileSystem() {
         BenchEnvironment memory =
                 new BenchEnvironment("peerlink 1", 2, "Linux", "17", false, Optional.of(new SyncLatency(0, 0, true)));
         JsonObject figures = new JsonObject();
@@ -95,7 +95,7 @@ final class LoadReportTest {
     }
 
     @Test
-    void whatWasNeverTimedIsNotZero() {
+    void missingLatencyIsNotShownAsZero() {
         LoadReport timed = report(Workload.Shape.FANOUT, 1_000, 1_500, 0);
         Histogram none = new Histogram(3);
         LoadBench.Result result = new LoadBench.Result(9, none, 1, none, 10, 10, 0, 0, 0, 0, List.of(9L), List.of());
@@ -107,7 +107,7 @@ final class LoadReportTest {
     }
 
     @Test
-    void anEarlierRunIsComparedWith() throws IOException {
+    void comparesWithAnEarlierRun() throws IOException {
         Path file = directory.resolve("earlier");
         Files.writeString(
                 file,
@@ -121,9 +121,9 @@ final class LoadReportTest {
                 .noneMatch(line -> line.startsWith("delivered"));
     }
 
-    /** A sender stops at its first failure, so the next run would look many times quicker. */
+    /** A sender stops at its first failure, so the next run would appear many times faster. */
     @Test
-    void saysIfTheEarlierRunFailed() throws IOException {
+    void warnsIfTheEarlierRunFailed() throws IOException {
         Path file = directory.resolve("earlier");
         Files.writeString(
                 file, report(Workload.Shape.SEND, 1_000, 50, 1).figures().json());
@@ -132,9 +132,9 @@ final class LoadReportTest {
                 .contains("the earlier run failed: its figures say little");
     }
 
-    /** Two of three carry on, and more than three do. */
+    /** Two routers keep the cluster running, and give a higher rate than three. */
     @Test
-    void aRunThatLostARouterIsNotGood() {
+    void runFailsIfARouterExited() {
         RouterUsage before = new RouterUsage("n1", 7, 3_000, OptionalLong.of(400));
         RouterUsage ended = new RouterUsage("n1", 0, 0, OptionalLong.empty()).since(before);
 
@@ -148,7 +148,7 @@ final class LoadReportTest {
     }
 
     @Test
-    void saysIfTheEarlierRunWasOfAnotherLoad() throws IOException {
+    void warnsIfTheEarlierWorkloadDiffers() throws IOException {
         Path file = directory.resolve("earlier");
         Files.writeString(
                 file, report(Workload.Shape.SEND, 1_000, 50, 0).figures().json());
@@ -171,13 +171,13 @@ final class LoadReportTest {
     }
 
     @Test
-    void progressIsABarOnATerminalAndALineASecondElsewhere() {
+    void progressIsABarOnlyOnATerminal() {
         assertThat(shown(true)).contains("send 100%", "2/2 s", "1,234/s");
         assertThat(shown(false)).isEqualToNormalizingNewlines("1234 in the last second\n1234 in the last second\n");
     }
 
     @Test
-    void figuresAreOneObjectOrTwoLines() {
+    void formatsResultsAsJsonAndCsv() {
         Figures figures = report(Workload.Shape.SEND, 1_500, 25, 0).figures();
         assertThat(figures.json())
                 .startsWith("{")
@@ -190,13 +190,13 @@ final class LoadReportTest {
     }
 
     @Test
-    void whatIsLostIsNotGood() {
+    void runFailsIfMessagesAreLost() {
         assertThat(report(Workload.Shape.SEND, 1, 1, 0).result().good()).isTrue();
         assertThat(report(Workload.Shape.SEND, 1, 1, 1).result().good()).isFalse();
     }
 
     @Test
-    void saysWhatIsWrongWithAFileToCompareWith() throws IOException {
+    void explainsAnInvalidComparisonFile() throws IOException {
         Path file = directory.resolve("other");
         Files.writeString(file, "hello\n");
         assertThatThrownBy(() -> Figures.read(file)).isInstanceOf(CliException.class);
@@ -204,7 +204,7 @@ final class LoadReportTest {
     }
 
     @Test
-    void drawsBothKindsOfPicture() throws IOException {
+    void plotsSvgAndPng() throws IOException {
         LoadReport report = report(Workload.Shape.DELIVER, 1_000, 1_500, 0);
         Path svg = directory.resolve("load.svg");
         new LoadPlot(svg).write(report.picture());
@@ -216,7 +216,7 @@ final class LoadReportTest {
     }
 
     @Test
-    void refusesAPictureThatCannotBeBeforeAnyLoadIsMade() {
+    void rejectsAnInvalidPlotPathBeforeTheRun() {
         assertThatThrownBy(() -> new LoadPlot(directory.resolve("load.gif")))
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining("must end in .svg or .png");

@@ -9,16 +9,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class DiskWatchTest {
     private static final long MS = 1_000_000;
-    /** A day ahead: what the watch itself sees meanwhile lies before it. */
+    /** One day in the future, so that real stalls during the test are excluded. */
     private static final long LATER = 86_400_000_000_000L;
 
     @Test
-    void tellsTheLongestStallOfATime(@TempDir Path directory) throws Exception {
+    void reportsTheLongestStallSinceAGivenTime(@TempDir Path directory) throws Exception {
         try (DiskWatch watch = new DiskWatch(directory)) {
             long start = System.nanoTime() + LATER;
-            watch.note(start, start + 300 * MS);
-            watch.note(start + 400 * MS, start + 450 * MS);
-            watch.note(start + 500 * MS, start + 505 * MS);
+            watch.recordSync(start, start + 300 * MS);
+            watch.recordSync(start + 400 * MS, start + 450 * MS);
+            watch.recordSync(start + 500 * MS, start + 505 * MS);
 
             assertThat(watch.longestMs(start)).isEqualTo(300);
             assertThat(watch.longestMs(start + 350 * MS)).isEqualTo(50);

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 
 final class PacerTest {
     @Test
-    void tellsWhatWasDueAndNeverBegan() throws InterruptedException {
+    void reportsMissedCalls() throws InterruptedException {
         AtomicLong calls = new AtomicLong();
         CountDownLatch behind = new CountDownLatch(1);
-        // Each takes a thousand times as long as there is time for.
+        // Each call takes a thousand times the interval.
         Pacer pacer = new Pacer(1_000_000, due -> {
             calls.incrementAndGet();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
@@ -28,7 +28,7 @@ final class PacerTest {
     }
 
     @Test
-    void missesNothingAtARateThatItCanKeep() throws InterruptedException {
+    void missesNoCallsAtASustainableRate() throws InterruptedException {
         CountDownLatch calls = new CountDownLatch(20);
         Pacer pacer = new Pacer(100, due -> calls.countDown());
         assertThat(calls.await(30, TimeUnit.SECONDS)).isTrue();

@@ -20,14 +20,14 @@ final class AdminCommandTest {
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
     @Test
-    void aScriptGetsTheCodeAlone() {
+    void plainOutputContainsOnlyTheCode() {
         print(OutputFormat.PLAIN);
         assertThat(lines).containsExactly("plinv_x");
         assertThat(errors.toString(StandardCharsets.UTF_8)).isEqualTo("note: good until 1970-01-01T00:00:00Z\n");
     }
 
     @Test
-    void otherFormatsTellHowLongItIsGood() {
+    void otherFormatsIncludeTheExpiry() {
         print(OutputFormat.JSON);
         assertThat(lines).containsExactly("{\"code\":\"plinv_x\",\"expires_at\":\"1970-01-01T00:00:00Z\"}");
         print(OutputFormat.TABLE);

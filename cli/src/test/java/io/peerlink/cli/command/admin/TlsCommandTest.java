@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code peerlink tls}: what it writes and what it leaves alone. */
+/** Tests which files {@code peerlink tls} writes and which it preserves. */
 final class TlsCommandTest {
     private static final int CONFLICT = 4;
     private static final int NOT_FOUND = 3;
@@ -47,7 +47,7 @@ final class TlsCommandTest {
     }
 
     @Test
-    void makesCertificatesThatNameTheirHostsAndCanBeBothEnds() throws IOException, GeneralSecurityException {
+    void certificatesNameTheirHostsAndAllowClientAndServerUse() throws IOException, GeneralSecurityException {
         assertThat(PeerLinkCli.execute("tls", "init", directory(), "m1.example.org,10.0.0.1,::1", "m2"))
                 .isZero();
         Path host = scratch.resolve("tls/m1.example.org");
@@ -71,7 +71,7 @@ final class TlsCommandTest {
     }
 
     @Test
-    void theConfigurationNamesFilesAsTheRouterWillHaveThem() {
+    void printedConfigurationUsesThePathsOnTheRouter() {
         PrintStream console = System.out;
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
@@ -87,7 +87,7 @@ final class TlsCommandTest {
     }
 
     @Test
-    void keepsItAllToItsOwner() throws IOException {
+    void filesAreAccessibleOnlyToTheOwner() throws IOException {
         assertThat(PeerLinkCli.execute("tls", "init", directory(), "m1")).isZero();
         try (Stream<Path> tree = Files.walk(Path.of(directory()))) {
             for (Path path : tree.toList()) {
@@ -99,7 +99,7 @@ final class TlsCommandTest {
     }
 
     @Test
-    void writesOverNothingUnlessAsked() throws IOException {
+    void overwritesOnlyWithReplace() throws IOException {
         assertThat(PeerLinkCli.execute("tls", "issue", directory(), "m1")).isEqualTo(NOT_FOUND);
         assertThat(PeerLinkCli.execute("tls", "init", directory(), "m1")).isZero();
         byte[] authority = Files.readAllBytes(scratch.resolve("tls/ca.pem"));
@@ -117,18 +117,18 @@ final class TlsCommandTest {
     }
 
     @Test
-    void newOnesNameWhatTheOldOnesDid() throws IOException, GeneralSecurityException {
+    void renewedCertificatesKeepTheirHostNames() throws IOException, GeneralSecurityException {
         assertThat(PeerLinkCli.execute("tls", "init", directory(), "m1,10.0.0.1,::1"))
                 .isZero();
         Path host = scratch.resolve("tls/m1");
-        // As for a router that runs as another user of this group.
-        Set<PosixFilePermission> rights = PosixFilePermissions.fromString("rw-r-----");
-        Files.setPosixFilePermissions(host.resolve("router.key"), rights);
+        // Simulates a router that runs as another user in this group.
+        Set<PosixFilePermission> permissions = PosixFilePermissions.fromString("rw-r-----");
+        Files.setPosixFilePermissions(host.resolve("router.key"), permissions);
 
         assertThat(PeerLinkCli.execute("tls", "issue", "--replace", directory(), "m1"))
                 .isZero();
 
-        assertThat(Files.getPosixFilePermissions(host.resolve("router.key"))).isEqualTo(rights);
+        assertThat(Files.getPosixFilePermissions(host.resolve("router.key"))).isEqualTo(permissions);
         assertThat(names(host.resolve("router.pem"))).containsExactly("m1", "10.0.0.1", "0:0:0:0:0:0:0:1");
         assertThat(PeerLinkCli.execute("tls", "issue", "--replace", directory(), "m1,m1.example.org,::1"))
                 .isZero();
@@ -137,7 +137,7 @@ final class TlsCommandTest {
     }
 
     @Test
-    void namesThatAreNoHostsAreRefusedBeforeAnythingIsWritten() {
+    void invalidHostIsRejectedBeforeAnyFileIsWritten() {
         for (String name :
                 List.of("", "../up", "a b", "m1,,m2", "-x-", "a/b", "..", "x,DNS:evil", "a:b", ":", ":1", ":::")) {
             assertThat(PeerLinkCli.execute("tls", "init", directory(), "m1", name))
@@ -148,7 +148,7 @@ final class TlsCommandTest {
     }
 
     @Test
-    void aFileIsNoPlaceForThem() throws IOException {
+    void rejectsAFileAsTheOutputDirectory() throws IOException {
         Files.writeString(Path.of(directory()), "");
         assertThat(PeerLinkCli.execute("tls", "init", directory(), "m1")).isEqualTo(USAGE);
     }

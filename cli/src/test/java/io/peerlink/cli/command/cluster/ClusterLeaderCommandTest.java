@@ -18,15 +18,15 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 final class ClusterLeaderCommandTest {
-    /** Scripts take the line for an id. */
+    /** Scripts use the line as a router id. */
     @Test
-    void printsOneHarmlessLineWhateverTheRouterIsCalled() throws IOException {
+    void neutralisesControlCharactersInTheRouterId() throws IOException {
         Server router = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new Leader("n1\nn2\u001b[2J"))
                 .build()
                 .start();
         try {
-            // Among lines of the log, which tests have there, too.
+            // In tests, standard output also contains log lines.
             assertThat(outputOf("cluster", "leader", "--servers", "127.0.0.1:" + router.getPort())
                             .lines())
                     .contains("n1␊n2␛[2J");

@@ -40,14 +40,14 @@ final class ClusterScannerTest {
     }
 
     @Test
-    void whoNeedsAKeyAndHasNoneIsToldSo() {
+    void reportsAMissingOperatorKey() {
         assertThatThrownBy(() -> ClusterScanner.of(address -> refuse(ErrorCode.OPERATOR_NEEDED), SERVERS))
                 .isInstanceOfSatisfying(
                         PeerLinkException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.OPERATOR_NEEDED));
     }
 
     @Test
-    void oneRouterThatKnowsNotTheKeyHidesNoOther() {
+    void oneRouterRejectingTheKeyDoesNotHideTheOthers() {
         List<ScanResult> results = ClusterScanner.of(
                 address -> switch (address) {
                     case "h:1" -> info("n1");

@@ -13,9 +13,9 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class ClusterStatusCommandTest {
-    /** As {@code cluster status --watch | grep -m1 LEADER}, a way to wait for a leader. */
+    /** Simulates {@code cluster status --watch | grep -m1 LEADER}, which waits for a leader. */
     @Test
-    void watchesNoLongerThanSomebodyReads() {
+    void watchEndsWhenTheOutputIsClosed() {
         PrintStream console = System.out;
         System.setOut(new PrintStream(
                 new OutputStream() {

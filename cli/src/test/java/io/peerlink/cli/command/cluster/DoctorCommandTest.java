@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 final class DoctorCommandTest {
     private static final int OK = 0;
 
-    private final SilentSoon router = new SilentSoon();
+    private final StallingRouter router = new StallingRouter();
 
-    /** Answers as a leader so many times, and never again. */
-    private static final class SilentSoon extends ClusterGrpc.ClusterImplBase {
+    /** Responds as a leader to a set number of queries, and then stops responding. */
+    private static final class StallingRouter extends ClusterGrpc.ClusterImplBase {
         private final AtomicInteger answers = new AtomicInteger();
 
         @Override
@@ -47,18 +47,18 @@ final class DoctorCommandTest {
     }
 
     @Test
-    void aRouterThatAnswersLateIsWarnedOfAndTheExaminationGoesOn() throws IOException {
+    void warnsAboutASlowRouterAndContinues() throws IOException {
         assertThat(examine(1))
                 .contains("warn clock n1 does not answer: UNAVAILABLE try again;")
                 .contains("ok version all 1");
     }
 
     @Test
-    void aRouterThatAnswersInTimeIsNot() throws IOException {
+    void doesNotWarnAboutAResponsiveRouter() throws IOException {
         assertThat(examine(2)).contains("ok clock n1").doesNotContain("warn");
     }
 
-    /** What the command says of a router that answers so many questions. */
+    /** Returns the command's output for a router that responds to this many queries. */
     private String examine(int answers) throws IOException {
         router.answers.set(answers);
         Server server = NettyServerBuilder.forPort(0).addService(router).build().start();

@@ -40,7 +40,7 @@ final class TopTableTest {
     }
 
     @Test
-    void ratesAreOfTheTimeBetweenTwoLooks() {
+    void ratesCoverTheTimeBetweenTwoScans() {
         assertThat(cell(table.next(List.of(leader(1_000, 50, 10))), "requests_s"))
                 .isEqualTo(Table.NOT_KNOWN);
 
@@ -56,14 +56,14 @@ final class TopTableTest {
     }
 
     @Test
-    void aRouterThatStartedAgainHasNoRateYet() {
+    void restartedRouterHasNoRateYet() {
         table.next(List.of(leader(60_000, 5_000, 5_000)));
         assertThat(cell(table.next(List.of(leader(500, 7, 7))), "requests_s")).isEqualTo(Table.NOT_KNOWN);
         assertThat(cell(table.next(List.of(leader(1_500, 9, 7))), "requests_s")).isEqualTo(2L);
     }
 
     @Test
-    void aDeadRouterIsARowOfItsOwn() {
+    void unreachableRouterStillHasARow() {
         Table shown = table.next(List.of(new ScanResult("h:2", "h:2", "n2", Optional.empty(), "UNAVAILABLE")));
         assertThat(cell(shown, "role")).isEqualTo("DOWN");
         assertThat(shown.rows().get(0)).hasSameSizeAs(shown.columns());

@@ -22,9 +22,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class ListenCommandTest {
-    /** A script would take them for done, and get them again. */
+    /** Otherwise a script would treat the messages as done, and receive them again. */
     @Test
-    void failsIfWhatWasPrintedIsNotConfirmed() {
+    void failsIfPrintedMessagesAreNotConfirmed() {
         Failure failure =
                 Failure.of(catchThrowable(() -> ListenCommand.requireConfirmed(task(false, ConnectionState.ATTACHED))));
 
@@ -38,16 +38,16 @@ final class ListenCommandTest {
     }
 
     @Test
-    void whatAnotherSessionTookIsNotWaitedForButAllThatWaitsIs() {
+    void waitingEndsOnlyWhenTheRoutersReportAnEmptyInbox() {
         Iterator<PendingMessages> answers = List.of(
                         new PendingMessages(3, false, List.of()),
-                        // Behind very many receipts.
+                        // The messages are queued behind many receipts.
                         new PendingMessages(0, true, List.of()),
                         new PendingMessages(0, false, List.of()))
                 .iterator();
         CompletableFuture<Void> ended = new CompletableFuture<>();
 
-        ListenCommand.endWhenNoneWaits(
+        ListenCommand.endWhenBacklogIsEmpty(
                 client(method -> CompletableFuture.completedFuture(answers.next())),
                 ended,
                 () -> false,
@@ -57,15 +57,15 @@ final class ListenCommandTest {
         assertThat(answers).isExhausted();
     }
 
-    /** It goes on waiting, and another session may have taken what this one counts on. */
+    /** Peeked messages stay pending, and another session may confirm some that this one expects. */
     @Test
-    void whatIsOnlyLookedAtEndsWhenNoMoreComes() {
+    void peekEndsWhenNoMoreMessagesArrive() {
         AtomicLong left = new AtomicLong(3);
         CompletableFuture<Void> ended = new CompletableFuture<>();
         AtomicInteger looks = new AtomicInteger();
         AtomicBoolean printing = new AtomicBoolean(true);
 
-        ListenCommand.endWhenNoneWaits(
+        ListenCommand.endWhenBacklogIsEmpty(
                 client(method -> {
                     if (looks.incrementAndGet() == 3) {
                         left.decrementAndGet();
@@ -74,7 +74,7 @@ final class ListenCommandTest {
                     return CompletableFuture.completedFuture(new PendingMessages(3, true, List.of()));
                 }),
                 ended,
-                ListenCommand.standstillOf(left, printing),
+                ListenCommand.peekFinished(left, printing),
                 () -> ended.complete(null));
 
         assertThat(ended).succeedsWithin(Duration.ofSeconds(30));

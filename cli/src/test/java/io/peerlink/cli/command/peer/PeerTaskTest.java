@@ -20,7 +20,7 @@ final class PeerTaskTest {
     private final CompletableFuture<Void> refusal = new CompletableFuture<>();
 
     @Test
-    void clientsOwnTimeoutSpeaks() {
+    void reportsTheClientsOwnTimeoutError() {
         CompletableFuture<String> answer = new CompletableFuture<>();
         CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
                 .execute(() -> answer.completeExceptionally(error));
@@ -29,7 +29,7 @@ final class PeerTaskTest {
     }
 
     @Test
-    void refusalEndsAWaitWithoutEnd() {
+    void refusalEndsAnUnboundedWait() {
         refusal.completeExceptionally(error);
 
         assertThatThrownBy(() -> task().awaitUnlessRefused(new CompletableFuture<>()))

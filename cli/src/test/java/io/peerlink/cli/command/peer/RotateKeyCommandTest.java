@@ -13,13 +13,13 @@ final class RotateKeyCommandTest {
     private final PeerLinkException unavailable = error(ErrorCode.UNAVAILABLE);
 
     @Test
-    void isDoneIfTheNewKeyAttachesWhateverWasHeard() {
+    void rotationSucceedsIfTheNewKeyAttaches() {
         assertThatCode(() -> RotateKeyCommand.requireDone(unknown, () -> {})).doesNotThrowAnyException();
         assertThatCode(() -> RotateKeyCommand.requireDone(wrongKey, () -> {})).doesNotThrowAnyException();
     }
 
     @Test
-    void otherwiseSaysWhatIsKnown() {
+    void reportsTheMostAccurateErrorIfTheNewKeyCannotAttach() {
         assertThatThrownBy(() -> RotateKeyCommand.requireDone(unknown, () -> fail(wrongKey)))
                 .isSameAs(unknown);
         assertThatThrownBy(() -> RotateKeyCommand.requireDone(unknown, () -> fail(unavailable)))

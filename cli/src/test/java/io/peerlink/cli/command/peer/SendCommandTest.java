@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 
 final class SendCommandTest {
     @Test
-    void whoeverNeverGetsItFailsTheWait() {
+    void waitFailsIfARecipientCanNeverReceiveTheMessage() {
         MessageStatus status = status(State.DELIVERED, State.EXPIRED, State.LEFT);
 
-        Failure delivered = Failure.of(catchThrowable(() -> SendCommand.requireEveryone(WaitFor.DELIVERED, status)));
-        Failure read = Failure.of(catchThrowable(() -> SendCommand.requireEveryone(WaitFor.READ, status)));
+        Failure delivered = Failure.of(catchThrowable(() -> SendCommand.requireAllReached(WaitFor.DELIVERED, status)));
+        Failure read = Failure.of(catchThrowable(() -> SendCommand.requireAllReached(WaitFor.READ, status)));
 
         assertThat(delivered.exitCode()).isEqualTo(ExitCode.NOT_YET_THERE);
         assertThat(delivered.code()).isEqualTo("NOT_DELIVERED");
@@ -39,13 +39,13 @@ final class SendCommandTest {
     }
 
     @Test
-    void everyoneThereIsFine() {
-        assertThatCode(() -> SendCommand.requireEveryone(WaitFor.DELIVERED, status(State.DELIVERED, State.READ)))
+    void waitSucceedsIfAllRecipientsReceivedTheMessage() {
+        assertThatCode(() -> SendCommand.requireAllReached(WaitFor.DELIVERED, status(State.DELIVERED, State.READ)))
                 .doesNotThrowAnyException();
     }
 
     @Test
-    void whatIsSentIsNotToBeSentAgainBecauseItsStatusIsUnknown() {
+    void failedStatusQueryAdvisesAgainstResending() {
         PeerLinkClient client = (PeerLinkClient) Proxy.newProxyInstance(
                 PeerLinkClient.class.getClassLoader(),
                 new Class<?>[] {PeerLinkClient.class},
