@@ -3,6 +3,8 @@ package io.peerlink.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -26,12 +26,13 @@ public final class CliLogging extends ContextAwareBase implements Configurator {
     private static final List<String> USER_WARNING_LOGGERS = List.of(
             "io.peerlink.client.session.TofuTrustManager",
             "io.peerlink.client.DeliveryGap",
-            "io.peerlink.cli.KeyPublication",
+            "io.peerlink.cli.connect.KeyPublication",
             "io.peerlink.client.identity.LineFile");
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        if (!Boolean.getBoolean(ENABLED_PROPERTY) || System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
+        if (!Boolean.getBoolean(ENABLED_PROPERTY)
+                || System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
         Appender<ILoggingEvent> notes = standardError(context, "note: %msg%n");

@@ -29,7 +29,10 @@ import io.peerlink.cli.command.peer.StatusCommand;
 import io.peerlink.cli.command.peer.TokenCommand;
 import io.peerlink.cli.command.peer.TraceCommand;
 import io.peerlink.cli.demo.DemoCommand;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.mcp.McpCommand;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
@@ -119,12 +122,8 @@ public final class PeerLinkCli {
     /** Arguments that need the models of all commands. */
     private static final Set<String> OVERVIEWS = Set.of("help", "-h", "--help", "generate-completion");
 
-    @Mixin
+    @Mixin(name = CommonOptions.MIXIN)
     private final CommonOptions options = new CommonOptions();
-
-    CommonOptions options() {
-        return options;
-    }
 
     public static void main(String[] args) {
         SLF4JBridgeHandler.removeHandlersForRootLogger();

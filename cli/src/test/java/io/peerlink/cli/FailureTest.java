@@ -3,6 +3,7 @@ package io.peerlink.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.peerlink.cli.error.Failure;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import java.time.Duration;

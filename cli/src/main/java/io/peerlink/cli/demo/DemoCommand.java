@@ -1,9 +1,9 @@
 package io.peerlink.cli.demo;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.exec.StopSignal;
 import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Theme;
 import java.nio.file.Files;
 import java.nio.file.Path;

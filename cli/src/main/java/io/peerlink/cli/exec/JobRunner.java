@@ -1,7 +1,7 @@
 package io.peerlink.cli.exec;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.Failure;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.Job;

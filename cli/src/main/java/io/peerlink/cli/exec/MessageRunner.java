@@ -1,5 +1,6 @@
 package io.peerlink.cli.exec;
 
+import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.IncomingMessage;

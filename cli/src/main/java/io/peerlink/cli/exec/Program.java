@@ -1,7 +1,7 @@
 package io.peerlink.cli.exec;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkException;

@@ -1,7 +1,7 @@
 package io.peerlink.cli.local;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterClient;
@@ -125,8 +125,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Sets the operator that signs this object's queries. The routers' configuration must list it. */
-    public LocalCluster operatedBy(Identity who) {
-        operator = Optional.of(who);
+    public LocalCluster operatedBy(Identity identity) {
+        operator = Optional.of(identity);
         return this;
     }
 

@@ -1,7 +1,7 @@
 package io.peerlink.cli.local;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

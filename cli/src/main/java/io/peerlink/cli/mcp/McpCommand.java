@@ -1,9 +1,10 @@
 package io.peerlink.cli.mcp;
 
-import io.peerlink.cli.ClusterWait;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.connect.ClusterWait;
+import io.peerlink.cli.connect.EndToEnd;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.exec.StopSignal;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.Job;
 import io.peerlink.client.PeerLinkClient;
@@ -120,8 +121,10 @@ public final class McpCommand implements Callable<Integer> {
     }
 
     private static PeerLinkClient client(CommonOptions options) {
-        ClientBuilder peer = options.tokenHolder()
-                .orElseGet(() -> CommonOptions.opening(options.newPeer(options.requireId()), false));
+        ClientBuilder peer = options.peers()
+                .tokenHolder()
+                .orElseGet(() -> EndToEnd.enableIfWritable(
+                        options.peers().newPeer(options.peers().requireId()), false));
         return peer.requestTimeout(capped(options.timeout()))
                 .credit(Mailbox.CAPACITY)
                 .agent("peerlink-mcp")

@@ -1,6 +1,6 @@
 package io.peerlink.cli.output;
 
-import io.peerlink.cli.Failure;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.client.Encryption;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.IncomingMessage;

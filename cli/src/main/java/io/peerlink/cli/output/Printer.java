@@ -3,7 +3,7 @@ package io.peerlink.cli.output;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
-import io.peerlink.cli.Failure;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.output.OutputEvent.Changed;
 import io.peerlink.cli.output.OutputEvent.DeadLettersChanged;
 import io.peerlink.cli.output.OutputEvent.Failed;
@@ -167,7 +167,8 @@ public final class Printer {
         if (failed.line() > 0) {
             return " (line " + failed.line() + ")";
         }
-        boolean alreadyNamed = failed.to().isEmpty() || failed.failure().message().endsWith(": " + failed.to());
+        boolean alreadyNamed =
+                failed.to().isEmpty() || failed.failure().message().endsWith(": " + failed.to());
         return alreadyNamed ? "" : " (to " + failed.to() + ")";
     }
 

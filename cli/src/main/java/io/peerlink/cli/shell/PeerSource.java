@@ -1,7 +1,8 @@
 package io.peerlink.cli.shell;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.KeyPublication;
+import io.peerlink.cli.connect.EndToEnd;
+import io.peerlink.cli.connect.KeyPublication;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ConnectionListener;
 import io.peerlink.client.PeerLinkClient;
@@ -39,8 +40,10 @@ interface PeerSource {
 
             @Override
             public PeerLinkClient attach(String name, boolean register, ConnectionListener connections) {
-                ClientBuilder builder = register ? options.newPeer(name) : options.existingPeer(name);
-                PeerLinkClient client = CommonOptions.sealing(builder)
+                ClientBuilder builder = register
+                        ? options.peers().newPeer(name)
+                        : options.peers().existingPeer(name);
+                PeerLinkClient client = EndToEnd.enable(builder)
                         .connectionListener(connections)
                         .requestTimeout(requestTimeout(options.timeout()))
                         .build();

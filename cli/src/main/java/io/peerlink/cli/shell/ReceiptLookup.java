@@ -1,6 +1,6 @@
 package io.peerlink.cli.shell;
 
-import io.peerlink.cli.Failure;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.HistoryPage;

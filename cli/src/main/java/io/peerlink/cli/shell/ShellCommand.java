@@ -1,9 +1,10 @@
 package io.peerlink.cli.shell;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.StandardStreams;
 import io.peerlink.cli.output.TerminalText;
 import io.peerlink.text.UserText;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public final class ShellCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        if (CommonOptions.isInteractive()) {
+        if (StandardStreams.isInteractive()) {
             return new InteractiveShell(options, encrypt).run();
         }
         Printer printer = options.printer();

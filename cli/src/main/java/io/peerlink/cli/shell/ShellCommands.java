@@ -1,7 +1,7 @@
 package io.peerlink.cli.shell;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.ChatTables;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
@@ -148,7 +148,8 @@ final class ShellCommands {
 
     @Command(name = "QUEUE_INFO", header = "Show a queue's settings and counts.")
     void queueInfo(@Parameters(paramLabel = "QUEUE") String queue) {
-        printer.print(QueueTables.info(session.query(client -> client.queue(queue).info()), printer.format()));
+        printer.print(
+                QueueTables.info(session.query(client -> client.queue(queue).info()), printer.format()));
     }
 
     @Command(name = "DEAD_LETTERS", header = "List a queue's oldest dead letters.")
@@ -206,24 +207,33 @@ final class ShellCommands {
     @Command(name = "INVITE", header = "Invite a peer to a group.")
     void invite(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.invite(peer), new OutputEvent.Changed("Invited", lowerCase(peer), lowerCase(group)));
+                group,
+                managed -> managed.invite(peer),
+                new OutputEvent.Changed("Invited", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "REMOVE", aliases = "KICK", header = "Remove a peer from a group.")
     void remove(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.remove(peer), new OutputEvent.Changed("Removed", lowerCase(peer), lowerCase(group)));
+                group,
+                managed -> managed.remove(peer),
+                new OutputEvent.Changed("Removed", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "BAN", header = "Remove a peer and prevent it from rejoining.")
     void ban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
-        session.manage(group, managed -> managed.ban(peer), new OutputEvent.Changed("Banned", lowerCase(peer), lowerCase(group)));
+        session.manage(
+                group,
+                managed -> managed.ban(peer),
+                new OutputEvent.Changed("Banned", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "UNBAN", header = "Lift a peer's ban.")
     void unban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer) {
         session.manage(
-                group, managed -> managed.unban(peer), new OutputEvent.Changed("Unbanned", lowerCase(peer), lowerCase(group)));
+                group,
+                managed -> managed.unban(peer),
+                new OutputEvent.Changed("Unbanned", lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "ROLE", header = "Set a role: reader, member, admin or owner.")
@@ -301,8 +311,8 @@ final class ShellCommands {
             @Parameters(index = "0", paramLabel = "PEER|GROUP") String name,
             @Parameters(index = "1", arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
         String conversation = session.conversation(name);
-        printer.print(
-                ResultTables.history(session.query(client -> client.history(conversation, 0, limit)), printer.format()));
+        printer.print(ResultTables.history(
+                session.query(client -> client.history(conversation, 0, limit)), printer.format()));
     }
 
     @Command(name = "GROUPS", header = "List your groups.")

@@ -1,13 +1,13 @@
 package io.peerlink.cli.shell;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ClusterWait;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ConversationName;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.Failure;
+import io.peerlink.cli.connect.ClusterWait;
+import io.peerlink.cli.connect.ConversationName;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.StandardStreams;
 import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.ConnectionListener;
 import io.peerlink.client.ErrorCode;
@@ -271,7 +271,8 @@ final class ShellSession implements AutoCloseable {
 
     void createQueue(String name, QueueOptions options) {
         names.add(name);
-        submitAndPrint(() -> client().queue(name).create(options), done -> new OutputEvent.QueueCreated(lowerCase(name)));
+        submitAndPrint(
+                () -> client().queue(name).create(options), done -> new OutputEvent.QueueCreated(lowerCase(name)));
     }
 
     void joinQueue(String name) {
@@ -310,7 +311,8 @@ final class ShellSession implements AutoCloseable {
 
     void createPrivateGroup(String group) {
         names.add(group);
-        submitAndPrint(() -> client().createPrivateGroup(group), change -> new OutputEvent.GroupCreated(change.group()));
+        submitAndPrint(
+                () -> client().createPrivateGroup(group), change -> new OutputEvent.GroupCreated(change.group()));
     }
 
     /** Applies a change to a group, and prints {@code done} if it succeeds. */
@@ -440,7 +442,7 @@ final class ShellSession implements AutoCloseable {
         message.group().ifPresent(names::add);
         printer.print(OutputEvent.Received.of(message));
         try {
-            CommonOptions.requireOutput();
+            StandardStreams.requireOutput();
         } catch (CliException e) {
             // The handler fails with it, so the message stays unconfirmed.
             firstFailure = e.exitCode();

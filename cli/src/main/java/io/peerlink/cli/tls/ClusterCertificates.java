@@ -1,8 +1,8 @@
 package io.peerlink.cli.tls;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.OwnerOnly;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.files.OwnerOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -134,7 +134,8 @@ public final class ClusterCertificates {
      * @return the host's directory
      * @throws CliException CONFLICT if certificates exist and {@code replace} is false
      */
-    public Path issue(List<String> hosts, Duration validity, boolean replace) throws IOException, GeneralSecurityException {
+    public Path issue(List<String> hosts, Duration validity, boolean replace)
+            throws IOException, GeneralSecurityException {
         Path host = directory.resolve(hosts.get(0));
         if (!replace && Files.exists(host)) {
             throw new CliException(

@@ -1,8 +1,8 @@
 package io.peerlink.cli.tls;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.OwnerOnly;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.files.OwnerOnly;
 import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.io.Reader;

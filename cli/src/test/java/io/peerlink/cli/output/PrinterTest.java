@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.Failure;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.error.Failure;
 import io.peerlink.client.Encryption;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.OutgoingMessage;

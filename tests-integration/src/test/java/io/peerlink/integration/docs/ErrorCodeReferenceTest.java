@@ -2,7 +2,7 @@ package io.peerlink.integration.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.peerlink.cli.bench.fault;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.ClusterAdmin;
 import java.io.IOException;

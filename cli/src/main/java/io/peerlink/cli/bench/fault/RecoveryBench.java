@@ -1,8 +1,8 @@
 package io.peerlink.cli.bench.fault;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.bench.support.BenchCluster;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.Polling;

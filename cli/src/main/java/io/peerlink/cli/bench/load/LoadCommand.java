@@ -1,15 +1,16 @@
 package io.peerlink.cli.bench.load;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.bench.support.BenchCluster;
 import io.peerlink.cli.bench.support.BenchEnvironment;
 import io.peerlink.cli.bench.support.NamedServers;
 import io.peerlink.cli.bench.support.SyncLatency;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.StandardStreams;
 import io.peerlink.client.RouterTrust;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -211,7 +212,7 @@ abstract class LoadCommand implements Callable<Integer> {
 
     private LoadReport run(LoadBench load, Workload plan, BenchEnvironment environment) throws InterruptedException {
         try (LoadBench bench = load;
-                LoadProgress progress = LoadProgress.of(!quiet, CommonOptions.stderrIsTerminal(), plan)) {
+                LoadProgress progress = LoadProgress.of(!quiet, StandardStreams.stderrIsTerminal(), plan)) {
             return new LoadReport(plan, bench.run(progress), environment);
         }
     }

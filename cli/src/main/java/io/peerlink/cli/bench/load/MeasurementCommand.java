@@ -1,11 +1,11 @@
 package io.peerlink.cli.bench.load;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.bench.support.BenchCluster;
 import io.peerlink.cli.bench.support.BenchEnvironment;
 import io.peerlink.cli.bench.support.NamedServers;
 import io.peerlink.cli.bench.support.SyncLatency;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.RouterTrust;

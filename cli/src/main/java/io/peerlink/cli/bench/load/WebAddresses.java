@@ -1,7 +1,7 @@
 package io.peerlink.cli.bench.load;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterClient;

@@ -1,7 +1,7 @@
 package io.peerlink.cli.bench.support;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;

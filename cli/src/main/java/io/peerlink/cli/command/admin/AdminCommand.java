@@ -1,6 +1,6 @@
 package io.peerlink.cli.command.admin;
 
-import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.Table;
@@ -42,7 +42,7 @@ public final class AdminCommand implements Runnable {
                     @Nullable String name,
             @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "7d", description = "validity (default: 7d)")
                     Duration ttl) {
-        print(options().admin().createInvite(Optional.ofNullable(name), ttl));
+        print(options().operators().admin().createInvite(Optional.ofNullable(name), ttl));
         return 0;
     }
 
@@ -52,7 +52,7 @@ public final class AdminCommand implements Runnable {
                 .printer()
                 .print(new Table(
                         List.of("hash", "for", "expires_at", "operator", "kind"),
-                        options().admin().invites().stream()
+                        options().operators().admin().invites().stream()
                                 .map(invite -> List.<Object>of(
                                         invite.codeHash(),
                                         invite.name().isEmpty() ? "any" : invite.name(),
@@ -65,7 +65,7 @@ public final class AdminCommand implements Runnable {
 
     @Command(header = "Revoke a code.")
     int revoke(@Parameters(paramLabel = "CODE|HASH") String code) {
-        options().admin().revokeInvite(code);
+        options().operators().admin().revokeInvite(code);
         options().printer().note("Revoked");
         return 0;
     }
@@ -75,14 +75,14 @@ public final class AdminCommand implements Runnable {
             @Parameters(paramLabel = "PEER") String peer,
             @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "7d", description = "validity (default: 7d)")
                     Duration ttl) {
-        InviteCode code = options().admin().lockPeer(peer, ttl);
+        InviteCode code = options().operators().admin().lockPeer(peer, ttl);
         print(code);
         return 0;
     }
 
     @Command(header = "Free the name of a deleted group or queue that never held a message.")
     int free(@Parameters(paramLabel = "NAME") String name) {
-        options().admin().freeName(name);
+        options().operators().admin().freeName(name);
         options().printer().note("Freed");
         return 0;
     }
@@ -103,7 +103,7 @@ public final class AdminCommand implements Runnable {
                             paramLabel = "SUB",
                             description = "the sub claim of the user who gets the name (default: that of the next JWT)")
                     @Nullable String subject) {
-        options().admin().assignPeer(peer, issuer, Optional.ofNullable(subject));
+        options().operators().admin().assignPeer(peer, issuer, Optional.ofNullable(subject));
         options().printer().note("Assigned");
         return 0;
     }

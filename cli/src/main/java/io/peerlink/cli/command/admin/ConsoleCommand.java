@@ -1,8 +1,8 @@
 package io.peerlink.cli.command.admin;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.admin.ClusterAdmin;
@@ -60,7 +60,7 @@ public final class ConsoleCommand implements Runnable {
             throw new ParameterException(command.commandLine(), "--ttl must be greater than 0");
         }
         CommonOptions options = CommonOptions.of(command);
-        Optional<Identity> key = options.operator();
+        Optional<Identity> key = options.operators().key();
         ClusterAdmin admin = new ClusterAdmin(options.servers(), options.timeout(), options.trust(), key);
         WebEndpoint endpoint = admin.webEndpoint();
         String base = Optional.ofNullable(url).or(endpoint::url).orElseThrow(ConsoleCommand::webPortDisabled);

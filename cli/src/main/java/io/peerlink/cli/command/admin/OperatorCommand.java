@@ -1,7 +1,8 @@
 package io.peerlink.cli.command.admin;
 
-import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.connect.OperatorClients;
 import io.peerlink.cli.local.OperatorEntry;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.admin.ClusterAdmin;
@@ -39,13 +40,13 @@ public final class OperatorCommand implements Runnable {
 
     @Command(header = "Create an operator key and print its entry for the router configuration.")
     int init(@Parameters(paramLabel = "NAME") String name) {
-        print(Identity.loadOrCreate(CommonOptions.operatorsDirectory(), name));
+        print(Identity.loadOrCreate(OperatorClients.keyDirectory(), name));
         return 0;
     }
 
     @Command(header = "Print the configuration entry of an existing operator key.")
     int show(@Parameters(paramLabel = "NAME") String name) {
-        print(CommonOptions.operator(name));
+        print(OperatorClients.loadKey(name));
         return 0;
     }
 
@@ -65,7 +66,7 @@ public final class OperatorCommand implements Runnable {
                         options.servers(),
                         options.timeout(),
                         options.trust(),
-                        Optional.of(CommonOptions.operator(name)))
+                        Optional.of(OperatorClients.loadKey(name)))
                 .createToken(ttl);
         if (options.format() == OutputFormat.JSON) {
             options.printer()

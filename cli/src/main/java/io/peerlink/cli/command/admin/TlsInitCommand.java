@@ -1,6 +1,6 @@
 package io.peerlink.cli.command.admin;
 
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.tls.ClusterCertificates;
 import java.io.IOException;
 import java.nio.file.Path;

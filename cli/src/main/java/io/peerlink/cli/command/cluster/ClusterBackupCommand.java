@@ -1,8 +1,8 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.admin.BackupInfo;
 import io.peerlink.client.admin.ClusterAdmin;
@@ -47,7 +47,7 @@ final class ClusterBackupCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         requireEmpty();
-        ClusterAdmin admin = options.admin();
+        ClusterAdmin admin = options.operators().admin();
         BackupInfo info = router == null
                 ? admin.backup(directory)
                 : admin.backupOf(

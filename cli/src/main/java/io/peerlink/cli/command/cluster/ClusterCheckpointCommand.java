@@ -1,10 +1,10 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.Failure;
 import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.error.Failure;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.ClusterAdmin;
@@ -44,7 +44,7 @@ final class ClusterCheckpointCommand implements Callable<Integer> {
     public Integer call() {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         List<ScanResult> chosen = choose(options, router);
-        ClusterAdmin admin = options.admin();
+        ClusterAdmin admin = options.operators().admin();
         List<List<Object>> rows = new ArrayList<>();
         ExitCode worst = ExitCode.OK;
         for (ScanResult result : chosen) {
@@ -64,7 +64,7 @@ final class ClusterCheckpointCommand implements Callable<Integer> {
     /** Returns the router with this id, or all routers. */
     static List<ScanResult> choose(CommonOptions options, String router) {
         List<ScanResult> results;
-        try (ClusterClient cluster = options.cluster()) {
+        try (ClusterClient cluster = options.operators().cluster()) {
             results = ClusterScanner.of(cluster::router, options.servers());
         }
         List<ScanResult> chosen = results.stream()

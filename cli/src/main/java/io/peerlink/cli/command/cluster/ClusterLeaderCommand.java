@@ -1,8 +1,8 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.cli.output.TerminalText;

@@ -1,7 +1,7 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.admin.ClusterClient;
 import io.peerlink.client.admin.RouterInfo;
@@ -23,8 +23,8 @@ final class ClusterMembersCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        String leader = options.admin().leaderRoute();
-        try (ClusterClient cluster = options.cluster()) {
+        String leader = options.operators().admin().leaderRoute();
+        try (ClusterClient cluster = options.operators().cluster()) {
             RouterInfo info = cluster.router(leader);
             options.printer().print(table(info.routers(), info.routerId()));
         }

@@ -1,7 +1,7 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class ClusterRemoveCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        ClusterMembersCommand.print(options, options.admin().remove(id));
+        ClusterMembersCommand.print(options, options.operators().admin().remove(id));
         return ExitCode.OK.number();
     }
 }

@@ -1,7 +1,7 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ final class ClusterReplaceCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        ClusterMembersCommand.print(options, options.admin().replace(oldId, address.of(newId)));
+        ClusterMembersCommand.print(options, options.operators().admin().replace(oldId, address.of(newId)));
         return ExitCode.OK.number();
     }
 }

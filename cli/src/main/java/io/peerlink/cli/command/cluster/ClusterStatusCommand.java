@@ -1,8 +1,8 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.PeerLinkException;
@@ -85,7 +85,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
     }
 
     private boolean refresh(CommonOptions options) {
-        try (ClusterClient cluster = options.cluster()) {
+        try (ClusterClient cluster = options.operators().cluster()) {
             List<ScanResult> results =
                     ClusterScanner.of(digest ? cluster::routerWithDigest : cluster::router, options.servers());
             Optional<RouterInfo> leader = ClusterScanner.leader(results);

@@ -1,7 +1,7 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Table;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +31,7 @@ final class ClusterTransferCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        String leader = options.admin().transferLeadership(Optional.ofNullable(router));
+        String leader = options.operators().admin().transferLeadership(Optional.ofNullable(router));
         options.printer().print(new Table(List.of("leader"), List.of(List.of(leader))));
         return ExitCode.OK.number();
     }

@@ -1,9 +1,9 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.PeerLinkException;
@@ -65,7 +65,7 @@ public final class DoctorCommand implements Callable<Integer> {
         if (config != null) {
             return checkThisMachine(config, options);
         }
-        try (ClusterClient cluster = options.cluster()) {
+        try (ClusterClient cluster = options.operators().cluster()) {
             examine(cluster, ClusterScanner.of(cluster::router, options.servers()));
         }
         options.printer().print(new Table(List.of("level", "check", "router", "detail", "advice"), findings));

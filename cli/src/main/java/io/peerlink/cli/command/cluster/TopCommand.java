@@ -1,10 +1,11 @@
 package io.peerlink.cli.command.cluster;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Screen;
+import io.peerlink.cli.output.StandardStreams;
 import io.peerlink.cli.output.Table;
 import io.peerlink.cli.output.TerminalText;
 import io.peerlink.client.admin.ClusterClient;
@@ -56,8 +57,8 @@ public final class TopCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
         Duration pause = interval.compareTo(INTERVAL_MIN) < 0 ? INTERVAL_MIN : interval;
-        try (ClusterClient cluster = options.cluster(ANSWER_MAX)) {
-            if (once || options.format() != OutputFormat.TABLE || !CommonOptions.isInteractive()) {
+        try (ClusterClient cluster = options.operators().cluster(ANSWER_MAX)) {
+            if (once || options.format() != OutputFormat.TABLE || !StandardStreams.isInteractive()) {
                 TopTable table = new TopTable(options.format());
                 Table unused = table.next(refresh(cluster, options));
                 Thread.sleep(pause.toMillis());

@@ -1,6 +1,6 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.connect.EndToEnd;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.ResultTables;
 import io.peerlink.client.PeerKeys;
@@ -35,7 +35,7 @@ public final class KeysCommand implements Runnable {
 
     @Command(header = "Show a peer's key, whether it is pinned, and the safety number.")
     int show(@Parameters(paramLabel = "PEER") String peer) throws Exception {
-        return PeerTask.run(spec(), CommonOptions::visiting, task -> {
+        return PeerTask.run(spec(), EndToEnd::enableVisiting, task -> {
             PeerKeys keys = task.await(task.client().keys(peer));
             task.printer().print(ResultTables.keys(keys, task.printer().format()));
         });
@@ -47,7 +47,7 @@ public final class KeysCommand implements Runnable {
             @Parameters(index = "1", paramLabel = "FINGERPRINT", description = "the fingerprint printed by keys show")
                     String fingerprint)
             throws Exception {
-        return PeerTask.run(spec(), CommonOptions::visiting, task -> {
+        return PeerTask.run(spec(), EndToEnd::enableVisiting, task -> {
             PeerKeys accepted = task.await(task.client().acceptKeys(peer, fingerprint));
             task.printer().print(new OutputEvent.KeyAccepted(accepted.peer(), accepted.fingerprint()));
         });

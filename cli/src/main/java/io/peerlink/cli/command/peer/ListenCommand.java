@@ -1,15 +1,16 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.exec.ExecOptions;
 import io.peerlink.cli.exec.HandlerErrors;
 import io.peerlink.cli.exec.MessageRunner;
 import io.peerlink.cli.exec.Program;
 import io.peerlink.cli.exec.StopSignal;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
+import io.peerlink.cli.output.StandardStreams;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ConnectionState;
 import io.peerlink.client.IncomingMessage;
@@ -156,7 +157,7 @@ public final class ListenCommand implements Callable<Integer> {
 
     private static boolean print(Printer printer, IncomingMessage message) {
         printer.print(OutputEvent.Received.of(message));
-        CommonOptions.requireOutput();
+        StandardStreams.requireOutput();
         message.ack();
         return true;
     }

@@ -2,8 +2,8 @@ package io.peerlink.cli.command.peer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.text.BodyCharset;
 import io.peerlink.text.UserText;

@@ -1,6 +1,6 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.connect.EndToEnd;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.OutgoingMessage;
 import java.io.IOException;
@@ -61,7 +61,7 @@ final class MessageOptions {
     }
 
     ClientBuilder withKeys(ClientBuilder builder) {
-        return encrypt ? CommonOptions.visiting(builder) : builder;
+        return encrypt ? EndToEnd.enableVisiting(builder) : builder;
     }
 
     private OutgoingMessage body() throws IOException {

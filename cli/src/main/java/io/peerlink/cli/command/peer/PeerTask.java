@@ -1,9 +1,11 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ClusterWait;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.connect.ClusterWait;
+import io.peerlink.cli.connect.EndToEnd;
+import io.peerlink.cli.connect.Secrets;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ConnectionEvent;
@@ -48,8 +50,8 @@ final class PeerTask {
     static int run(CommandSpec spec, UnaryOperator<ClientBuilder> settings, Action action) throws Exception {
         CommonOptions options = CommonOptions.of(spec);
         CompletableFuture<Void> refusal = new CompletableFuture<>();
-        try (PeerLinkClient client = options.connect(
-                builder -> settings.apply(builder).connectionListener(event -> noteRefusal(event, refusal)))) {
+        try (PeerLinkClient client = options.peers()
+                .connect(builder -> settings.apply(builder).connectionListener(event -> noteRefusal(event, refusal)))) {
             action.run(new PeerTask(options, client, refusal));
         }
         return ExitCode.OK.number();
@@ -60,8 +62,8 @@ final class PeerTask {
             throws Exception {
         CommonOptions options = CommonOptions.of(spec);
         CompletableFuture<Void> refusal = new CompletableFuture<>();
-        try (PeerLinkClient client = options.start(
-                builder -> settings.apply(builder).connectionListener(event -> noteRefusal(event, refusal)))) {
+        try (PeerLinkClient client = options.peers()
+                .start(builder -> settings.apply(builder).connectionListener(event -> noteRefusal(event, refusal)))) {
             if (ClusterWait.untilAttached(client, stop)) {
                 action.run(new PeerTask(options, client, refusal));
             }
@@ -71,7 +73,7 @@ final class PeerTask {
 
     /** Lets the client open sealed messages, unless it uses a token and so has no key. */
     static UnaryOperator<ClientBuilder> opening(boolean visits) {
-        return builder -> CommonOptions.token().isPresent() ? builder : CommonOptions.opening(builder, visits);
+        return builder -> Secrets.peerToken().isPresent() ? builder : EndToEnd.enableIfWritable(builder, visits);
     }
 
     private static void noteRefusal(ConnectionEvent event, CompletableFuture<Void> refusal) {

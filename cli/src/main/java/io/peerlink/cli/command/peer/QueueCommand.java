@@ -1,7 +1,7 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.QueueTables;
 import io.peerlink.client.MessageId;

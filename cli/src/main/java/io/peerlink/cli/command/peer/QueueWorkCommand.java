@@ -1,11 +1,11 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CommonOptions;
 import io.peerlink.cli.exec.ExecOptions;
 import io.peerlink.cli.exec.HandlerErrors;
 import io.peerlink.cli.exec.JobRunner;
 import io.peerlink.cli.exec.Program;
 import io.peerlink.cli.exec.StopSignal;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.client.WorkOptions;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.ConversationName;
+import io.peerlink.cli.connect.ConversationName;
 import io.peerlink.cli.output.OutputEvent;
 import java.util.Objects;
 import java.util.concurrent.Callable;

@@ -1,9 +1,10 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.KeyPublication;
+import io.peerlink.cli.connect.EndToEnd;
+import io.peerlink.cli.connect.KeyPublication;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.PeerLinkClient;
@@ -64,14 +65,16 @@ public final class RegisterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        String who = name == null ? options.requireId() : name;
+        String who = name == null ? options.peers().requireId() : name;
         // Read the code first, so that an unreadable file leaves no new key behind.
         String code = AROUND_CODE.matcher(code()).replaceAll("");
         Path directory = Identity.defaultDirectory();
         ClientBuilder peer = newKey
-                ? options.peer(Identity.loadOrCreateNext(directory, who)).registerIfUnknown(true)
-                : options.newPeer(who);
-        try (PeerLinkClient client = CommonOptions.sealing(peer.inviteCode(code))
+                ? options.peers()
+                        .peer(Identity.loadOrCreateNext(directory, who))
+                        .registerIfUnknown(true)
+                : options.peers().newPeer(who);
+        try (PeerLinkClient client = EndToEnd.enable(peer.inviteCode(code))
                 .requestTimeout(options.timeout())
                 .build()) {
             client.connect();

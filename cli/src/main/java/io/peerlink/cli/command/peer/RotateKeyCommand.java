@@ -1,8 +1,9 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.KeyPublication;
+import io.peerlink.cli.connect.EndToEnd;
+import io.peerlink.cli.connect.KeyPublication;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ErrorCode;
@@ -37,7 +38,7 @@ public final class RotateKeyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         CommonOptions options = CommonOptions.of(Objects.requireNonNull(spec));
-        String name = options.requireId();
+        String name = options.peers().requireId();
         Path directory = Identity.defaultDirectory();
         try {
             PeerTask.run(spec, task -> task.await(task.client().rotateKey(Identity.loadOrCreateNext(directory, name))));
@@ -55,7 +56,7 @@ public final class RotateKeyCommand implements Callable<Integer> {
 
     /** Publishes a new encryption key. The routers dropped the previous one, because the old identity key had signed it. */
     private static void publishKey(CommonOptions options, String name) {
-        ClientBuilder peer = CommonOptions.sealing(options.existingPeer(name)).requestTimeout(options.timeout());
+        ClientBuilder peer = EndToEnd.enable(options.peers().existingPeer(name)).requestTimeout(options.timeout());
         try (PeerLinkClient client = peer.build()) {
             client.connect();
             KeyPublication.await(client, options.timeout());
@@ -83,7 +84,8 @@ public final class RotateKeyCommand implements Callable<Integer> {
     }
 
     private static void attach(CommonOptions options, Identity next) {
-        try (PeerLinkClient client = options.peer(next).registerIfUnknown(false).build()) {
+        try (PeerLinkClient client =
+                options.peers().peer(next).registerIfUnknown(false).build()) {
             client.connect();
         }
     }

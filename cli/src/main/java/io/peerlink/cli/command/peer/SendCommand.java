@@ -1,8 +1,8 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.CliException;
-import io.peerlink.cli.ConversationName;
-import io.peerlink.cli.ExitCode;
+import io.peerlink.cli.connect.ConversationName;
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.ResultTables;
 import io.peerlink.client.MessageId;

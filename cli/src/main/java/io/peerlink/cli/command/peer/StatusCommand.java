@@ -1,6 +1,6 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.ConversationName;
+import io.peerlink.cli.connect.ConversationName;
 import io.peerlink.cli.output.ResultTables;
 import io.peerlink.client.MessageId;
 import java.util.Objects;

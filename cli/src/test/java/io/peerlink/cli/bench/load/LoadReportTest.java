@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
-import io.peerlink.cli.CliException;
 import io.peerlink.cli.bench.support.BenchEnvironment;
 import io.peerlink.cli.bench.support.RouterUsage;
 import io.peerlink.cli.bench.support.SyncLatency;
+import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.Theme;

@@ -3,8 +3,8 @@ package io.peerlink.cli.command.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.peerlink.cli.ExitCode;
 import io.peerlink.cli.PeerLinkCli;
+import io.peerlink.cli.error.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.Failure;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.error.Failure;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.client.ConnectionState;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PendingMessages;

@@ -2,7 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.peerlink.cli.CommonOptions;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;

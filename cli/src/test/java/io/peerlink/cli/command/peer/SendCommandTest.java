@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.peerlink.cli.CommonOptions;
-import io.peerlink.cli.ExitCode;
-import io.peerlink.cli.Failure;
 import io.peerlink.cli.command.peer.SendCommand.WaitFor;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.error.Failure;
+import io.peerlink.cli.options.CommonOptions;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;

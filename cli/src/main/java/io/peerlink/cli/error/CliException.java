@@ -1,4 +1,4 @@
-package io.peerlink.cli;
+package io.peerlink.cli.error;
 
 /** A failure that ends a command, with the error code, message and hint for the user, and the exit code. */
 public final class CliException extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.peerlink.cli;
+package io.peerlink.cli.connect;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;

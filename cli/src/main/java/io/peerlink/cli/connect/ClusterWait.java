@@ -1,4 +1,4 @@
-package io.peerlink.cli;
+package io.peerlink.cli.connect;
 
 import io.peerlink.cli.output.TerminalText;
 import io.peerlink.client.ErrorCode;

@@ -1,4 +1,4 @@
-package io.peerlink.cli;
+package io.peerlink.cli.error;
 
 import io.peerlink.client.ErrorCode;
 

@@ -1,5 +1,7 @@
-package io.peerlink.cli;
+package io.peerlink.cli.connect;
 
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.PeerLinkClient;

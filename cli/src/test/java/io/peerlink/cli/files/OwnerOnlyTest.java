@@ -1,4 +1,4 @@
-package io.peerlink.cli;
+package io.peerlink.cli.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.peerlink.cli;
+package io.peerlink.cli.files;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -35,22 +35,26 @@ public final class OwnerOnly {
     /** Copies a file's owner, group and permissions to another file. */
     public static void copyPermissions(Path from, Path to) throws IOException {
         if (supportsPosix(from)) {
-            PosixFileAttributes rights = Files.readAttributes(from, PosixFileAttributes.class);
+            PosixFileAttributes permissions = Files.readAttributes(from, PosixFileAttributes.class);
             PosixFileAttributeView target = Files.getFileAttributeView(to, PosixFileAttributeView.class);
-            target.setOwner(rights.owner());
-            target.setGroup(rights.group());
-            target.setPermissions(rights.permissions());
+            target.setOwner(permissions.owner());
+            target.setGroup(permissions.group());
+            target.setPermissions(permissions.permissions());
         }
     }
 
-    private static FileAttribute<?>[] attributes(Path path, String rights) {
+    private static FileAttribute<?>[] attributes(Path path, String permissions) {
         return supportsPosix(path)
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(rights))}
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
                 : new FileAttribute<?>[0];
     }
 
-    private static Path restrict(Path path, String rights) throws IOException {
-        return supportsPosix(path) ? Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(rights)) : path;
+    private static Path restrict(Path path, String permissions) throws IOException {
+        return supportsPosix(path)
+                ? Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions))
+                : path;
     }
 
     private static boolean supportsPosix(Path path) {

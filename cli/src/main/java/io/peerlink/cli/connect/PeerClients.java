@@ -1,0 +1,108 @@
+package io.peerlink.cli.connect;
+
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
+import io.peerlink.client.ClientBuilder;
+import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.client.identity.ApiToken;
+import io.peerlink.client.identity.Identity;
+import io.peerlink.text.IssuerNames;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Creates the clients that act as a peer, with a key from this machine or with {@code PEERLINK_TOKEN}.
+ *
+ * @param id the name from {@code --id}, as typed; empty without that option
+ */
+public record PeerClients(TrustPolicy routers, Duration timeout, String id) {
+    /** Returns {@code --id}, or throws a usage error if it is missing. */
+    public String requireId() {
+        if (id.isEmpty()) {
+            throw new CliException(ExitCode.USAGE, "USAGE", "no peer name given", "add --id NAME, or set PEERLINK_ID");
+        }
+        return id;
+    }
+
+    /** Returns a client builder for a peer whose key is on this machine. */
+    public ClientBuilder existingPeer(String name) {
+        if (!Identity.exists(Identity.defaultDirectory(), name)) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND,
+                    "NOT_REGISTERED",
+                    "no key for " + name + " on this machine",
+                    "register first: peerlink register --id " + name);
+        }
+        return peer(Identity.load(Identity.defaultDirectory(), name)).registerIfUnknown(false);
+    }
+
+    /** Returns a client builder that registers the name if it is free. Creates a key if there is none. */
+    public ClientBuilder newPeer(String name) {
+        return peer(Identity.loadOrCreate(Identity.defaultDirectory(), name)).registerIfUnknown(true);
+    }
+
+    /** Returns a client builder for the given key. */
+    public ClientBuilder peer(Identity identity) {
+        return client().identity(identity);
+    }
+
+    /** Returns a client for {@code PEERLINK_TOKEN}, or empty if that is not set. */
+    public Optional<ClientBuilder> tokenHolder() {
+        return Secrets.peerToken().map(this::tokenClient);
+    }
+
+    private ClientBuilder tokenClient(String text) {
+        if (JwtText.isJwt(text)) {
+            String name = id.isEmpty()
+                    ? JwtText.subject(text)
+                            .filter(IssuerNames::isPlain)
+                            .orElseGet(() -> new ClusterAdmin(
+                                            routers.servers(), timeout, routers.trust(), Optional.empty())
+                                    .peerName(text))
+                    : id;
+            return client().fixedJwt(name, text);
+        }
+        ApiToken token = ApiToken.of(text);
+        if (!id.isEmpty() && !id.equalsIgnoreCase(token.name())) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "USAGE",
+                    "PEERLINK_TOKEN belongs to " + token.name() + ", not to " + id,
+                    "unset PEERLINK_TOKEN to use the key of " + id);
+        }
+        return client().token(token);
+    }
+
+    private ClientBuilder client() {
+        return PeerLinkClient.builder()
+                .servers(routers.servers())
+                .trust(routers.trust())
+                .connectTimeout(timeout)
+                .reportFailures()
+                .agent("peerlink-cli");
+    }
+
+    /**
+     * Attaches as the peer of {@code PEERLINK_TOKEN}, or else of {@code --id}. The caller closes the client.
+     *
+     * @param settings applies the command's own client settings
+     */
+    public PeerLinkClient connect(UnaryOperator<ClientBuilder> settings) {
+        PeerLinkClient client = start(settings);
+        try {
+            return client.connect();
+        } catch (RuntimeException e) {
+            client.close();
+            throw e;
+        }
+    }
+
+    /** Like {@link #connect}, but returns at once and attaches in the background. */
+    public PeerLinkClient start(UnaryOperator<ClientBuilder> settings) {
+        return settings.apply(
+                        tokenHolder().orElseGet(() -> existingPeer(requireId())).requestTimeout(timeout))
+                .build();
+    }
+}

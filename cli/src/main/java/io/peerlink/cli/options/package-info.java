@@ -1,0 +1,5 @@
+/** The options that every command accepts. */
+@NullMarked
+package io.peerlink.cli.options;
+
+import org.jspecify.annotations.NullMarked;
