@@ -95,7 +95,32 @@ public enum ExitCode {
                     BAD_ROUTER,
                     TLS_MISMATCH -> USAGE;
             case REQUEST_TIMED_OUT -> NOT_YET_THERE;
-            default -> FAILED;
+            case PROTOCOL_VIOLATION,
+                    UNSUPPORTED_VERSION,
+                    UNKNOWN_INCARNATION,
+                    SESSION_REPLACED,
+                    NOT_A_GROUP,
+                    NOT_A_PEER,
+                    SEQUENCE_GAP,
+                    SEQUENCE_FORGOTTEN,
+                    BAD_REQUEST,
+                    WINDOW_EXCEEDED,
+                    BAD_ENCRYPTION_KEY,
+                    CURSOR_BEYOND_HEAD,
+                    NOT_DELIVERED,
+                    NOT_SUBSCRIBED,
+                    INTERNAL,
+                    CLIENT_CLOSED,
+                    WINDOW_FULL,
+                    CLUSTER_CHANGED,
+                    RECIPIENT_LEFT,
+                    MESSAGE_EXPIRED,
+                    INTERRUPTED,
+                    UNKNOWN,
+                    ALREADY_ACKNOWLEDGED,
+                    NOT_A_QUEUE,
+                    LEASE_LOST,
+                    MESSAGE_FAILED -> FAILED;
         };
     }
 }

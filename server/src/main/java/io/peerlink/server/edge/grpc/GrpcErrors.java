@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.protocol.ErrorKind;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 
 /** Renders errors as gRPC statuses, with the code, hint and leader address in an {@link ErrorInfo}. */
@@ -35,19 +36,17 @@ final class GrpcErrors {
     }
 
     private static Code statusCode(ErrorCode code) {
-        return switch (code) {
-            case UNAUTHENTICATED, OPERATOR_NEEDED, BAD_SIGNATURE, BAD_TOKEN -> Code.UNAUTHENTICATED;
-            case NOT_PERMITTED, NOT_A_MEMBER, WRONG_KEY, BANNED, NOT_INVITED, ROLE_TOO_LOW, READ_ONLY ->
-                Code.PERMISSION_DENIED;
-            case UNKNOWN_MESSAGE, UNKNOWN_CONVERSATION, UNKNOWN_NAME, UNKNOWN_ROUTER, UNKNOWN_TOKEN -> Code.NOT_FOUND;
-            case NOT_LEADER, SHUTTING_DOWN, ROUTER_UNREACHABLE, UPGRADE_PENDING -> Code.UNAVAILABLE;
-            case ROUTER_EXISTS, NAME_TAKEN, GROUP_EXISTS, ALREADY_A_MEMBER -> Code.ALREADY_EXISTS;
-            case CHANGE_REFUSED, IDEMPOTENCY_CONFLICT, LEASE_LOST, ALREADY_ACKNOWLEDGED -> Code.FAILED_PRECONDITION;
-            case OUTCOME_UNKNOWN -> Code.ABORTED;
-            case OVERLOADED, STORAGE_LOW, RATE_LIMITED, FANOUT_LIMITED, INBOX_FULL, INBOX_BYTES_FULL, TOO_MANY_TOKENS ->
-                Code.RESOURCE_EXHAUSTED;
+        return switch (ErrorKind.of(code)) {
+            case INVALID, TOO_LARGE -> Code.INVALID_ARGUMENT;
+            case OUT_OF_ORDER, OUTCOME_UNKNOWN -> Code.ABORTED;
+            case NO_SESSION, BAD_CREDENTIAL -> Code.UNAUTHENTICATED;
+            case WRONG_KEY, FORBIDDEN -> Code.PERMISSION_DENIED;
+            case NOT_FOUND -> Code.NOT_FOUND;
+            case ALREADY_EXISTS -> Code.ALREADY_EXISTS;
+            case CONFLICT, IDEMPOTENCY_CONFLICT, CLUSTER_CHANGED -> Code.FAILED_PRECONDITION;
+            case QUOTA_REACHED, THROTTLED, OVERLOADED, STORAGE_LOW -> Code.RESOURCE_EXHAUSTED;
+            case UNAVAILABLE -> Code.UNAVAILABLE;
             case INTERNAL -> Code.INTERNAL;
-            default -> Code.INVALID_ARGUMENT;
         };
     }
 }

@@ -230,11 +230,11 @@ public final class ErrorMapper {
                 .setCode(code)
                 .setMessage(message)
                 .setHint(hint)
-                .setRetryable(isRetryable(code))
+                .setRetryable(ErrorKind.of(code).isRetryable())
                 .build();
     }
 
-    /** The refusal of a request that needs a log format which is not in force yet. */
+    /** Returns the error for a request that needs a newer log format than the cluster uses. */
     public static Error upgradePending(int needed, ClusterFormat format) {
         List<String> routers = format.pendingRouters();
         return error(
@@ -254,7 +254,7 @@ public final class ErrorMapper {
                 .build();
     }
 
-    /** The router that a finished administrative request is about; anything else becomes the call's status. */
+    /** Returns the id of the router that a successful membership change affected. Throws the error for any other outcome. */
     public static String requireDone(MembershipOutcome outcome) {
         if (outcome instanceof MembershipOutcome.Done done) {
             return done.routerId();
@@ -283,26 +283,6 @@ public final class ErrorMapper {
                         ErrorCode.ROUTER_UNREACHABLE,
                         detail,
                         "check that the router is running and that the leader can reach its raft address");
-        };
-    }
-
-    private static boolean isRetryable(ErrorCode code) {
-        return switch (code) {
-            case UNAUTHENTICATED,
-                    NOT_LEADER,
-                    OVERLOADED,
-                    SHUTTING_DOWN,
-                    OUTCOME_UNKNOWN,
-                    STORAGE_LOW,
-                    UPGRADE_PENDING,
-                    SEQUENCE_GAP,
-                    RATE_LIMITED,
-                    FANOUT_LIMITED,
-                    INBOX_FULL,
-                    INBOX_BYTES_FULL,
-                    TOO_MANY_SESSIONS,
-                    ROUTER_UNREACHABLE -> true;
-            default -> false;
         };
     }
 

@@ -50,13 +50,13 @@ public final class RequestMapper {
     }
 
     /**
-     * Writes what a public request asks for under its sequence or sequences.
+     * Writes the commands for a client request, one for each of its sequences.
      *
-     * @param overdrawn why its messages are not taken, if the peer sends too fast
+     * @param throttled the rejection for its messages, if the peer exceeded a rate limit
      */
-    void write(io.peerlink.protocol.v1.Request request, CommandWriter to, Optional<Rejection> overdrawn) {
+    void write(io.peerlink.protocol.v1.Request request, CommandWriter to, Optional<Rejection> throttled) {
         switch (request.getKindCase()) {
-            case SEND -> send(request.getSend(), to, overdrawn);
+            case SEND -> send(request.getSend(), to, throttled);
             case CREATE_GROUP ->
                 named(
                         request,
@@ -128,25 +128,34 @@ public final class RequestMapper {
 
     /** The lowest log format that can carry a request. */
     public static int formatOf(io.peerlink.protocol.v1.Request request) {
-        if (!request.getSend().getIdempotencyKey().isEmpty()) {
-            return Formats.APPLICATIONS;
-        }
-        if (MetadataMapper.isPresent(request.getSend()) || request.getSend().getNoReceipts()) {
-            return Formats.TOKENS_AND_HEADERS;
-        }
         return switch (request.getKindCase()) {
+            case SEND -> formatOf(request.getSend());
             case CREATE_QUEUE, REJECT_DELIVERY, SET_PROFILE, HIDE_PRESENCE -> Formats.QUEUES_AND_CHAT;
             case EXPIRE_DELIVERIES -> Formats.SESSION_DELIVERY;
-            default -> Formats.BASELINE;
+            case CREATE_GROUP,
+                    JOIN_GROUP,
+                    LEAVE_GROUP,
+                    MARK_READ,
+                    CHANGE_GROUP,
+                    SET_BLOCKED,
+                    PUBLISH_KEYS,
+                    KIND_NOT_SET -> Formats.BASELINE;
         };
     }
 
-    /** How many sequences a public request takes. */
+    private static int formatOf(Send send) {
+        if (!send.getIdempotencyKey().isEmpty()) {
+            return Formats.APPLICATIONS;
+        }
+        return MetadataMapper.isPresent(send) || send.getNoReceipts() ? Formats.TOKENS_AND_HEADERS : Formats.BASELINE;
+    }
+
+    /** Returns the number of sequences that a client request consumes. */
     public static int sequences(io.peerlink.protocol.v1.Request request) {
         return Math.max(1, request.getSend().getBodiesCount());
     }
 
-    /** KiB in its bodies that are larger than {@code bodyBytes}: these are refused, but only once they are here. */
+    /** Returns the total KiB of the bodies that exceed {@code bodyBytes}. The router rejects them only after it has received them. */
     public static long kibTooLarge(io.peerlink.protocol.v1.Request request, int bodyBytes) {
         long kib = 0;
         for (ByteString body : request.getSend().getBodiesList()) {
@@ -155,9 +164,9 @@ public final class RequestMapper {
         return kib;
     }
 
-    private void send(Send send, CommandWriter to, Optional<Rejection> overdrawn) {
-        Optional<Rejection> fault = fault(send, overdrawn);
-        SendMessage alike = MetadataMapper.replyTarget(send)
+    private void send(Send send, CommandWriter to, Optional<Rejection> throttled) {
+        Optional<Rejection> fault = fault(send, throttled);
+        SendMessage template = MetadataMapper.replyTarget(send)
                 .setTo(Names.canonical(send.getTo()).orElse(""))
                 .setContentType(send.getContentType())
                 .setTtlMs(send.getTtlMs() == 0 ? limits.ttl().toMillis() : send.getTtlMs())
@@ -174,7 +183,7 @@ public final class RequestMapper {
             // A rejection has the key too, so that a repeat of an accepted send gets the first result.
             Request.Builder once = fault.map(CommandWriter::refusal)
                     .orElseGet(() -> Request.newBuilder()
-                            .setSendMessage(alike.toBuilder().addBodies(bodies.get(0))));
+                            .setSendMessage(template.toBuilder().addBodies(bodies.get(0))));
             IdempotencyMapper.of(send).ifPresent(once::setIdempotency);
             to.other(once, checksum(head, bodies.get(0)));
             return;
@@ -186,7 +195,7 @@ public final class RequestMapper {
             } else if (body.size() > limits.bodyBytes()) {
                 to.refuse(Rejection.BODY_TOO_LARGE, checksum);
             } else {
-                to.send(alike, body, checksum);
+                to.send(template, body, checksum);
             }
         }
     }
@@ -195,10 +204,10 @@ public final class RequestMapper {
         return send.getBodiesCount() <= 1 && IdempotencyMapper.isValid(send.getIdempotencyKey());
     }
 
-    /** What is wrong with all its messages. */
-    private Optional<Rejection> fault(Send send, Optional<Rejection> overdrawn) {
-        if (overdrawn.isPresent()) {
-            return overdrawn;
+    /** Returns the rejection that applies to every message of the send, if any. */
+    private Optional<Rejection> fault(Send send, Optional<Rejection> throttled) {
+        if (throttled.isPresent()) {
+            return throttled;
         }
         if (storageLow.getAsBoolean()) {
             return Optional.of(Rejection.STORAGE_LOW);
@@ -265,7 +274,7 @@ public final class RequestMapper {
         return !published.isEmpty() && published.size() <= PUBLISHED_LENGTH_MAX;
     }
 
-    /** The canonical conversation id, or empty if the text is none. */
+    /** Returns the canonical conversation id, or empty if the text is not a valid one. */
     public static Optional<String> conversation(String text) {
         int joiner = text.indexOf('~');
         if (joiner < 0) {
@@ -291,14 +300,16 @@ public final class RequestMapper {
         return text.length() <= CONTENT_TYPE_LENGTH_MAX && text.chars().allMatch(c -> c >= ' ' && c <= '~');
     }
 
-    // Of what the client sent, not of the command: limits may differ between leaders, and a repeat is one all the same.
+    // Checksums the client's request instead of the command. The command includes limits that may differ between
+    // leaders, and a retry must
+    // still match.
     static int checksum(MessageLite request) {
         CRC32C checksum = new CRC32C();
         checksum.update(request.toByteArray());
         return (int) checksum.getValue();
     }
 
-    // However the client puts sends together, a message's is the same.
+    // Checksums one message. The result does not depend on how the client batches its sends.
     private static int checksum(byte[] head, ByteString body) {
         CRC32C checksum = new CRC32C();
         checksum.update(head);

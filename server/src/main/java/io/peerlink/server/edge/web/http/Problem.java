@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.protocol.ErrorKind;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import java.util.concurrent.CompletionException;
 
@@ -67,7 +68,7 @@ public final class Problem extends RuntimeException {
         return error;
     }
 
-    int status() {
+    public int status() {
         return status;
     }
 
@@ -85,48 +86,20 @@ public final class Problem extends RuntimeException {
     }
 
     private static int statusOf(ErrorCode code) {
-        return switch (code) {
-            case UNAUTHENTICATED, BAD_TOKEN, OPERATOR_NEEDED, BAD_SIGNATURE, WRONG_KEY -> 401;
-            case NOT_PERMITTED,
-                    NOT_A_MEMBER,
-                    BANNED,
-                    NOT_INVITED,
-                    ROLE_TOO_LOW,
-                    READ_ONLY,
-                    REGISTRATION_CLOSED,
-                    INVITE_NEEDED,
-                    INVITE_INVALID -> 403;
-            case UNKNOWN_NAME,
-                    UNKNOWN_MESSAGE,
-                    UNKNOWN_CONVERSATION,
-                    UNKNOWN_TOKEN,
-                    UNKNOWN_ROUTER,
-                    NOT_REGISTERED,
-                    PEER_NOT_A_MEMBER -> 404;
-            case NAME_TAKEN,
-                    GROUP_EXISTS,
-                    ALREADY_A_MEMBER,
-                    ROUTER_EXISTS,
-                    CHANGE_REFUSED,
-                    LAST_OWNER,
-                    NOT_DELIVERED,
-                    LEASE_LOST,
-                    ALREADY_ACKNOWLEDGED,
-                    GROUP_FULL,
-                    TOO_MANY_GROUPS,
-                    TOO_MANY_BLOCKED,
-                    TOO_MANY_INVITED,
-                    TOO_MANY_BANNED,
-                    TOO_MANY_TOKENS -> 409;
+        return switch (ErrorKind.of(code)) {
+            case INVALID, OUT_OF_ORDER -> 400;
+            case NO_SESSION, BAD_CREDENTIAL, WRONG_KEY -> 401;
+            case FORBIDDEN -> 403;
+            case NOT_FOUND -> 404;
+            case ALREADY_EXISTS, CONFLICT, QUOTA_REACHED -> 409;
             case CLUSTER_CHANGED -> 410;
-            case BODY_TOO_LARGE -> 413;
+            case TOO_LARGE -> 413;
             case IDEMPOTENCY_CONFLICT -> 422;
-            case RATE_LIMITED, FANOUT_LIMITED, TOO_MANY_SESSIONS, INBOX_FULL, INBOX_BYTES_FULL -> 429;
+            case THROTTLED -> 429;
             case INTERNAL -> 500;
-            case NOT_LEADER, OVERLOADED, SHUTTING_DOWN, UPGRADE_PENDING, ROUTER_UNREACHABLE -> 503;
+            case OVERLOADED, UNAVAILABLE -> 503;
             case OUTCOME_UNKNOWN -> 504;
             case STORAGE_LOW -> 507;
-            default -> 400;
         };
     }
 }
