@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code config check} looks into the files that a configuration names, as the command line makes them. */
+/** {@code config check} validates the files that a configuration refers to, such as those from {@code peerlink tls}. */
 final class ConfigMainTest {
     private static final int USAGE = 2;
 
@@ -57,7 +57,7 @@ final class ConfigMainTest {
     }
 
     @Test
-    void filesThatFitAreFine() throws IOException {
+    void matchingTlsFilesPass() throws IOException {
         assertThat(check(ClusterCertificates.configuration(host)))
                 .as("%s", errors)
                 .isZero();
@@ -78,7 +78,7 @@ final class ConfigMainTest {
     }
 
     @Test
-    void everythingIsToldAtOnceWithItsPlace() throws IOException, GeneralSecurityException {
+    void reportsAllProblemsWithTheirLocations() throws IOException, GeneralSecurityException {
         Path ended = cluster.issue(List.of("ended", "127.0.0.1"), Duration.ofMinutes(-1), false);
         Files.copy(ended.resolve("router.pem"), host.resolve("ended.pem"));
         Files.copy(ended.resolve("router.key"), host.resolve("ended.key"));
@@ -106,7 +106,7 @@ final class ConfigMainTest {
     }
 
     @Test
-    void certificatesForAnotherHostAreTold() throws IOException, GeneralSecurityException {
+    void reportsCertificatesForAnotherHost() throws IOException, GeneralSecurityException {
         Path other = cluster.issue(List.of("m1"), Duration.ofDays(1), false);
 
         assertThat(check(ClusterCertificates.configuration(other))).isEqualTo(USAGE);
@@ -119,7 +119,7 @@ final class ConfigMainTest {
     }
 
     @Test
-    void whatIsNoKeyIsToldOnce() throws IOException {
+    void reportsAnInvalidKeyOnce() throws IOException {
         Files.writeString(host.resolve("router.key"), "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n");
 
         assertThat(check(ClusterCertificates.configuration(host))).isEqualTo(USAGE);
@@ -131,7 +131,7 @@ final class ConfigMainTest {
     }
 
     @Test
-    void aKeyThatEverybodyMayReadIsNoSecret() throws IOException {
+    void reportsAWorldReadableKey() throws IOException {
         Files.setPosixFilePermissions(host.resolve("raft.key"), PosixFilePermissions.fromString("rw-r--r--"));
 
         assertThat(check(ClusterCertificates.configuration(host))).isEqualTo(USAGE);
@@ -143,7 +143,7 @@ final class ConfigMainTest {
     }
 
     @Test
-    void theFileOfOperatorsIsLookedInto() throws IOException {
+    void validatesTheOperatorsFile() throws IOException {
         Path operators = Files.writeString(directory.resolve("operators.conf"), "operatrs = []");
 
         assertThat(check("access.operators-file = \"" + operators + "\"")).isEqualTo(USAGE);

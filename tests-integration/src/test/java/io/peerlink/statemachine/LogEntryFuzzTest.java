@@ -8,8 +8,8 @@ import io.peerlink.integration.fuzz.TwoReplicas;
 import io.peerlink.log.v1.Batch;
 
 /**
- * Any bytes as a log entry: they are no entry, or are written as they were read, and both replicas apply them alike or halt
- * alike with nothing changed.
+ * Any bytes either fail to parse as a log entry or survive a round trip. Both replicas then apply the entry identically, or both halt
+ * without a change.
  */
 final class LogEntryFuzzTest {
     private static final String HALTS =
@@ -17,7 +17,7 @@ final class LogEntryFuzzTest {
     private static final long YEAR_MS = 366L * 24 * 3600 * 1000;
 
     @FuzzTest
-    void isAppliedAlikeOrNotAtAll(byte[] input) {
+    void replicasApplyIdenticallyOrBothHalt(byte[] input) {
         Batch entry;
         try {
             entry = Batch.parseFrom(input);

@@ -53,7 +53,7 @@ final class TestRouterTest {
         assertThat(data.getParent()).doesNotExist();
     }
 
-    /** In a JVM of its own, because other tests start threads meanwhile. */
+    /** Runs in a separate JVM, because other tests start threads concurrently. */
     @Test
     void leavesNoThreadThatKeepsTheJvmAlive() throws Exception {
         Process program = new ProcessBuilder(

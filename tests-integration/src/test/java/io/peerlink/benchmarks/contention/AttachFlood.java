@@ -9,18 +9,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** One place at which a peer attaches, ends its session, and attaches again as a new one, without a pause. */
+/** Repeatedly attaches a new session and ends it, without a pause. */
 final class AttachFlood implements RawPeer.Events {
-    /** Not at once: a stream that ends at once would call this again and again, deeper and deeper. */
+    /** Delays the retry. A stream that fails immediately would otherwise cause unbounded recursion. */
     private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
 
     private final Channel channel;
     private final Supplier<Identity> identities;
     private final Tally tally;
 
-    /**
-     * @param identities who attaches next
-     */
+    /** @param identities supplies the identity for each attach */
     AttachFlood(Channel channel, Supplier<Identity> identities, Tally tally) {
         this.channel = channel;
         this.identities = identities;
@@ -40,7 +38,7 @@ final class AttachFlood implements RawPeer.Events {
 
     @Override
     public void frame(RawPeer peer, RouterFrame frame) {
-        // Nothing that matters here.
+        // Frames are ignored.
     }
 
     @Override

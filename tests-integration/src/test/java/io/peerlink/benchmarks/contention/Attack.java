@@ -2,7 +2,7 @@ package io.peerlink.benchmarks.contention;
 
 import java.util.Locale;
 
-/** What peers do that are a burden on purpose, with nothing but the protocol. */
+/** The kinds of abusive load that clients can generate through the public protocol. */
 enum Attack {
     BODIES("sends of bodies larger than limits.body-bytes"),
     NAMES("sends to names that are none and to names that nobody has"),
@@ -25,7 +25,7 @@ enum Attack {
         return description;
     }
 
-    /** As on the command line. */
+    /** Returns the name used on the command line. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The process of {@link Attackers}, from here. */
+/** Controls the child process that runs {@link Attackers}. */
 final class AttackProcess implements AutoCloseable {
     private static final int END_SECONDS = 10;
 
@@ -22,7 +22,7 @@ final class AttackProcess implements AutoCloseable {
         this.output = process.inputReader(StandardCharsets.UTF_8);
     }
 
-    /** Returns when the attack goes on. */
+    /** Starts the process, and returns once the attack is running. */
     static AttackProcess start(Attack attack, int attackers, Route route) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -44,7 +44,7 @@ final class AttackProcess implements AutoCloseable {
         return started;
     }
 
-    /** Ends it; what came of it. */
+    /** Ends the attack and returns its counts. */
     JsonObject end() throws IOException {
         process.getOutputStream().close();
         return new Gson().fromJson(output.readLine(), JsonObject.class);

@@ -34,8 +34,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * A process of peers that are a burden. Makes what the attack needs, says {@code ready}, and goes on until its input ends or it is
- * terminated; then prints one JSON object with what was asked and answered since.
+ * A process of abusive peers. It prepares the attack, prints {@code ready}, and runs until its input ends or it is terminated. It then
+ * prints the counts of requests and outcomes as one JSON object.
  */
 @Command(name = "crowd-attackers")
 public final class Attackers implements Callable<Integer> {
@@ -63,7 +63,7 @@ public final class Attackers implements Callable<Integer> {
     private @Nullable Path authority;
 
     private final Tally tally = new Tally();
-    /** Kept, as gRPC complains of those that are collected. */
+    /** Keeps the channels reachable, because gRPC logs an error for a channel that is garbage-collected while open. */
     private final Queue<ManagedChannel> channels = new ConcurrentLinkedQueue<>();
 
     private final ExecutorService errands = Executors.newFixedThreadPool(ERRANDS_AT_ONCE);
@@ -92,7 +92,7 @@ public final class Attackers implements Callable<Integer> {
         json.addProperty("seconds", TimeUnit.NANOSECONDS.toMillis(nanos) / 1e3);
         System.out.println(new Gson().toJson(json));
         System.out.flush();
-        // Sessions of a process that ends are the routers' business.
+        // No need to close the sessions: the routers clean up after an exited client.
         Runtime.getRuntime().halt(0);
     }
 
@@ -150,7 +150,7 @@ public final class Attackers implements Callable<Integer> {
         }
     }
 
-    /** A group with the attackers in it, whose members are away but for a few that read all they are sent. */
+    /** Creates a group that contains the attackers. A few members read everything, and the others are offline. */
     private void gather(List<Identity> all) {
         ManagedChannel channel = channel();
         Errand.run(channel, Identity.generate("owner"), Errand.Plan.of(Frames.createGroup(GROUP)))
@@ -166,7 +166,10 @@ public final class Attackers implements Callable<Integer> {
         }
     }
 
-    /** Messages to itself that it does not confirm: {@value #INBOX_ROWS} rows in its inbox, as each has an entry of its own, and more. */
+    /**
+     * Fills the peer's inbox with {@value #INBOX_ROWS} unconfirmed rows, by sending to itself in separate log entries, and then sends
+     * {@code more}.
+     */
     private void fill(Identity who, List<List<Request>> more) {
         List<List<Request>> frames =
                 new ArrayList<>(Collections.nCopies(INBOX_ROWS, List.of(Frames.send(who.name(), "x"))));
@@ -174,7 +177,7 @@ public final class Attackers implements Callable<Integer> {
         Errand.run(channel(), who, new Errand.Plan(frames, true)).complete();
     }
 
-    /** A page of history's worth. */
+    /** Returns enough large messages to fill one page of history. */
     private static List<List<Request>> large(Identity who) {
         Request request = Request.newBuilder()
                 .setSend(Send.newBuilder().setTo(who.name()).addBodies(ByteString.copyFrom(new byte[1_000])))

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code bin/peerlink bench} in processes of its own, against running routers.
+ * Runs {@code bin/peerlink bench} in child processes against running routers.
  *
- * @param authority whose certificates the routers show; empty: no TLS
+ * @param authority the routers' CA certificate; empty without TLS
  */
 public record Bench(Path checkout, List<String> servers, Optional<Path> authority) {
     /**
-     * A workload, not started; its output goes nowhere.
+     * Prepares a workload's process, with its output discarded.
      *
-     * @param time that is measured, in seconds
-     * @param before seconds of the same load before that
+     * @param time the measurement time in seconds
+     * @param before the warm-up time in seconds
      */
     public ProcessBuilder process(String workload, int time, int before, List<String> more) {
         List<String> command =
@@ -33,7 +33,7 @@ public record Bench(Path checkout, List<String> servers, Optional<Path> authorit
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     }
 
-    /** An honest pair at this many messages a second; what it measured. */
+    /** Measures one well-behaved pair at this rate, and returns its results. */
     JsonObject pair(int rate, int seconds, int warmUp) throws IOException, InterruptedException {
         return figures(process("deliver", seconds, warmUp, List.of("--rate", String.valueOf(rate))));
     }

@@ -25,9 +25,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures an honest pair of peers alone, gathers a crowd on the same cluster, and measures the pair again; and what memory the crowd
- * takes in the leader. The pair, those who flood ({@code bin/peerlink bench} both) and attackers are processes of their own, so that
- * nobody is measured by the one who disturbs. Prints figures and judges nothing: two cores are shared by all of them.
+ * Measures a well-behaved pair alone, and again beside a crowd on the same cluster. It also measures the leader's memory use for the crowd.
+ * The pair, the flooding senders and the attackers run in separate processes, so that a disturbing client does not distort the measuring
+ * one. It prints figures without a pass or fail, because all processes share the machine's cores.
  */
 @Command(
         name = "crowd",
@@ -37,9 +37,9 @@ import picocli.CommandLine.Option;
 public final class Crowd implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration CERTIFICATES_VALID = Duration.ofDays(1);
-    /** For what follows the measured time: the flood must outlast it. */
+    /** Extra flood time, so that the flood outlasts the measurement. */
     private static final int MARGIN_SECONDS = 20;
-    /** After full load tables are merged, and old checkpoints deleted. */
+    /** The time for compactions and the deletion of old checkpoints after full load. */
     private static final int TIDYING_SECONDS = 20;
 
     @Option(names = "--idle", description = "peers that are connected and do nothing", defaultValue = "0")
@@ -144,7 +144,7 @@ public final class Crowd implements Callable<Integer> {
         return 0;
     }
 
-    /** What routers have that are not made for trying out and measuring. */
+    /** Returns the production limits, which a local cluster otherwise disables. */
     private String usualLimits() {
         return "limits "
                 + ConfigFactory.parseFile(checkout.resolve("conf/peerlink.conf").toFile())
@@ -157,7 +157,7 @@ public final class Crowd implements Callable<Integer> {
         return authority.map(RouterTrust::authority).orElse(RouterTrust.plainText());
     }
 
-    /** Also lets the pair run until the routers have tidied up after the load. */
+    /** Warms up the routers, and then runs the pair until their background work has finished. */
     private void heat(Bench bench) throws IOException, InterruptedException {
         if (heat > 0) {
             Bench.figures(bench.process("deliver", heat, 0, List.of()));
@@ -174,7 +174,7 @@ public final class Crowd implements Callable<Integer> {
         long after;
         long peak;
         try (StalledPeers stalledPeers = StalledPeers.gather(bench.servers(), route, stalled)) {
-            // What waits for them is in the tables and their caches by now, whether they read it or not.
+            // Measure here, because the backlog is already in the tables and caches whether or not the peers read it.
             before = memory.residentKib();
             try (Idlers idlers = Idlers.attach(bench.servers(), trust(bench.authority()), idle)) {
                 stalledPeers.stall();
@@ -241,7 +241,7 @@ public final class Crowd implements Callable<Integer> {
                 .start());
     }
 
-    /** Of the leader's memory: before the crowd came, with it, and its peak while the pair was measured. */
+    /** Prints the results. {@code kib} holds the leader's memory before the crowd, with it, and at its peak during the measurement. */
     private void report(JsonObject alone, JsonObject beside, List<Long> kib) {
         JsonObject figures = new JsonObject();
         Map.of("idle", idle, "stalled", stalled, "flood", flood, "rate", rate).forEach(figures::addProperty);

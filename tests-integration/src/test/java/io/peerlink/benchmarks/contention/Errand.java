@@ -14,19 +14,19 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A peer that attaches, has some requests carried out, frame by frame, and then stays as it is until it is closed. */
+/** A peer that attaches, sends a list of request frames one after another, and then stays attached until it is closed. */
 final class Errand implements RawPeer.Events {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final long AGAIN_MS = 100;
 
     /**
-     * What it is out for.
+     * The requests to send.
      *
-     * @param frames the requests of each; none may be refused
-     * @param readsOn whether it reads what comes afterwards
+     * @param frames the requests of each frame; none may be refused
+     * @param readsOn whether the peer keeps reading afterwards
      */
     record Plan(List<List<Request>> frames, boolean readsOn) {
-        /** One request. */
+        /** Returns a plan with one request. */
         static Plan of(Request only) {
             return new Plan(List.of(List.of(only)), true);
         }
@@ -43,9 +43,9 @@ final class Errand implements RawPeer.Events {
     }
 
     /**
-     * Returns when all is done. Who attaches too fast is patient.
+     * Returns when all requests are done. A rate-limited attach is retried.
      *
-     * @throws IllegalStateException if something is refused
+     * @throws IllegalStateException if a request is refused
      */
     static RawPeer run(Channel channel, Identity identity, Plan plan) {
         long end = System.nanoTime() + PATIENCE.toNanos();
@@ -57,7 +57,7 @@ final class Errand implements RawPeer.Events {
                         .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                         .join();
             } catch (CompletionException e) {
-                // Joined, the exception's message ends with what the cause says.
+                // The message of a CompletionException ends with that of its cause.
                 boolean tooFast = String.valueOf(e.getMessage()).endsWith(ErrorCode.RATE_LIMITED.name());
                 if (!tooFast || System.nanoTime() > end) {
                     throw new IllegalStateException(identity.name() + " did not get on", e);

@@ -11,9 +11,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A session that sends frames as fast as the router reads them, and comes back as a new one when it is ended. */
+/** A session that sends frames as fast as the router reads them. It opens a new session when the router ends it. */
 final class Flood implements RawPeer.Events {
-    /** Below what a session may have without an outcome, so that it stays. */
+    /** Below the limit on unsettled requests, so that the router keeps the session. */
     private static final int UNSETTLED_MAX = 15_000;
 
     private static final Executor SOON = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);

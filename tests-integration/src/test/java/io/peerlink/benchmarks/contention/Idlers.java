@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Peers that are connected and subscribed, and that nobody sends to. */
+/** Peers that are connected and subscribed, but receive no messages. */
 final class Idlers implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -12,33 +12,33 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** What a session of an attacker sends, frame after frame. One thread. */
+/** Generates the frames of one attacker session. Not thread-safe. */
 interface Pattern {
-    /** As many as a frame may hold. */
+    /** The maximum number of requests in a frame. */
     int REQUESTS = 1_000;
 
-    /** What a frame may hold beside one body of the largest size. */
+    /** The bytes that a frame may hold in addition to one body of the maximum size. */
     int MORE_BYTES = 2 << 20;
 
     /** Requests are numbered from {@code sequence}; frames from 0. */
     ClientFrame frame(long sequence, long number);
 
-    /** All requests of its frames; their sequences never settle, if that is up to the client. */
+    /** Repeats the same requests in every frame, and never advances {@code lowest_unsettled}. */
     private static Pattern always(List<Request> requests) {
         return (sequence, number) -> Frames.requests(sequence, 1, requests);
     }
 
-    /** Bodies of one byte too much, as many as a frame takes. */
+    /** Fills each frame with bodies that exceed the limit by one byte. */
     static Pattern bodies(Attached attached) {
         ByteString body = ByteString.copyFrom(new byte[attached.getBodyBytesMax() + 1]);
         Request large = Request.newBuilder()
                 .setSend(Send.newBuilder().setTo("nobody").addBodies(body))
                 .build();
-        // Some room for what is around them.
+        // Leave room for the framing.
         return always(Collections.nCopies((MORE_BYTES + body.size() - 10_000) / (body.size() + 100), large));
     }
 
-    /** Half of them no names, half of them nobody's. */
+    /** Sends to invalid and unregistered names in equal parts. */
     static Pattern names(Attached attached) {
         List<Request> requests = new ArrayList<>();
         for (int i = 0; i < REQUESTS / 2; i++) {
@@ -53,7 +53,10 @@ interface Pattern {
         return always(Collections.nCopies(REQUESTS, Frames.send(to, "x")));
     }
 
-    /** First as many groups of its own as a peer may have but for one; then creates, leaves and deletes that one, and creates one too many. */
+    /**
+     * Creates groups up to one below the peer's limit. It then repeatedly creates, leaves and deletes the last one, and tries to exceed the
+     * limit.
+     */
     static Pattern groups(String attacker) {
         return (sequence, number) -> {
             List<Request> requests = new ArrayList<>();

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A session that asks for history, for what waits, and for a message's status, as many at once as a connection takes. */
+/** A session that keeps the maximum number of history, pending and status queries in flight. */
 final class QueryFlood implements RawPeer.Events {
     private static final int AT_ONCE = 90;
     private static final int PAGE = 1_000;
@@ -29,7 +29,7 @@ final class QueryFlood implements RawPeer.Events {
     private final Channel channel;
     private final Identity identity;
     private final Tally tally;
-    /** Of the session that is attached now, if one is. */
+    /** The stub of the attached session; null while detached. */
     private volatile @Nullable QueriesStub current;
 
     QueryFlood(Channel channel, Identity identity, Tally tally) {
@@ -78,7 +78,7 @@ final class QueryFlood implements RawPeer.Events {
         }
     }
 
-    /** Takes an answer and asks the next question. */
+    /** Sends the next query when one completes. */
     private final class Next<T> implements StreamObserver<T> {
         private final QueriesStub queries;
         private final int number;
@@ -96,7 +96,7 @@ final class QueryFlood implements RawPeer.Events {
         @Override
         public void onError(Throwable failure) {
             tally.outcome(Status.fromThrowable(failure).getCode().name(), 1);
-            // Refused at once, it would call this again and again, deeper and deeper.
+            // Delay the retry. An immediate refusal would otherwise cause unbounded recursion.
             SOON.execute(this::goOn);
         }
 
@@ -112,14 +112,14 @@ final class QueryFlood implements RawPeer.Events {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // each session has stubs of its own
+    @SuppressWarnings("ReferenceEquality") // each session has its own stubs
     private boolean isCurrent(QueriesStub queries) {
         return queries == current;
     }
 
     @Override
     public void frame(RawPeer peer, RouterFrame frame) {
-        // Nothing that matters here.
+        // Frames are ignored.
     }
 
     @Override

@@ -17,8 +17,8 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.RouterGrpc;
 
 /**
- * One session stream without the library: proves who it is, registers its name if need be, and hands on what comes. All callbacks on
- * the channel's network thread; what is sent from elsewhere must not meet them.
+ * A session stream without the SDK. It authenticates, registers its name if necessary, and passes on incoming frames. Callbacks run on the
+ * channel's network thread. Sends from other threads must not overlap with them.
  */
 final class RawPeer implements ClientResponseObserver<ClientFrame, RouterFrame> {
     private final Identity identity;
@@ -26,31 +26,31 @@ final class RawPeer implements ClientResponseObserver<ClientFrame, RouterFrame> 
     private final ClientCall<ClientFrame, RouterFrame> call;
     private ClientCallStreamObserver<ClientFrame> out;
     private volatile boolean reading = true;
-    /** What the router said last, if it said why the stream ends; an error may also be about one frame alone. */
+    /** The last error code from the router, reported as the reason when the stream ends. An error may also concern only one frame. */
     private String ended = "";
 
-    /** What becomes of it. */
+    /** Receives the stream's events. */
     interface Events {
         void attached(RawPeer peer, Attached attached);
 
-        /** A frame after that. */
+        /** Called for each frame after Attached. */
         void frame(RawPeer peer, RouterFrame frame);
 
-        /** The connection takes more, also if it did before. */
+        /** Called when the connection can accept more frames. Spurious calls are possible. */
         default void ready(RawPeer peer) {}
 
-        /** It is over; {@code how}: a code of the router's, or of gRPC's. */
+        /** Called when the stream ends. {@code how} is the router's error code or the gRPC status. */
         void ended(String how);
     }
 
-    @SuppressWarnings("NullAway.Init") // gRPC calls beforeStart first of all
+    @SuppressWarnings("NullAway.Init") // gRPC calls beforeStart before any other method
     private RawPeer(Channel channel, Identity identity, Events events) {
         this.identity = identity;
         this.events = events;
         this.call = channel.newCall(RouterGrpc.getSessionMethod(), CallOptions.DEFAULT);
     }
 
-    /** Says Hello; the rest comes to the events. */
+    /** Opens a stream and sends Hello. */
     static RawPeer open(Channel channel, Identity identity, Events events) {
         RawPeer peer = new RawPeer(channel, identity, events);
         ClientCalls.asyncBidiStreamingCall(peer.call, peer);
@@ -82,7 +82,7 @@ final class RawPeer implements ClientResponseObserver<ClientFrame, RouterFrame> 
         }
     }
 
-    /** From now on nothing more is read from the connection. */
+    /** Stops reading from the connection. */
     void stopReading() {
         reading = false;
     }
@@ -95,7 +95,7 @@ final class RawPeer implements ClientResponseObserver<ClientFrame, RouterFrame> 
         return out.isReady();
     }
 
-    /** Says that no more will come. */
+    /** Half-closes the stream. */
     void complete() {
         out.onCompleted();
     }

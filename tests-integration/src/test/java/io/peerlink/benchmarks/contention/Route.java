@@ -14,21 +14,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How peers without the library reach a router.
+ * The address and trust with which raw clients reach a router.
  *
  * @param address host:port
- * @param authority whose certificates it shows; empty: no TLS
+ * @param authority the router's CA certificate; empty without TLS
  */
 record Route(String address, Optional<Path> authority) {
-    /** Routers count by address: who is a burden must not use up what belongs to honest peers on this machine. Linux has all of 127/8. */
+    /**
+     * A separate source address, so that attackers do not consume the per-address limits of the other peers. Linux routes all of 127/8 to
+     * loopback.
+     */
     private static final String ELSEWHERE = "127.0.0.2";
 
-    /** One connection, on first use. Its callbacks run on the network thread. */
+    /** Returns a builder for one lazily opened connection. Its callbacks run on the network thread. */
     NettyChannelBuilder channel() {
         return NettyChannelBuilder.forTarget(address, credentials()).directExecutor();
     }
 
-    /** As {@link #channel}, from another address of this machine. */
+    /** Like {@link #channel}, from another loopback address. */
     NettyChannelBuilder channelFromElsewhere() {
         return channel().localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
             @Override

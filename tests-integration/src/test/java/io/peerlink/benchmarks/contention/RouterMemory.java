@@ -4,22 +4,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What a router's process occupies once its garbage is collected. Needs a JDK's {@code jcmd} and Linux. */
+/** Measures a router's memory after a garbage collection. Needs Linux and the JDK's {@code jcmd}. */
 record RouterMemory(long pid) {
     /** Resident memory in KiB. */
     long residentKib() throws IOException, InterruptedException {
-        // Twice: what the first one finds to be finalised or cleaned is gone after the second.
+        // The second collection frees the objects that the first one queued for finalization or cleaning.
         collect();
         collect();
         return status("VmRSS:");
     }
 
-    /** From here on the peak counts anew. */
+    /** Resets the peak. */
     void forgetPeak() throws IOException {
         Files.writeString(Path.of("/proc", String.valueOf(pid), "clear_refs"), "5");
     }
 
-    /** The most that was resident, in KiB, garbage included. */
+    /** Returns the peak resident memory in KiB, including garbage. */
     long peakKib() throws IOException {
         return status("VmHWM:");
     }

@@ -11,17 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Members of one group that was sent more than connections hold, who then subscribe with all the credit there is and read nothing from
- * their connections.
- */
+/** Group members with a backlog larger than their connections' buffers. They subscribe with the maximum credit and then stop reading. */
 final class StalledPeers implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String GROUP = "crowd-group";
     private static final int MESSAGES = 2_000;
     private static final int BODY_BYTES = 1_000;
     private static final int CREDIT = 1_000_000;
-    /** The least that a client may offer, so that little is held here and the router has to hold the rest. */
+    /** The smallest flow-control window, so that the router has to buffer the rest. */
     private static final int WINDOW_BYTES = 65_535;
 
     private final List<Stalled> peers = new ArrayList<>();
@@ -54,7 +51,7 @@ final class StalledPeers implements AutoCloseable {
         return stalled;
     }
 
-    /** From now on they are sent what connections hold, and read nothing of it. */
+    /** Subscribes all peers. The router fills their connections, and they read nothing. */
     void stall() {
         peers.forEach(Stalled::subscribe);
     }
@@ -68,7 +65,7 @@ final class StalledPeers implements AutoCloseable {
         peers.forEach(Stalled::close);
     }
 
-    /** One of them: reads a challenge, its attachment and the outcome of joining, and no more. */
+    /** One peer. It reads only the challenge, the Attached frame and the outcome of its join. */
     private record Stalled(ManagedChannel channel, RawPeer peer) {
         static Stalled join(Route route, Identity identity) {
             ManagedChannel channel =

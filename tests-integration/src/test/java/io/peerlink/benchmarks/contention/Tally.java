@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What attackers asked for and what they were told. Any thread. */
+/** Counts the attackers' requests and their outcomes. Thread-safe. */
 final class Tally {
     private final LongAdder requests = new LongAdder();
     private final Map<String, LongAdder> outcomes = new ConcurrentHashMap<>();
@@ -16,7 +16,7 @@ final class Tally {
         requests.add(count);
     }
 
-    /** {@code code}: SENT, DONE, or of the refusal. */
+    /** Counts outcomes. {@code code} is SENT, DONE or an error code. */
     void outcome(String code, long count) {
         outcomes.computeIfAbsent(code, any -> new LongAdder()).add(count);
     }
@@ -25,12 +25,11 @@ final class Tally {
         return outcomes.containsKey(code);
     }
 
-    /** A stream or call that is over. */
+    /** Counts a stream or call that has ended. */
     void ended(String how) {
         ended.computeIfAbsent(how, any -> new LongAdder()).increment();
     }
 
-    /** From here on it counts anew. */
     void reset() {
         requests.reset();
         outcomes.clear();

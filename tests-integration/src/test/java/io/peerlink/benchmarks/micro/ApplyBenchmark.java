@@ -7,9 +7,9 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Applying an entry of direct messages of 100 bytes, whose receivers confirm them: entries a second in one thread. */
+/** Measures entries per second on one thread. Each entry has 100-byte direct messages and their confirmations. */
 public class ApplyBenchmark extends MicroBenchmark {
-    /** Senders in an entry, and messages of each. */
+    /** Senders per entry, and messages per sender. */
     @Param({"1x1", "64x1", "1x100", "1x1000"})
     public String entry = "";
 

@@ -20,14 +20,13 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * From a client's frame, as bytes, to commands: what the leader's edge does for {@value #MESSAGES} sends of 100 bytes that came
- * together. Messages a second in one thread. In this package because the mapper is nobody else's business.
+ * Measures how many messages per second one thread maps from frame bytes to commands. Each frame has {@value #MESSAGES} sends of 100 bytes.
  */
 public class FrameMappingBenchmark extends MicroBenchmark {
     static final int MESSAGES = 500;
     private static final int BODY_BYTES = 100;
 
-    /** Whether the client put sends that are alike into one request. */
+    /** Whether the client combines similar sends into one request. */
     @Param({"true", "false"})
     public boolean grouped;
 

@@ -10,15 +10,15 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Reading pages of {@value #PAGE} messages from an inbox, page after page: messages a second in one thread. */
+/** Measures how many messages per second one thread reads from an inbox, in pages of {@value #PAGE}. */
 public class InboxScanBenchmark extends MicroBenchmark {
     static final int PAGE = 500;
 
-    /** What waits in the inbox. */
+    /** The number of messages in the inbox. */
     @Param({"1000", "100000"})
     public int waiting;
 
-    /** Messages that came in one entry. */
+    /** The number of messages per log entry. */
     @Param({"1", "500"})
     public int together;
 

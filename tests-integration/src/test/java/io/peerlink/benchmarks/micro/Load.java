@@ -21,7 +21,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A state machine of its own in a temporary directory, and entries for it: each sender writes to its receiver. One thread. */
+/**
+ * A state machine in a temporary directory, with a generator of entries in which each sender writes to its own receiver. Not thread-safe.
+ */
 final class Load implements AutoCloseable {
     static final int BODY_BYTES = 100;
 
@@ -35,8 +37,8 @@ final class Load implements AutoCloseable {
     private long nextSequence = 1;
 
     /**
-     * @param senders in each entry
-     * @param messages of each sender in an entry, alike but for their bodies
+     * @param senders the senders per entry
+     * @param messages the messages per sender and entry, which differ only in their bodies
      */
     Load(int senders, int messages) throws IOException {
         this.messages = messages;
@@ -79,12 +81,12 @@ final class Load implements AutoCloseable {
         return request.setSendMessage(message).build();
     }
 
-    /** Applies an entry with the next messages of all; nobody confirms any. */
+    /** Applies an entry with the next messages of all senders, without confirmations. */
     void send() {
         apply(next());
     }
 
-    /** As {@link #send}, and all receivers confirm what came before. */
+    /** Like {@link #send}, and all receivers confirm the earlier messages. */
     void sendAndConfirm() {
         List<Command> commands = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {

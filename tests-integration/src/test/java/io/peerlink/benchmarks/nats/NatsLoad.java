@@ -88,7 +88,7 @@ public final class NatsLoad implements Callable<Integer> {
     private final Histogram micros = new ConcurrentHistogram(3);
     private final AtomicLong failures = new AtomicLong();
 
-    /** How many more jobs the producer may add before the workers take one. */
+    /** The number of jobs that the producer may still add before the workers must take one. */
     private final Semaphore lead = new Semaphore(2 * WORKERS * PREFETCH + 1_000);
 
     private volatile boolean measuring;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 
-/** The figures of all rounds. The first contender is the one that the ratios are about. */
+/** The figures of all rounds. Ratios compare the first contender with each other one. */
 final class Results {
     private final List<String> contenders;
     private final Map<Row, Map<String, List<Double>>> figures = new EnumMap<>(Row.class);

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Help.Ansi;
 
-/**
- * Whatever a router or a peer may say, in whatever field: a happening is one line without anything that moves a terminal, and a
- * reader of JSON gets every character.
- */
+/** For any text in any field, an event prints as one line without terminal controls, and its JSON preserves every character. */
 final class PrinterFuzzTest {
     private static final MessageId ID = new MessageId("team", 1);
     private static final int ZERO_WIDTH_JOINER = 0x200d;
@@ -28,23 +25,23 @@ final class PrinterFuzzTest {
     private final List<String> lines = new ArrayList<>();
 
     @FuzzTest
-    void printsOneHarmlessLine(byte[] input) {
-        // Half of the pairs of bytes are characters of their own, lone surrogates among them; UTF-8 has none.
+    void printsOneLineWithoutTerminalControls(byte[] input) {
+        // Decode half of the inputs as UTF-16, which reaches far more characters than random UTF-8.
         boolean wide = input.length > 0 && input[0] == 0;
         String text = new String(input, wide ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8);
 
         String safe = TerminalText.neutralise(text);
-        assertThat(safe.codePoints()).noneMatch(PrinterFuzzTest::isPowerful);
+        assertThat(safe.codePoints()).noneMatch(PrinterFuzzTest::isTerminalControl);
         assertThat(safe.codePointCount(0, safe.length())).isEqualTo(text.codePointCount(0, text.length()));
         assertThat(TerminalText.neutralise(safe)).isEqualTo(safe);
-        for (OutputEvent happening : happenings(text)) {
+        for (OutputEvent happening : events(text)) {
             for (OutputFormat format : OutputFormat.values()) {
                 lines.clear();
                 new Printer(format, true, new Theme(Ansi.OFF), lines::add).print(happening);
                 assertThat(lines).as("%s as %s", happening, format).hasSize(1);
                 assertThat(lines.get(0).codePoints())
                         .as("%s as %s", happening, format)
-                        .noneMatch(PrinterFuzzTest::isPowerful);
+                        .noneMatch(PrinterFuzzTest::isTerminalControl);
             }
         }
         table(text);
@@ -56,7 +53,7 @@ final class PrinterFuzzTest {
             lines.clear();
             new Printer(format, true, new Theme(Ansi.OFF), lines::add).print(table);
             assertThat(lines).hasSize(format == OutputFormat.TABLE ? 3 : 2);
-            assertThat(lines).allSatisfy(line -> assertThat(line.codePoints()).noneMatch(PrinterFuzzTest::isPowerful));
+            assertThat(lines).allSatisfy(line -> assertThat(line.codePoints()).noneMatch(PrinterFuzzTest::isTerminalControl));
         }
         JsonObject row = JsonParser.parseString(json(table)).getAsJsonObject();
         assertThat(row.get("text").getAsString()).isEqualTo(text);
@@ -68,7 +65,7 @@ final class PrinterFuzzTest {
         return lines.get(0);
     }
 
-    private static List<OutputEvent> happenings(String text) {
+    private static List<OutputEvent> events(String text) {
         return List.of(
                 new OutputEvent.Received(
                         ID,
@@ -97,7 +94,7 @@ final class PrinterFuzzTest {
                 new OutputEvent.Failed(new Failure(ExitCode.FAILED, text, text, text)));
     }
 
-    private static boolean isPowerful(int codePoint) {
+    private static boolean isTerminalControl(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.FORMAT,

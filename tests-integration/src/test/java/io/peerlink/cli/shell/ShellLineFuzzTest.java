@@ -20,7 +20,7 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Any line of the shell: nothing of it gets lost or is invented, a text arrives as it was typed, and the rest is a usage error. */
+/** For any shell line, splitting neither loses nor invents text, a message text stays verbatim, and anything invalid is a usage error. */
 final class ShellLineFuzzTest {
     private static final Set<String> WITH_TEXT = Set.of("SEND_MSG", "SEND");
     private static final int BEFORE_TEXT = 3;
@@ -29,7 +29,7 @@ final class ShellLineFuzzTest {
     private final CommandLine shell = new ShellCommands(session(), printer, "alice").commandLine();
 
     @FuzzTest
-    void keepsEveryWordAndTheTextAsItStands(byte[] input) {
+    void keepsEveryWordAndTheTextVerbatim(byte[] input) {
         String line = new String(input, StandardCharsets.UTF_8);
 
         List<String> words = ShellLine.words(line);
@@ -51,10 +51,10 @@ final class ShellLineFuzzTest {
         if (withText && words.size() > BEFORE_TEXT) {
             assertThat(line.strip()).endsWith(words.get(BEFORE_TEXT));
         }
-        understood(words, withText);
+        assertParsedOrUsageError(words, withText);
     }
 
-    private void understood(List<String> words, boolean withText) {
+    private void assertParsedOrUsageError(List<String> words, boolean withText) {
         ParseResult command;
         try {
             command = shell.parseArgs(words.toArray(String[]::new)).subcommand();

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever stands in a sealed body, bob's client never fails over it, and shows nothing but what alice sealed for him there. The
- * first letter says what the other bytes are: {@code b} a body; {@code e} changes to a genuine one, of three bytes each (where,
- * and what to flip); {@code t} two bytes, how much of a genuine one is left, and what follows it; {@code s} what alice signs as
- * Sealed, but for the place that it names; {@code c} what alice seals as content.
+ * For any sealed body, bob's client does not fail, and shows only what alice sealed for him in that conversation. The first byte selects
+ * the meaning of the others: {@code b} a whole body; {@code e} edits to a genuine body, three bytes each (offset and XOR mask); {@code t} a
+ * two-byte length at which to truncate a genuine body, and a suffix; {@code s} the Sealed message that alice signs, apart from its
+ * position; {@code c} the content that alice seals.
  */
 final class SealedOpenerFuzzTest {
     private static final String CLUSTER = "cluster-1";
@@ -55,7 +55,7 @@ final class SealedOpenerFuzzTest {
     }
 
     @FuzzTest
-    void showsNothingButWhatWasSealed(byte[] input) throws IOException, GeneralSecurityException {
+    void showsOnlyAuthenticContent(byte[] input) throws IOException, GeneralSecurityException {
         if (input.length == 0) {
             return;
         }
@@ -81,7 +81,7 @@ final class SealedOpenerFuzzTest {
                         .build(),
                 0,
                 Source.DELIVERY);
-        // What it says of faults of its own, and of files that it cannot use.
+        // These states indicate an internal error or unusable key files.
         assertThat(opened.encryption()).isNotIn(Encryption.NOT_OPENED, Encryption.NONE);
         return opened;
     }
@@ -115,7 +115,7 @@ final class SealedOpenerFuzzTest {
         return ((bytes.byteAt(at) & 0xff) << Byte.SIZE) | (bytes.byteAt(at + 1) & 0xff);
     }
 
-    /** The envelope may be written in many ways, and is not signed; what it holds is. */
+    /** The envelope is unsigned and has many valid encodings. Only its content is signed. */
     private void changed(ByteString body) throws InvalidProtocolBufferException {
         SealedMessage before = SealedMessage.parseFrom(genuine);
         SealedMessage after;

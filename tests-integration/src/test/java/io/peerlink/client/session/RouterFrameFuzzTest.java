@@ -41,8 +41,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
 
 /**
- * What a router may write on the stream of an attached client, several frames one after another, each preceded by its length:
- * the client never fails, shows messages in the order of the inbox, and every request that left the outbox has its outcome.
+ * For any sequence of length-prefixed router frames, an attached client does not fail and delivers messages in inbox order. Every request
+ * that left the outbox has an outcome.
  */
 final class RouterFrameFuzzTest {
     private static final int CREDIT = 8;
@@ -63,7 +63,7 @@ final class RouterFrameFuzzTest {
     }
 
     @FuzzTest
-    void neverHarmsTheClient(byte[] input) throws IOException {
+    void clientSurvivesAnyRouterFrames(byte[] input) throws IOException {
         shown = 0;
         lost = false;
         futures.clear();
@@ -90,7 +90,7 @@ final class RouterFrameFuzzTest {
         }
     }
 
-    /** Three messages and another request on the stream. */
+    /** Returns an outbox with three messages and one other request in flight. */
     private Outbox outbox() {
         Outbox outbox = new Outbox(100, Long.MAX_VALUE, Duration.ZERO, lane);
         long deadline = System.nanoTime() + FAR_NANOS;

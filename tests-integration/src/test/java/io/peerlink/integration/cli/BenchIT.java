@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code peerlink bench} for a moment, for what it counts; how fast anything is, is not tested. */
+/** Runs {@code peerlink bench} briefly to check its counts. Speed is not tested. */
 @Tag("parallel")
 @Tag("long")
 final class BenchIT {
@@ -137,7 +137,7 @@ final class BenchIT {
     }
 
     @Test
-    void countsSendsAndFindsAllOfThemDeliveredAfterwards() {
+    void sendBenchmarkCountsSendsAndVerifiesDelivery() {
         JsonObject figures = bench(false, "send", "--senders", "3", "--clients", "2", "--in-flight", "20");
         assertThat(number(figures, "delivered")).isEqualTo(number(figures, "acknowledged"));
         assertThat(number(figures, "rate")).isEqualTo(number(figures, "acknowledged_rate"));
@@ -160,7 +160,7 @@ final class BenchIT {
     }
 
     @Test
-    void startsRoutersOfItsOwnAndDrawsThePicture() {
+    void startsATemporaryClusterAndWritesAPlot() {
         Path picture = data.resolve("latency.svg");
         JsonObject figures = bench(true, "latency", "--plot", picture.toString());
         assertThat(picture).isNotEmptyFile();
@@ -175,7 +175,7 @@ final class BenchIT {
     }
 
     @Test
-    void tellsEachSecondOnce() {
+    void reportsProgressOncePerSecond() {
         String load = "bench latency --duration 1s --warmup 1s --servers ";
         try (ShellProcess bench = start(load + String.join(",", CLUSTER.servers()))) {
             assertThat(bench.end()).isEqualTo(OK);
@@ -186,7 +186,7 @@ final class BenchIT {
     }
 
     @Test
-    void failsIfMoreWasDueThanCouldLeave() {
+    void failsIfTheTargetRateIsNotReached() {
         String load = "bench send --rate 1000000 --size 4000 --duration 1s --warmup 0s --json --servers ";
         try (ShellProcess bench = start(load + String.join(",", CLUSTER.servers()))) {
             assertThat(bench.end()).isEqualTo(FAILED);
@@ -197,7 +197,7 @@ final class BenchIT {
         }
     }
 
-    /** Where a bench keeps a router's data, by the command that it was started with. */
+    /** Extracts a benchmark router's directory from its command line. */
     private static String home(ProcessHandle router) {
         Matcher home = HOME.matcher(router.info().commandLine().orElse(""));
         return home.find() ? home.group() : "";
@@ -226,7 +226,7 @@ final class BenchIT {
     }
 
     @Test
-    void takesALeaderAwayAndLeavesNoRouterBehind() throws IOException {
+    void failoverBenchmarkKillsTheLeaderAndCleansUp() throws IOException {
         Path earlier =
                 Files.writeString(data.resolve("earlier"), "{\"fault\":\"pause\",\"rate\":200,\"max_gap_ms\":1000}");
         String line = "bench failover --tls --kills 1 --rate 200 --warmup 1s --no-progress --json --compare " + earlier;
@@ -249,7 +249,7 @@ final class BenchIT {
     }
 
     @Test
-    void saysWhatMayBeAskedFor() {
+    void invalidOptionsReportTheAllowedRange() {
         try (ShellProcess bench = ShellProcess.start(CLUSTER.servers(), data, "bench", "send", "--in-flight", "0")) {
             assertThat(bench.end()).isEqualTo(USAGE);
             assertThat(bench.errors()).contains("error: USAGE --in-flight must be 1 to 15000");

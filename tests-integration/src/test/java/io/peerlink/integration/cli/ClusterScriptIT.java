@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code bin/cluster} on ports and in directories where TLS was spoken before, or was not. */
+/** Tests {@code bin/cluster} on ports and directories that were used before, with and without TLS. */
 @Tag("parallel")
 @Order(1)
 @Tag("long")
@@ -52,7 +52,7 @@ final class ClusterScriptIT {
         assertThat(directory).doesNotExist();
     }
 
-    /** Of ports where clients, routers and HTTP find nobody yet. */
+    /** Returns a base port whose client, Raft and HTTP ports are all free. */
     private static int freeBase() {
         return new Random()
                 .ints(20_000, 30_000)
@@ -107,9 +107,9 @@ final class ClusterScriptIT {
         assertThat(run("status").status()).isEqualTo(OK);
     }
 
-    /** One story, as each start takes three routers. */
+    /** One test covers the whole sequence, because each start launches three routers. */
     @Test
-    void tlsStaysUntilItIsWipedAndThenNobodyRemembersIt() throws IOException, InterruptedException {
+    void tlsSettingPersistsUntilTheClusterIsWiped() throws IOException, InterruptedException {
         assertStarts(true, "start", "--tls");
         Ended registered =
                 run("bin/peerlink", List.of("--servers", "127.0.0.1:" + (base + 1), "--id", "tess", "register"));
@@ -142,7 +142,7 @@ final class ClusterScriptIT {
         assertThat(run("status").status()).as("nothing changed").isEqualTo(OK);
     }
 
-    /** The old ports are closed, and Ratis remembers them. */
+    /** Ratis remembers the old ports, which are now closed. */
     private void assertStartsElsewhere() throws IOException, InterruptedException {
         List<Path> logs =
                 Stream.of("n1.log", "n2.log", "n3.log").map(directory::resolve).toList();
@@ -159,7 +159,7 @@ final class ClusterScriptIT {
         assertThat(logs).allSatisfy(log -> assertThat(log).content().doesNotContain("its port is closed"));
     }
 
-    /** As if others had spoken TLS at these ports before. */
+    /** Simulates certificates that were pinned for an earlier cluster on these ports. */
     private void rememberOtherRouters() {
         KnownRouters known = new KnownRouters(scratch.resolve("peerlink/known_routers"));
         for (int i = 1; i <= 3; i++) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code peerlink config}, whose answer and exit status are those of the router's own program. */
+/** {@code peerlink config} passes on the output and exit status of {@code peerlink-server}. */
 @Tag("parallel")
 final class ConfigCommandIT {
     private static final int OK = 0;
@@ -35,7 +35,7 @@ final class ConfigCommandIT {
     }
 
     @Test
-    void checkTellsEveryProblemAndExitsWithTheRoutersStatus() throws IOException, InterruptedException {
+    void checkReportsEveryProblemAndExitsWithTheRoutersStatus() throws IOException, InterruptedException {
         Path file = Files.writeString(scratch.resolve("n1.conf"), "peerlink {\n  tick = 1h\n  tack = 1\n}\n");
 
         Ended refused = config("check", file.toString());
@@ -53,7 +53,7 @@ final class ConfigCommandIT {
     }
 
     @Test
-    void showTellsWhereValuesComeFrom() throws IOException, InterruptedException {
+    void showReportsTheOriginOfEachValue() throws IOException, InterruptedException {
         Path file = Files.writeString(scratch.resolve("n1.conf"), "peerlink {\n  tick = 2s\n}\n");
 
         Ended shown = config("show", "-c", file.toString(), "--origin");

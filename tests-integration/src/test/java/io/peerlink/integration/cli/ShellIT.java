@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command line as scripts and original users know it: exact lines, exit codes. */
+/** Tests the exact output lines and exit codes on which scripts rely. */
 @Tag("parallel")
 @Order(Integer.MAX_VALUE)
 final class ShellIT {
@@ -49,7 +49,7 @@ final class ShellIT {
     }
 
     @Test
-    void threeShellsTalkAcrossTheLeadersDeathInExactlyTheseLines() {
+    void threeShellsPrintTheExpectedLinesAcrossALeaderKill() {
         try (ShellProcess ann = peerlink("shell", "--id", "ann");
                 ShellProcess ben = peerlink("shell", "--id", "ben");
                 ShellProcess cat = peerlink("shell", "--id", "cat")) {
@@ -93,7 +93,7 @@ final class ShellIT {
 
     @Test
     @Tag("long")
-    void groupsAreManagedAndPeersBlockedInExactlyTheseLines() {
+    void groupAndBlockCommandsPrintTheExpectedLines() {
         try (ShellProcess amy = peerlink("shell", "--id", "amy");
                 ShellProcess bob = peerlink("shell", "--id", "bob")) {
             amy.type("REGISTER", "Registered amy");
@@ -123,7 +123,7 @@ final class ShellIT {
 
     @Test
     @Tag("long")
-    void aKeyIsChangedAndAMessageTraced() {
+    void rotatesAKeyAndTracesAMessage() {
         assertThat(exitCodeOf("--id", "kim", "register")).isEqualTo(OK);
         byte[] before = Identity.load(data.resolve("peerlink"), "kim").publicKey();
         assertThat(exitCodeOf("--id", "kim", "rotate-key")).isEqualTo(OK);
@@ -148,7 +148,7 @@ final class ShellIT {
     }
 
     @Test
-    void whatCouldNotBePrintedIsNotConfirmed() throws IOException, InterruptedException {
+    void unprintedMessagesAreNotConfirmed() throws IOException, InterruptedException {
         assertThat(exitCodeOf("--id", "lea", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("--id", "lea", "send", "lea", "Grüße")).isEqualTo(OK);
         Process listen = ShellProcess.prepare(CLUSTER.servers(), data, "--id", "lea", "listen")
@@ -164,7 +164,7 @@ final class ShellIT {
     }
 
     @Test
-    void whoPollsGetsWhatWaitsAndNoMore() {
+    void listenWaitingReturnsOnlyTheBacklog() {
         assertThat(exitCodeOf("--id", "pol", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("--id", "pol", "send", "pol", "one")).isEqualTo(OK);
         assertThat(exitCodeOf("--id", "pol", "send", "pol", "two")).isEqualTo(OK);
@@ -181,7 +181,7 @@ final class ShellIT {
     }
 
     @Test
-    void lostOutputIsAFailureUnlessItsReaderHasSeenEnough() throws IOException, InterruptedException {
+    void lostOutputIsAFailureExceptOnAClosedPipe() throws IOException, InterruptedException {
         Process lost = ShellProcess.prepare(CLUSTER.servers(), data, "--help")
                 .redirectOutput(new File("/dev/full"))
                 .start();
@@ -196,7 +196,7 @@ final class ShellIT {
 
     @Test
     @Tag("long")
-    void aConversationIsCalledAsPeopleCallIt() {
+    void conversationsCanBeNamedByPeerOrGroup() {
         try (ShellProcess ann = peerlink("shell", "--id", "name-ann");
                 ShellProcess ben = peerlink("shell", "--id", "name-ben")) {
             ann.type("REGISTER", "Registered name-ann");
@@ -236,7 +236,7 @@ final class ShellIT {
     }
 
     @Test
-    void exitCodesTellScriptsWhatHappened() {
+    void exitCodesIdentifyTheFailure() {
         assertThat(exitCodeOf("--id", "eve", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("--no-such-option")).isEqualTo(USAGE);
         assertThat(exitCodeOf("--id", "eve", "send", "no-such-peer", "hi")).isEqualTo(NOT_FOUND);
@@ -250,7 +250,7 @@ final class ShellIT {
     }
 
     @Test
-    void jsonIsOneObjectALine() {
+    void jsonHasOneObjectPerLine() {
         try (TestPeer friend = CLUSTER.peer("json-friend", new DeliveryLedger());
                 ShellProcess shell = peerlink("shell", "--id", "json", "--output", "json")) {
             shell.type("REGISTER").type("SEND_MSG json to myself").type("SEND_MSG nobody hello");
@@ -270,7 +270,7 @@ final class ShellIT {
     }
 
     @Test
-    void statesOffShowsOnlyWordsAndReceivedTextIsHarmless() {
+    void statesOffHidesReceiptsAndReceivedTextIsNeutralised() {
         try (TestPeer trickster = CLUSTER.peer("trickster");
                 ShellProcess quiet = peerlink("shell", "--id", "quiet", "--states", "off")) {
             quiet.type("REGISTER", "Registered quiet");
@@ -285,7 +285,7 @@ final class ShellIT {
 
     @Test
     @Tag("long")
-    void theDemoKeepsItsPromise() {
+    void demoDeliversEveryMessageOnceAndInOrder() {
         try (ShellProcess demo = peerlink("demo")) {
             assertThat(demo.end()).as(String.join("\n", demo.output())).isEqualTo(OK);
         }

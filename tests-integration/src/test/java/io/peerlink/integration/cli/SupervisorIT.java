@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code bin/peerlink-server --supervise} over a stand-in for Java: what it passes on and what it starts again. */
+/** Runs {@code bin/peerlink-server --supervise} with a fake {@code java}, to test which exits it propagates and which it restarts. */
 @Tag("parallel")
 final class SupervisorIT {
     private static final String TELLS_ITS_VERSION = """
@@ -51,7 +51,7 @@ final class SupervisorIT {
         Path java = Files.createDirectories(directory.resolve("bin")).resolve("java");
         Files.writeString(java, TELLS_ITS_VERSION + router);
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        // A signal that this JVM was started without, as under nohup, could not be trapped.
+        // Reset the signal handlers. A shell cannot trap a signal that its parent ignored, as under nohup.
         ProcessBuilder builder = new ProcessBuilder(
                         "env",
                         "--default-signal=HUP,INT,TERM",
@@ -75,7 +75,7 @@ final class SupervisorIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"HUP", "TERM", "INT"})
-    void aSignalStopsTheRouterInGoodOrder(String signal) throws Exception {
+    void signalStopsTheRouterGracefully(String signal) throws Exception {
         Process supervisor = supervise("""
                 tail -f /dev/null &
                 trap 'kill $!; echo router told to stop; exit 0' TERM
@@ -99,13 +99,13 @@ final class SupervisorIT {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 4, 73, 74})
-    void whatStartingAgainCannotHelpIsPassedOn(int status) throws Exception {
+    void permanentFailureIsPropagatedWithoutARestart(int status) throws Exception {
         assertThat(exitStatus(supervise("exit " + status))).isEqualTo(status);
         assertThat(Files.readString(output)).isEmpty();
     }
 
     @Test
-    void aRouterThatStoppedItselfIsStartedAgain() throws Exception {
+    void haltedRouterIsRestarted() throws Exception {
         Process supervisor = supervise("""
                 [ -f been-here ] && exit 74
                 touch been-here
@@ -116,7 +116,7 @@ final class SupervisorIT {
                 .containsExactly("peerlink-server: the router exited with status 71; restarting in 1 s");
     }
 
-    /** Any other would refuse to start. */
+    /** A JVM without the option would refuse to start. */
     @ParameterizedTest
     @CsvSource({
         "Debian,17,false",
@@ -128,7 +128,7 @@ final class SupervisorIT {
         "Eclipse Adoptium,22.0.2,false",
         "Oracle Corporation,23,true"
     })
-    void onlyAJavaThatCanGiveNativeMemoryBackIsToldTo(String maker, String version, boolean told) throws Exception {
+    void nativeHeapTrimmingIsEnabledOnlyWhereSupported(String maker, String version, boolean told) throws Exception {
         Files.writeString(
                 directory.resolve("release"), "IMPLEMENTOR=\"%s\"%nJAVA_VERSION=\"%s\"%n".formatted(maker, version));
         assertThat(exitStatus(supervise("echo \"$@\""))).isZero();
@@ -137,7 +137,7 @@ final class SupervisorIT {
     }
 
     @Test
-    void theServiceOfSystemdTriesForAsLong() {
+    void systemdUnitRetriesForAsLongAsTheSupervisor() {
         assertThat(OpsFiles.read(OpsFiles.service()).lines())
                 .containsSubsequence(
                         "[Unit]",

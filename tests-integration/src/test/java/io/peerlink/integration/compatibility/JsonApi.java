@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Flattens an API that JSON schemas describe into one line per fact, and finds the changes that break its callers. */
 final class JsonApi {
     private static final Set<String> PROSE = Set.of("description", "summary", "tags", "title", "examples");
-    /** A fact that obliges the caller. It may go, but not come. */
+    /** Matches a requirement on the caller. Removing one is compatible, and adding one is not. */
     private static final Pattern DEMAND =
             Pattern.compile("(requestBody|parameters|inputSchema)\\b.*\\.required = (?!false).*");
 

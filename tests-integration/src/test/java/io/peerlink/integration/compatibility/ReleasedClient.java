@@ -37,7 +37,7 @@ final class ReleasedClient {
     private static final Duration WAIT = Duration.ofSeconds(60);
 
     @Test
-    void seesNothingThatItDoesNotKnow(TestRouter router, @TempDir Path directory) throws Exception {
+    void releasedSdkSeesOnlyStatesThatItSupports(TestRouter router, @TempDir Path directory) throws Exception {
         PeerLinkClient peer = router.client("new");
         Queue<Presence.State> presence = new ConcurrentLinkedQueue<>();
         CompletableFuture<Void> turn = new CompletableFuture<>();

@@ -17,17 +17,17 @@ import java.util.stream.StreamSupport;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
-/** The distribution says what it ships, and under which licences. */
+/** Checks that the distribution lists its libraries and their licences. */
 final class BillOfMaterialsIT {
     private static final Path DISTRIBUTION = Path.of("..", "bin", "target", "dist");
 
-    /** What may be shipped beside Apache-2.0 code. Of several licences of a library one must be among these. */
+    /** The licences that may ship with Apache-2.0 code. A library with several licences needs one of these. */
     private static final Set<String> LICENCES = Set.of(
             "Apache-2.0",
             "MIT",
             "BSD-2-Clause",
             "BSD-3-Clause",
-            // JLine's POM names four clauses; its text has three.
+            // JLine's POM declares four clauses, but its licence text has three.
             "BSD-4-Clause",
             "EPL-2.0",
             "CC0-1.0",
@@ -39,7 +39,7 @@ final class BillOfMaterialsIT {
 
     private static final Pattern LINK = Pattern.compile("]\\(([^)]+)\\)");
 
-    /** Of the table in licenses/: the jar's name without its version, and a link. */
+    /** Matches a row of the table in licenses/: the jar's name without its version, and a link. */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)`.*" + LINK);
 
     private static Stream<JsonObject> components() throws IOException {
@@ -50,7 +50,7 @@ final class BillOfMaterialsIT {
     }
 
     @Test
-    void everyJarIsOnTheBillAndNothingElse() throws IOException {
+    void sbomListsExactlyTheShippedJars() throws IOException {
         Set<String> listed = components()
                 .map(component -> component.get("name").getAsString() + "-"
                         + component.get("version").getAsString() + ".jar")
@@ -59,14 +59,14 @@ final class BillOfMaterialsIT {
     }
 
     @Test
-    void everyLicenceIsOneThatMayBeShipped() throws IOException {
+    void everyLicenceIsAllowed() throws IOException {
         assertThat(components())
                 .allSatisfy(component -> assertThat(licences(component))
                         .as(component.get("name").getAsString())
                         .anyMatch(LICENCES::contains));
     }
 
-    /** Needs no bill, so it holds for quick builds too. */
+    /** This test does not need the SBOM, so it also runs on quick builds. */
     @Test
     void everyJarComesWithTheTextOfItsLicence() throws IOException {
         Set<String> bare = new TreeSet<>();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Links of all pages lead to files that exist, and to headings that these have. */
+/** Checks that every link in the documentation points to an existing file and heading. */
 final class LinksTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^):]+)\\)");
 
@@ -50,7 +50,7 @@ final class LinksTest {
         }
     }
 
-    /** Of the page's headings, as GitHub makes them. */
+    /** Returns the anchors that GitHub generates for the page's headings. */
     private static Set<String> anchors(Path page) throws IOException {
         Set<String> anchors = new TreeSet<>();
         for (String line : Files.readAllLines(page)) {
@@ -63,7 +63,7 @@ final class LinksTest {
         return anchors;
     }
 
-    /** The README, docs/, and what each module says of itself. */
+    /** Returns the README, the manual and the modules' own pages. */
     private static List<Path> pages() throws IOException {
         try (Stream<Path> tree = Files.walk(Checkout.root(), 2)) {
             return tree.filter(path -> path.toString().endsWith(".md")).toList();

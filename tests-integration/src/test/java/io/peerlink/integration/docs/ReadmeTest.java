@@ -34,7 +34,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void promiseIsWrittenInFull() throws IOException {
+    void guaranteesAreStatedInFull() throws IOException {
         assertThat(readme())
                 .contains("**Not lost.**", "**Not doubled.**", "**In order.**", "**Delivered means confirmed.**")
                 .contains("**The sender is told.**", "Not promised:");

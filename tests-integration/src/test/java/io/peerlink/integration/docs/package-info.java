@@ -1,4 +1,4 @@
-/** Tests that keep the documentation true. */
+/** Tests that compare the documentation with the code. */
 @NullMarked
 package io.peerlink.integration.docs;
 

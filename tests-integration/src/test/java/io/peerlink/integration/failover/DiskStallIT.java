@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The leader's disk takes no more syncs, and refuses none either, as one does whose controller or network is away. */
+/** The leader's syncs hang without an error, as with a failed controller or an unreachable network disk. */
 @Tag("parallel")
 @Tag("long")
 final class DiskStallIT {
-    /** Pipes that stand for disks: hung-disk.btm. */
+    /** Holds the named pipes that simulate hung disks; see hung-disk.btm. */
     private static final Path DISKS = Distribution.scratch().resolve("hung-disks");
 
     private static final int TERMINATED = 143;
@@ -34,7 +34,7 @@ final class DiskStallIT {
                     String.join(" ", Rules.jvmOption(List.of(Rules.script("hung-disk.btm"))))));
 
     @Test
-    void anotherRouterLeadsAndTheHungOneCanBeStopped() throws IOException, InterruptedException {
+    void hungLeaderIsReplacedAndCanBeStopped() throws IOException, InterruptedException {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "hung")) {
             load.awaitMore(50);
             LocalRouter hung = CLUSTER.leader();
@@ -46,7 +46,7 @@ final class DiskStallIT {
                 hung.stop();
                 assertThat(hung.exitStatus()).as("not killed").isEqualTo(TERMINATED);
             } finally {
-                // Some later router may have the same process id.
+                // A later router may reuse the process id.
                 Files.delete(disk);
             }
             CLUSTER.start(hung);

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Leaders are killed, restarted and frozen (SIGSTOP: their connections stay open and silent) while clients talk. */
+/** Leaders are killed, restarted and paused while clients exchange messages. A paused leader's connections stay open. */
 @Tag("parallel")
 final class FailoverIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree();
 
     @Test
-    void nothingIsLostOrDoubledWhenTwoLeadersAreKilledInARow() {
+    void nothingIsLostOrDuplicatedWhenTwoLeadersAreKilledInARow() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "twice")) {
             load.awaitMore(50);
             LocalRouter first = CLUSTER.leader();
@@ -46,12 +46,12 @@ final class FailoverIT {
 
     @Test
     @Tag("long")
-    void aRollingRestartGoesUnnoticed() {
+    void rollingRestartCausesNoClientErrors() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "rolling")) {
             List<LocalRouter> routers = CLUSTER.routers();
             for (LocalRouter router : routers) {
                 load.awaitMore(30);
-                CLUSTER.restartOrderly(router);
+                CLUSTER.restartGracefully(router);
                 CLUSTER.leader();
             }
             load.awaitMore(30);
@@ -61,7 +61,7 @@ final class FailoverIT {
     }
 
     @Test
-    void clientsMoveOnAndTheThawedLeaderDoublesNothing() {
+    void clientsLeaveAPausedLeaderWhichCausesNoDuplicatesOnResume() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "frozen")) {
             load.awaitMore(50);
             LocalRouter frozen = CLUSTER.leader();
@@ -79,15 +79,15 @@ final class FailoverIT {
         CLUSTER.awaitEqualDigests();
     }
 
-    /** An election of Ratis ends for good when the disk refuses the vote, as a full one does for a while. */
+    /** Ratis abandons an election permanently if it cannot write the vote, for example on a temporarily full disk. */
     @Test
     @Tag("long")
-    void votesThatCouldNotBeWrittenDelayALeaderAndDoNotPreventOne() throws IOException {
+    void failedVoteWritesOnlyDelayTheElection() throws IOException {
         LocalRouter frozen = CLUSTER.leader();
         List<LocalRouter> others =
                 CLUSTER.routers().stream().filter(router -> router != frozen).toList();
         for (LocalRouter other : others) {
-            Files.createDirectories(beingWritten(other).resolve("in the way"));
+            Files.createDirectories(voteTempFile(other).resolve("in the way"));
         }
         CLUSTER.pause(frozen);
         for (LocalRouter other : others) {
@@ -96,14 +96,14 @@ final class FailoverIT {
                     .until(() -> Files.readString(other.log()).contains("Failed, state=RUNNING"));
         }
         for (LocalRouter other : others) {
-            Files.delete(beingWritten(other).resolve("in the way"));
-            Files.delete(beingWritten(other));
+            Files.delete(voteTempFile(other).resolve("in the way"));
+            Files.delete(voteTempFile(other));
         }
         CLUSTER.leaderOtherThan(frozen);
     }
 
-    /** What Ratis writes a vote to, before it takes the place of the last one. */
-    private static Path beingWritten(LocalRouter router) throws IOException {
+    /** Returns the temporary file to which Ratis writes a vote before it renames it. */
+    private static Path voteTempFile(LocalRouter router) throws IOException {
         try (Stream<Path> files = Files.walk(router.data())) {
             return files.filter(file -> file.endsWith("raft-meta"))
                     .findFirst()

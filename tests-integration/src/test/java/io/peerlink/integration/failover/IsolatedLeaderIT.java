@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A leader that hears of no other router: for all it knows, they have another leader and have acknowledged more. */
+/** An isolated leader must assume that the others have elected a new leader and acknowledged further messages. */
 @Tag("long")
 final class IsolatedLeaderIT {
     private static final int PAGE = 10;
-    /** Longer than clients put off their confirmations. */
+    /** Longer than clients delay their confirmations. */
     private static final Duration QUIET = Duration.ofMillis(500);
 
-    /** So few ticks that hardly ever something is committed while nobody does anything. */
+    /** Ticks are rare, so that the idle cluster commits almost nothing. */
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().with("tick = 5s");
 
@@ -39,7 +39,7 @@ final class IsolatedLeaderIT {
                     .toList();
             awaitQuiet(leader);
             CLUSTER.pause(followers.get(0));
-            // Proven by the other one; nothing is committed between this answer and the next question.
+            // The remaining follower confirms the leadership. Nothing is committed between this query and the next.
             history(alice, known).join();
             CLUSTER.pause(followers.get(1));
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A leader whose process is gone is replaced at once, not after the silence that a paused one needs. */
+/** A leader whose process has exited is replaced immediately, without the election timeout that a paused leader needs. */
 @Tag("parallel")
 @Tag("long")
 final class LeaderExitIT {
@@ -22,18 +22,18 @@ final class LeaderExitIT {
             .with("raft.election-timeout-max = 60s");
 
     @Test
-    void aClosedPortIsProofEnough() {
+    void closedLeaderPortTriggersAnImmediateElection() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "closed-port")) {
             load.awaitMore(50);
             LocalRouter victim = CLUSTER.leader();
             CLUSTER.kill(victim);
-            // Half the silence is more than the whole of an election, on a busy machine too.
+            // Half of the timeout is still longer than an election, even on a busy machine.
             await("a successor")
                     .atMost(SILENCE.dividedBy(2))
                     .until(() -> CLUSTER.leaderOtherThan(victim).isRunning());
             load.awaitMore(50);
             CLUSTER.start(victim);
-            // No look at the digests: with heartbeats this rare an idle follower is always an entry behind.
+            // Skip the digest comparison: with such rare heartbeats, an idle follower is always one entry behind.
             load.finish();
         }
     }

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Who was away, joined or left around a failover gets exactly what it is owed; who has the wrong key gets nothing. */
+/**
+ * A peer that was offline, joined or left around a failover receives exactly its messages. A client with the wrong key receives nothing.
+ */
 @Tag("parallel")
 @Tag("long")
 final class OfflinePeerIT {
@@ -40,7 +42,7 @@ final class OfflinePeerIT {
     }
 
     @Test
-    void anAbsentRecipientGetsAllAfterAFailover() {
+    void offlineRecipientGetsAllMessagesAfterAFailover() {
         DeliveryLedger ledger = new DeliveryLedger();
         try (TestPeer sender = CLUSTER.peer("absent-sender", ledger);
                 TestPeer recipient = CLUSTER.peer("absent-recipient", ledger)) {
@@ -89,7 +91,7 @@ final class OfflinePeerIT {
     }
 
     @Test
-    void membershipAtTheMessagesPlaceDecidesAlsoAcrossAFailover() {
+    void membershipAtSendTimeDecidesRecipientsAcrossAFailover() {
         try (TestPeer founder = CLUSTER.peer("member-founder");
                 TestPeer stays = CLUSTER.peer("member-stays");
                 TestPeer leaves = CLUSTER.peer("member-leaves");
@@ -145,13 +147,13 @@ final class OfflinePeerIT {
         }
     }
 
-    /** Attaching is WRONG_KEY, registering anew is NAME_TAKEN. */
+    /** Attaching fails with WRONG_KEY, and registering again fails with NAME_TAKEN. */
     private static void assertTakeoverRefused() {
-        assertThat(refusalOfThief(false)).isEqualTo(ErrorCode.WRONG_KEY);
-        assertThat(refusalOfThief(true)).isEqualTo(ErrorCode.NAME_TAKEN);
+        assertThat(refusalForWrongKey(false)).isEqualTo(ErrorCode.WRONG_KEY);
+        assertThat(refusalForWrongKey(true)).isEqualTo(ErrorCode.NAME_TAKEN);
     }
 
-    private static ErrorCode refusalOfThief(boolean register) {
+    private static ErrorCode refusalForWrongKey(boolean register) {
         try (PeerLinkClient thief = PeerLinkClient.builder()
                 .servers(CLUSTER.servers())
                 .identity(Identity.generate("key-owner"))

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A leader that falls silent is replaced after one election time-out. Ratis by itself needs up to two. */
+/** An unresponsive leader is replaced after one election timeout. Ratis alone needs up to two. */
 @Tag("long")
 final class SilentLeaderIT {
-    /** Ratis is sometimes as quick: its sleep ends by chance as the time-out does. */
+    /** Repeat the test, because Ratis' own timer sometimes fires at the right moment by chance. */
     private static final int TRIES = 5;
 
     @RegisterExtension
@@ -21,7 +21,7 @@ final class SilentLeaderIT {
             TestCluster.ofThree().with("raft.election-timeout-min = 2999ms").with("raft.election-timeout-max = 3s");
 
     @Test
-    void aFollowerStandsWhenTheTimeOutIsOver() throws IOException {
+    void followerStartsAnElectionAfterOneTimeout() throws IOException {
         boolean seen = false;
         for (int i = 0; i < TRIES && !seen; i++) {
             LocalRouter silent = CLUSTER.leader();

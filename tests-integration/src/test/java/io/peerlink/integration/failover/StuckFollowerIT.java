@@ -17,19 +17,19 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A follower's log is shorter than the leader remembers, as after a power cut on a disk that lied about its cache. Ratis 3.3.0
- * may offer it for ever what it cannot take.
+ * A follower's log is shorter than the leader believes, as after a power cut on a disk with a volatile write cache. Ratis 3.3.0 can then
+ * keep sending entries that the follower rejects.
  */
 @Tag("parallel")
 @Tag("long")
 final class StuckFollowerIT {
-    /** The next regular write is far away, so nothing but Ratis' heartbeats can help. */
+    /** Ends before the next tick, so only Ratis' heartbeats can repair the follower. */
     private static final Duration BEFORE_THE_NEXT_TICK = Duration.ofSeconds(20);
 
     @RegisterExtension
     static final TestCluster CLUSTER =
-            // Nothing is in the log before the first tick or client, so the test must not wait for it to begin.
-            TestCluster.ofThree().with("tick = 1m").leftAsItIs();
+            // The log is empty until the first tick or client, so the fixture must not wait for a committed entry.
+            TestCluster.ofThree().with("tick = 1m").manuallyStarted();
 
     @TempDir
     private Path scratch;

@@ -13,29 +13,29 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A leader that gives its lead away gives it to the follower that has been in step longest, not to one that has just come back. */
+/** A leader transfers its leadership to the follower that has been in sync the longest, not to one that has just restarted. */
 @Tag("long")
 final class TransferTargetIT {
-    /** One a second. */
+    /** The leader ticks once per second. */
     private static final long TICKS = 2;
 
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().with("raft.election-timeout-min = 500ms");
 
     private interface Handover {
-        /** Has this leader hand over; tells who leads then. */
+        /** Makes this leader hand over, and returns the new leader's id. */
         String by(LocalRouter leader);
     }
 
     @Test
-    void atATransferWithoutAName() {
+    void transferWithoutATargetChoosesTheSteadiestFollower() {
         ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), Duration.ofSeconds(20));
         assertGoesToTheSteadiest(CLUSTER.routers().size(), leader -> admin.transferLeadership(Optional.empty()));
     }
 
     @Test
-    void atAPlannedStop() {
-        // It asks in the same way; one round shows that it asks.
+    void gracefulStopChoosesTheSteadiestFollower() {
+        // A stop uses the same selection as a transfer, so one round is enough.
         assertGoesToTheSteadiest(1, leader -> {
             leader.stop();
             String next = CLUSTER.leader().id();
@@ -44,7 +44,7 @@ final class TransferTargetIT {
         });
     }
 
-    /** Whatever fixed order a rule went by, it would choose the one that has just come back in one of three rounds. */
+    /** Any fixed order of followers would choose the restarted one in one of three rounds. */
     private static void assertGoesToTheSteadiest(int rounds, Handover handover) {
         LocalRouter leader = CLUSTER.leader();
         LocalRouter away = CLUSTER.follower();
@@ -53,7 +53,7 @@ final class TransferTargetIT {
             CLUSTER.kill(away);
             awaitTicks(leader);
             CLUSTER.start(away);
-            awaitInStep(away, leader);
+            awaitCatchUp(away, leader);
             assertThat(handover.by(leader))
                     .as("%s led, %s was away", leader.id(), away.id())
                     .isEqualTo(steady.id());
@@ -69,7 +69,7 @@ final class TransferTargetIT {
                 .orElseThrow();
     }
 
-    /** So that the leader misses the one that is away, however fast a router starts. */
+    /** Gives the leader time to notice the stopped follower, however fast it restarts. */
     private static void awaitTicks(LocalRouter leader) {
         long before = CLUSTER.info(leader).log().committed();
         await("the leader's clock ticks")
@@ -77,7 +77,7 @@ final class TransferTargetIT {
                 .until(() -> CLUSTER.info(leader).log().committed() >= before + TICKS);
     }
 
-    private static void awaitInStep(LocalRouter router, LocalRouter leader) {
+    private static void awaitCatchUp(LocalRouter router, LocalRouter leader) {
         await(router.id() + " has applied what the leader has")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(router).log().applied()

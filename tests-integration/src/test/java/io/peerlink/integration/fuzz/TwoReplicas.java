@@ -24,8 +24,8 @@ import io.peerlink.statemachine.StateMachine;
 import java.util.List;
 
 /**
- * Two state machines that got the same log: alice, bob and carol, each with incarnation 1, a group, messages with outcomes that
- * may still be asked for, some of them delivered. One life; then {@link #close}.
+ * Two state machines with the same log. It has alice, bob and carol, each with incarnation 1, a group, and messages whose outcomes are
+ * still stored. Some messages are delivered. Use an instance once, and then {@link #close} it.
  */
 public final class TwoReplicas implements AutoCloseable {
     public static final ByteString KEY = ByteString.copyFromUtf8("a key");
@@ -70,7 +70,7 @@ public final class TwoReplicas implements AutoCloseable {
         apply(past.build());
     }
 
-    /** An entry's head: this version's format, and the leader's clock. */
+    /** Starts an entry with the newest format and the leader's clock. */
     public static Batch.Builder batch() {
         return Batch.newBuilder().setFormat(Formats.NEWEST).setTimeMs(TIME_MS);
     }
@@ -94,9 +94,9 @@ public final class TwoReplicas implements AutoCloseable {
     }
 
     /**
-     * Applies an entry to both, to the other one as it comes from the log's bytes.
+     * Applies an entry to both replicas. The second one gets it after a round trip through its serialized form.
      *
-     * @throws IllegalStateException if both refuse to apply it; then neither changed
+     * @throws IllegalStateException if both reject it, in which case neither has changed
      */
     public ApplyResult apply(Batch entry) {
         LogPosition position = new LogPosition(1, index);
@@ -115,7 +115,7 @@ public final class TwoReplicas implements AutoCloseable {
         return result;
     }
 
-    /** Time passes and what is due is done, so that everything the entries left behind is read once. */
+    /** Advances the clock and applies a tick, so that expiry and trimming read every row that the entries wrote. */
     public void age(long olderMs) {
         apply(batch().setTimeMs(TIME_MS + olderMs)
                 .addCommands(Command.newBuilder()

@@ -1,4 +1,4 @@
-/** What fuzz targets of several modules share. */
+/** Fixtures for the fuzz targets of several modules. */
 @NullMarked
 package io.peerlink.integration.fuzz;
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The set of routers changes while they work: one more, one less, another leader, a lost disk. */
+/** Changes the membership under load: adds and removes routers, transfers the leadership, and replaces a lost disk. */
 @Tag("parallel")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
@@ -73,7 +73,7 @@ final class MembershipIT {
         }
     }
 
-    private static void awaitInStep(LocalRouter router) {
+    private static void awaitCatchUp(LocalRouter router) {
         await(router.id() + " has applied what the leader has")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(router).log().applied()
@@ -106,7 +106,7 @@ final class MembershipIT {
 
     @Test
     @Order(2)
-    void leadershipGoesWhereItIsToldUnderLoad() {
+    void leadershipIsTransferredToTheNamedRouterUnderLoad() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "transfer")) {
             load.awaitMore(30);
             LocalRouter follower = CLUSTER.follower();
@@ -157,7 +157,7 @@ final class MembershipIT {
                 .contains("n4")
                 .doesNotContain(lost.id())
                 .hasSize(3);
-        awaitInStep(newcomer);
+        awaitCatchUp(newcomer);
         CLUSTER.awaitEqualDigests();
     }
 
@@ -212,10 +212,10 @@ final class MembershipIT {
 
     @Test
     @Order(7)
-    void aRouterThatWasRemovedWhileItWasDownEndsForGood() throws IOException {
+    void routerRemovedWhileDownExitsPermanently() throws IOException {
         LocalRouter newcomer = join("n6");
         assertThat(ids(admin().add(address(newcomer)))).contains("n6");
-        awaitInStep(newcomer);
+        awaitCatchUp(newcomer);
         CLUSTER.kill(newcomer);
         assertThat(ids(admin().remove("n6"))).doesNotContain("n6");
         newcomer.start();
@@ -228,7 +228,7 @@ final class MembershipIT {
 
     @Test
     @Order(8)
-    void theLastMajorityIsNotRemoved() {
+    void removalThatWouldLoseTheMajorityIsRefused() {
         LocalRouter down = CLUSTER.follower();
         CLUSTER.kill(down);
         LocalRouter other = CLUSTER.follower();

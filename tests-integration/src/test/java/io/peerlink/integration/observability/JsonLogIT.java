@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logs as JSON by switch: every line, with keys that stay, and nothing in them that belongs to users alone. */
+/** With JSON logging, every line is an object with stable keys, and no line contains a secret or a message body. */
 @Tag("parallel")
 final class JsonLogIT {
     private static final String BODY = "the-body-that-nobody-else-may-see";
@@ -55,7 +55,7 @@ final class JsonLogIT {
         try (TestPeer alice = CLUSTER.peer("log-alice");
                 TestPeer bob = CLUSTER.peer("log-bob")) {
             alice.client().sendAsync(OutgoingMessage.text(bob.name(), BODY)).join();
-            // What is refused tends to be logged.
+            // Rejected input is the most likely to be logged.
             assertThat(alice.client()
                             .sendAsync(OutgoingMessage.text("nobody-at-all", BODY))
                             .handle((receipt, failure) -> failure != null)
@@ -64,7 +64,7 @@ final class JsonLogIT {
             bob.leave();
             bob.comeBack();
         }
-        CLUSTER.restartOrderly(router);
+        CLUSTER.restartGracefully(router);
 
         List<String> lines = Files.readAllLines(router.log());
         assertThat(lines).hasSizeGreaterThan(5);
@@ -98,7 +98,7 @@ final class JsonLogIT {
         return code;
     }
 
-    /** Once as it is, and once within one that is refused. */
+    /** Uses a token once unchanged, and once inside an invalid token. */
     private static String usedToken() {
         try (RawSession session = RawSession.open(CLUSTER.leader().clientAddress())) {
             String token = session.attach(Identity.generate("log-token")).getSessionToken();
@@ -110,7 +110,7 @@ final class JsonLogIT {
     }
 
     @Test
-    void whyARouterDoesNotStartIsAnEventToo() throws Exception {
+    void startupFailureIsLoggedAsJson() throws Exception {
         Path file = Files.writeString(scratch.resolve("n1.conf"), "peerlink.tick = 1h");
 
         Ended refused = server("json", "-c", file.toString());
@@ -121,7 +121,7 @@ final class JsonLogIT {
     }
 
     @Test
-    void anUnknownFormatIsRefusedRatherThanSilent() throws Exception {
+    void unknownLogFormatIsRejected() throws Exception {
         Ended refused = server("xml", "dev");
 
         assertThat(refused.status()).isEqualTo(USAGE);

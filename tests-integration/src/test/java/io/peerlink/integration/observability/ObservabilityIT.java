@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What three live routers show of themselves: metrics, health, and {@code peerlink top}. */
+/** Tests the metrics, the health checks and {@code peerlink top} on three routers. */
 @Tag("parallel")
 final class ObservabilityIT {
     private static final long CALL_SECONDS = 60;
@@ -47,7 +47,7 @@ final class ObservabilityIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().with("raft.checkpoint-entries = 100");
 
-    /** Those that only grow and must do so on every router under load. */
+    /** Counters that must increase on every router under load. */
     private static final List<String> GROWING = List.of(
             "peerlink_fsync_seconds_count",
             "peerlink_apply_seconds_count",
@@ -58,7 +58,7 @@ final class ObservabilityIT {
             "peerlink_raft_commit_index",
             "peerlink_raft_applied_index");
 
-    /** Those that do so on a leader. */
+    /** Counters that must increase on the leader. */
     private static final List<String> GROWING_ON_THE_LEADER = List.of(
             "peerlink_requests_total",
             "peerlink_outcomes_total",
@@ -68,7 +68,7 @@ final class ObservabilityIT {
             "peerlink_batch_commands_count",
             "peerlink_batch_bytes_count");
 
-    /** Those that are above 0 for moments, and only under load. */
+    /** Gauges that are above 0 only briefly, under load. */
     private static final List<String> MOMENTARY = List.of("peerlink_entries_in_flight", "peerlink_raft_lag_entries");
 
     private static final Duration MOMENT = Duration.ofMillis(10);
@@ -78,7 +78,7 @@ final class ObservabilityIT {
 
     @Test
     @Tag("long")
-    void everyFirstClassMeterMovesUnderLoad() throws Exception {
+    void mainMetricsChangeUnderLoad() throws Exception {
         theBacklogRisesAndFalls();
         LocalRouter leader = CLUSTER.leader();
         Scrape leading = Scrape.of(leader);
@@ -100,21 +100,21 @@ final class ObservabilityIT {
             MOMENTARY.forEach(name -> await(name + " is seen above 0")
                     .atMost(TestCluster.PATIENCE)
                     .pollInterval(MOMENT)
-                    .until(() -> ofAll(name) > 0));
+                    .until(() -> sumOverRouters(name) > 0));
             everybody("peerlink_raft_term", scrape -> scrape.sum("peerlink_raft_term"), 1);
             everybody("one role", scrape -> scrape.sum("peerlink_raft_role"), 1);
-            assertThat(ofAll("peerlink_elections_total")).isPositive();
+            assertThat(sumOverRouters("peerlink_elections_total")).isPositive();
             namesOfPeersAreNotShown("moving");
             everyMetricThatOpsNamesExists();
             topShowsTheLoad();
-            topIsDrawnAnewUntilSomebodyLeaves();
+            topRefreshesUntilTheUserQuits();
             load.finish();
             MOMENTARY.forEach(name ->
-                    await(name + " is 0 again").atMost(TestCluster.PATIENCE).until(() -> ofAll(name) == 0));
+                    await(name + " is 0 again").atMost(TestCluster.PATIENCE).until(() -> sumOverRouters(name) == 0));
         }
     }
 
-    /** One that the majority can do without gets several entries at once, and yet all of them. */
+    /** A follower that the majority does not need receives its entries in larger batches, but still receives all of them. */
     @Test
     @Tag("long")
     void theLeaderCallsTheFirstFollowerMoreOften() {
@@ -125,20 +125,20 @@ final class ObservabilityIT {
                 .sorted()
                 .toList();
         try (TestPeer writer = CLUSTER.peer("moving-alone")) {
-            double before = callsBeyond(leader, followers);
+            double before = extraCalls(leader, followers);
             await().atMost(TestCluster.PATIENCE).pollInterval(MOMENT).until(() -> {
-                // One by one: each is an entry of its own.
+                // Send one at a time, so that each message is a separate entry.
                 IntStream.range(0, 50).forEach(i -> writer.sent(writer.name()));
-                return callsBeyond(leader, followers) - before > 20;
+                return extraCalls(leader, followers) - before > 20;
             });
-            // What it leaves unconfirmed would stay in its inbox, and be counted by the test of the backlog.
+            // Unconfirmed entries would stay in the writer's inbox and distort the backlog test.
             awaitBacklog(0, 0);
         }
         CLUSTER.awaitEqualDigests();
     }
 
-    /** How many more calls the first one has answered than the last. */
-    private static double callsBeyond(LocalRouter leader, List<String> followers) {
+    /** Returns how many more calls the first follower has answered than the last. */
+    private static double extraCalls(LocalRouter leader, List<String> followers) {
         Scrape now = Scrape.of(leader);
         return answered(now, followers.get(0)) - answered(now, followers.get(1));
     }
@@ -147,7 +147,7 @@ final class ObservabilityIT {
         return leader.value("ratis_log_appender_success_reply_count_total{router=\"" + follower + "\"}");
     }
 
-    /** By messages for a peer that is away, and that it reads. */
+    /** Sends messages to an offline peer, which then reads them. */
     private static void theBacklogRisesAndFalls() {
         try (TestPeer writer = CLUSTER.peer("moving-writer");
                 TestPeer reader = CLUSTER.peer("moving-reader")) {
@@ -178,7 +178,7 @@ final class ObservabilityIT {
                 .allSatisfy(name -> assertThat(now.sum(name)).as(router.id()).isGreaterThan(before.sum(name)));
     }
 
-    private static double ofAll(String name) {
+    private static double sumOverRouters(String name) {
         return CLUSTER.routers().stream()
                 .mapToDouble(router -> Scrape.of(router).sum(name))
                 .sum();
@@ -200,8 +200,8 @@ final class ObservabilityIT {
     private static void everyMetricThatOpsNamesExists() {
         Set<String> names = new HashSet<>();
         CLUSTER.routers().forEach(router -> names.addAll(Scrape.of(router).names()));
-        // TlsIT sees to it.
-        names.add(OpsFiles.OF_TLS);
+        // TlsIT covers this metric.
+        names.add(OpsFiles.TLS_METRIC);
         assertThat(names).containsAll(OpsFiles.metrics());
     }
 
@@ -224,13 +224,13 @@ final class ObservabilityIT {
         }
     }
 
-    private void topIsDrawnAnewUntilSomebodyLeaves() throws Exception {
+    private void topRefreshesUntilTheUserQuits() throws Exception {
         try (TerminalProcess top = TerminalProcess.start(CLUSTER.servers(), data, "top", "--interval", "200ms")) {
-            await("top shows a rate").atMost(TestCluster.PATIENCE).until(() -> ofLeader(top, "REQUESTS_S") > 0);
-            long applied = ofLeader(top, "APPLIED");
+            await("top shows a rate").atMost(TestCluster.PATIENCE).until(() -> leaderCell(top, "REQUESTS_S") > 0);
+            long applied = leaderCell(top, "APPLIED");
             await("top shows what was applied since")
                     .atMost(TestCluster.PATIENCE)
-                    .until(() -> ofLeader(top, "APPLIED") > applied);
+                    .until(() -> leaderCell(top, "APPLIED") > applied);
             assertThat(top.screen())
                     .as("one table, in place of the one before")
                     .filteredOn(line -> line.startsWith("ROUTER"))
@@ -240,8 +240,8 @@ final class ObservabilityIT {
         }
     }
 
-    /** A figure in the leader's row; -1 if none stands there yet. */
-    private static long ofLeader(TerminalProcess top, String column) {
+    /** Returns a value from the leader's row, or -1 if it has none yet. */
+    private static long leaderCell(TerminalProcess top, String column) {
         List<List<String>> cells =
                 top.screen().stream().map(line -> List.of(line.split(" +"))).toList();
         return cells.stream()
@@ -255,7 +255,7 @@ final class ObservabilityIT {
 
     @Test
     @Tag("long")
-    void withoutAMajorityARouterLivesAndIsNotReady() {
+    void routerWithoutAMajorityIsLiveButNotReady() {
         CLUSTER.routers().forEach(ObservabilityIT::awaitReady);
         LocalRouter alone = CLUSTER.leader();
         CLUSTER.routers().stream()
@@ -275,7 +275,7 @@ final class ObservabilityIT {
         CLUSTER.routers().forEach(ObservabilityIT::awaitReady);
     }
 
-    /** By both ways to ask. */
+    /** Checks both the HTTP and the gRPC health endpoint. */
     private static void awaitReady(LocalRouter router) {
         await(router.id() + " is ready")
                 .atMost(TestCluster.PATIENCE)
@@ -306,7 +306,7 @@ final class ObservabilityIT {
     }
 
     @Test
-    void genericToolsLearnWhoTakesSessionsAndWhatThereIsToCall() throws Exception {
+    void standardGrpcHealthAndReflectionWork() throws Exception {
         assertThat(health(CLUSTER.leader(), "peerlink.v1.Router")).isEqualTo(ServingStatus.SERVING);
         assertThat(health(CLUSTER.follower(), "peerlink.v1.Router")).isEqualTo(ServingStatus.NOT_SERVING);
         ManagedChannel channel = channel(CLUSTER.follower());

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real Prometheus scrapes three routers, with TLS and under load, evaluates our rules and answers our dashboard. Only with
- * {@code -Pprometheus}, as it needs the program on the machine.
+ * A real Prometheus scrapes three routers over TLS under load, and evaluates the alert rules and the dashboard queries. It needs Prometheus
+ * installed, so it runs only with {@code -Pprometheus}.
  */
 final class RealPrometheus {
     private static final String JOB = "peerlink";
@@ -49,7 +49,7 @@ final class RealPrometheus {
     private Path directory = Path.of("");
 
     private final HttpClient client = HttpClient.newHttpClient();
-    /** Stands for a router that leads another cluster. */
+    /** Simulates the leader of another cluster. */
     private HttpServer staging;
 
     private Process prometheus;

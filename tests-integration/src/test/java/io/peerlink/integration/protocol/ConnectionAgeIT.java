@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A connection that has lived for long enough is closed, and its peer goes on where it was. */
+/** The router closes a connection at its maximum age, and the client resumes its session. */
 @Tag("parallel")
 @Tag("long")
 final class ConnectionAgeIT {
@@ -20,7 +20,7 @@ final class ConnectionAgeIT {
     static final TestCluster CLUSTER = TestCluster.ofOne().with("connections.age = 1s");
 
     @Test
-    void whoIsCutOffForItGoesOn() {
+    void clientResumesAfterItsConnectionReachesTheMaximumAge() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "age")) {
             await("all six have lost their connection, which they share")
                     .atMost(TestCluster.PATIENCE)

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Frames in order of form that come at the wrong time, with odd numbers, twice or for others: a definite
- * code, nothing done, and the stream goes on unless the protocol says that it ends.
+ * Well-formed frames arrive at the wrong time, with unusual numbers, twice or for another peer. Each gets a specific error code and has no
+ * effect. The stream stays open unless the protocol ends it.
  */
 @Tag("parallel")
 final class FrameOrderIT {
@@ -41,17 +41,17 @@ final class FrameOrderIT {
 
     @RegisterExtension
     @Order(2)
-    static final RawClients STRANGERS = RawClients.on(CLUSTER);
+    static final RawClients RAW_CLIENTS = RawClients.on(CLUSTER);
 
     @Test
-    void nothingIsHeardBetweenChallengeAndAttached() {
+    void onlyAttachIsAcceptedAfterTheChallenge() {
         for (ClientFrame early : List.of(
                 requests(1, Frames.send("honest-sink", "x")),
                 Frames.subscribe(1),
                 Frames.credit(1),
                 ack(1),
                 ClientFrame.newBuilder().setDetach(Detach.getDefaultInstance()).build())) {
-            try (RawSession session = STRANGERS.open()) {
+            try (RawSession session = RAW_CLIENTS.open()) {
                 session.challenge("early");
                 session.send(early).assertEndsWith(ErrorCode.PROTOCOL_VIOLATION);
             }
@@ -59,12 +59,12 @@ final class FrameOrderIT {
     }
 
     @Test
-    void sequencesBeyondTheNextAreHolesHoweverLarge() {
-        try (RawSession session = STRANGERS.attached()) {
+    void anySequenceBeyondTheNextIsAGap() {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             for (long far : new long[] {2, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MIN_VALUE, -1}) {
                 session.assertRefused(requests(far, Frames.send("honest-sink", "x")), ErrorCode.SEQUENCE_GAP);
             }
-            // 2^64 - 1, 0, 1: the numbers go round, and the third is the next one.
+            // The sequences 2^64 - 1, 0 and 1 wrap around, and only the third is the expected one.
             Request request = Frames.send("honest-sink", "round");
             List<OutcomeRun> runs = session.send(requests(-1, 1, List.of(request, request, request)))
                     .outcomes(3);
@@ -77,8 +77,8 @@ final class FrameOrderIT {
     }
 
     @Test
-    void aUsedSequenceServesNoOtherRequest() {
-        try (RawSession session = STRANGERS.attached()) {
+    void usedSequenceCannotCarryAnotherRequest() {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             OutcomeRun first = session.outcome(requests(1, Frames.send("honest-sink", "one")));
             session.outcome(requests(2, Frames.send("honest-sink", "two")));
             for (Request other : List.of(
@@ -100,18 +100,18 @@ final class FrameOrderIT {
     }
 
     @Test
-    void nobodyGoesOnWithAnIncarnationThatIsNotHis() {
-        Identity one = RawClients.somebody();
-        Identity other = RawClients.somebody();
+    void peerCannotResumeAnotherPeersIncarnation() {
+        Identity one = RawClients.newIdentity();
+        Identity other = RawClients.newIdentity();
         long second;
-        try (RawSession first = STRANGERS.open();
-                RawSession again = STRANGERS.open()) {
+        try (RawSession first = RAW_CLIENTS.open();
+                RawSession again = RAW_CLIENTS.open()) {
             first.attach(one);
             second = again.attach(one).getIncarnation();
         }
         assertThat(second).isEqualTo(2);
         for (long foreign : new long[] {second, 77, Long.MAX_VALUE, -1}) {
-            try (RawSession session = STRANGERS.open()) {
+            try (RawSession session = RAW_CLIENTS.open()) {
                 Attach.Builder attach = Frames.attach(other, session.challenge(other.name()));
                 session.send(Frames.frame(attach.setResumeIncarnation(foreign)))
                         .assertEndsWith(ErrorCode.UNKNOWN_INCARNATION);
@@ -120,12 +120,12 @@ final class FrameOrderIT {
     }
 
     @Test
-    void aSequenceThatComesOnTwoConnectionsCountsOnce() {
-        Identity who = RawClients.somebody();
-        Identity recipient = RawClients.somebody();
-        try (RawSession begun = STRANGERS.open();
-                RawSession resumed = STRANGERS.open();
-                RawSession reader = STRANGERS.open()) {
+    void sequenceSentOnTwoConnectionsIsAppliedOnce() {
+        Identity who = RawClients.newIdentity();
+        Identity recipient = RawClients.newIdentity();
+        try (RawSession begun = RAW_CLIENTS.open();
+                RawSession resumed = RAW_CLIENTS.open();
+                RawSession reader = RAW_CLIENTS.open()) {
             reader.attach(recipient);
             long incarnation = begun.attach(who).getIncarnation();
             ClientFrame request = requests(1, Frames.send(recipient.name(), "once"));
@@ -146,7 +146,7 @@ final class FrameOrderIT {
         }
     }
 
-    /** Subscribes and reads so many. They may come in several frames: the last was sent a moment ago. */
+    /** Subscribes and reads this many messages. They may arrive in several frames, because the last was sent only just before. */
     private static List<String> received(RawSession session, int count) {
         session.send(Frames.subscribe(10));
         List<String> bodies = new ArrayList<>();
@@ -161,9 +161,9 @@ final class FrameOrderIT {
 
     @Test
     void aReadMarkNamesAMessageThatThePeerCanSee() {
-        Identity reader = RawClients.somebody();
-        try (RawSession session = STRANGERS.open();
-                RawSession writer = STRANGERS.attached()) {
+        Identity reader = RawClients.newIdentity();
+        try (RawSession session = RAW_CLIENTS.open();
+                RawSession writer = RAW_CLIENTS.attached()) {
             session.attach(reader);
             OutcomeRun sent = writer.outcome(requests(1, Frames.send(reader.name(), "x")));
             writer.outcome(requests(2, Frames.createGroup("odd-closed")));
@@ -181,11 +181,11 @@ final class FrameOrderIT {
     }
 
     @Test
-    void bothSessionsOfAPeerConfirmAndAFloodOfConfirmationsIsOne() {
-        Identity reader = RawClients.somebody();
-        try (RawSession one = STRANGERS.open();
-                RawSession other = STRANGERS.open();
-                RawSession writer = STRANGERS.attached()) {
+    void bothSessionsCanConfirmAndConfirmationsAreCoalesced() {
+        Identity reader = RawClients.newIdentity();
+        try (RawSession one = RAW_CLIENTS.open();
+                RawSession other = RAW_CLIENTS.open();
+                RawSession writer = RAW_CLIENTS.attached()) {
             one.attach(reader);
             other.attach(reader);
             for (int i = 1; i <= 3; i++) {
@@ -202,7 +202,7 @@ final class FrameOrderIT {
             other.assertAlive();
             one.assertAlive();
             await("the highest counts").atMost(TestCluster.PATIENCE).untilAsserted(() -> {
-                try (RawSession again = STRANGERS.open()) {
+                try (RawSession again = RAW_CLIENTS.open()) {
                     assertThat(again.attach(reader).getCursor()).isEqualTo(3);
                 }
             });
@@ -210,20 +210,20 @@ final class FrameOrderIT {
     }
 
     @Test
-    void aClientMayGoAtAnyMoment() {
+    void clientMayDisconnectAtAnyPoint() {
         List<Consumer<RawSession>> steps = List.of(
                 session -> session.send(Frames.hello("odd-gone")),
                 RawSession::next,
                 session -> session.send(Frames.frame(Attach.newBuilder())),
                 session -> session.send(Frames.hello("odd-gone")));
         for (int upTo = 0; upTo <= steps.size(); upTo++) {
-            RawSession session = STRANGERS.open();
+            RawSession session = RAW_CLIENTS.open();
             steps.subList(0, upTo).forEach(step -> step.accept(session));
             session.cut();
         }
         for (int cut = 0; cut < 4; cut++) {
-            RawSession session = STRANGERS.open();
-            Identity who = RawClients.somebody();
+            RawSession session = RAW_CLIENTS.open();
+            Identity who = RawClients.newIdentity();
             session.send(Frames.frame(Frames.attach(who, session.challenge(who.name()))));
             if (cut > 0) {
                 assertThat(session.next().hasAttached()).isTrue();

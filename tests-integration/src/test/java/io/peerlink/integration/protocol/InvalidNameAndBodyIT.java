@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Odd names, bodies and group requests on the stream: a definite code, nothing done, and the stream goes on; or they are bytes like any. */
+/**
+ * Unusual names, bodies and group requests are either accepted as plain bytes, or get a specific error code and have no effect. The stream
+ * stays open.
+ */
 @Tag("parallel")
 final class InvalidNameAndBodyIT {
     private static final int BODY_BYTES_MAX = 256 * 1024;
@@ -37,7 +40,7 @@ final class InvalidNameAndBodyIT {
 
     @RegisterExtension
     @Order(2)
-    static final RawClients STRANGERS = RawClients.on(CLUSTER);
+    static final RawClients RAW_CLIENTS = RawClients.on(CLUSTER);
 
     private static Request leave(String group) {
         return Request.newBuilder()
@@ -46,12 +49,12 @@ final class InvalidNameAndBodyIT {
     }
 
     @Test
-    void aNameOfAMebibyteIsNoName() {
+    void oneMebibyteNameIsRejected() {
         String name = "a".repeat(1 << 20);
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             session.send(Frames.hello(name)).assertEndsWith(ErrorCode.BAD_NAME);
         }
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.assertRefused(requests(1, Frames.send(name, "x")), ErrorCode.BAD_NAME);
             session.assertRefused(requests(2, Frames.joinGroup(name)), ErrorCode.BAD_NAME);
             session.assertRefused(requests(3, Frames.markRead(name + "~" + name, 1)), ErrorCode.UNKNOWN_CONVERSATION);
@@ -60,8 +63,8 @@ final class InvalidNameAndBodyIT {
     }
 
     @Test
-    void aBodyIsBytesWhateverItsTypeSays() {
-        Identity reader = RawClients.somebody();
+    void bodyIsNotValidatedAgainstItsContentType() {
+        Identity reader = RawClients.newIdentity();
         byte[] zeros = new byte[1_000];
         byte[] ones = new byte[1_000];
         Arrays.fill(ones, (byte) 0xff);
@@ -73,8 +76,8 @@ final class InvalidNameAndBodyIT {
                 ByteString.copyFrom(new byte[] {'a', (byte) 0xc3, '(', (byte) 0xed, (byte) 0xa0, (byte) 0x80}),
                 ByteString.copyFromUtf8("\u001b[2J\u202e\u0000\r\n"),
                 ByteString.copyFrom(new byte[BODY_BYTES_MAX]));
-        try (RawSession session = STRANGERS.open();
-                RawSession writer = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.open();
+                RawSession writer = RAW_CLIENTS.attached()) {
             session.attach(reader);
             long sequence = 1;
             for (ByteString body : bodies) {
@@ -102,7 +105,7 @@ final class InvalidNameAndBodyIT {
 
     @Test
     void aContentTypeIsAsciiAndShort() {
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             long sequence = 1;
             for (String type : List.of("text/plain\n", "x".repeat(128), "té", "\u0000", "text/\u202eplain")) {
                 Request request = Request.newBuilder()
@@ -121,9 +124,9 @@ final class InvalidNameAndBodyIT {
     }
 
     @Test
-    void groupRequestsThatDoNotFitAreRefused() {
-        try (RawSession owner = STRANGERS.attached();
-                RawSession other = STRANGERS.attached()) {
+    void invalidGroupRequestsAreRefused() {
+        try (RawSession owner = RAW_CLIENTS.attached();
+                RawSession other = RAW_CLIENTS.attached()) {
             assertThat(owner.outcome(requests(1, Frames.createGroup("odd-group")))
                             .hasDone())
                     .isTrue();
@@ -148,11 +151,11 @@ final class InvalidNameAndBodyIT {
     }
 
     @Test
-    void threeWhoJoinSendAndLeaveAtOnceGetAnOutcomeEach() {
-        try (RawSession owner = STRANGERS.attached();
-                RawSession one = STRANGERS.attached();
-                RawSession two = STRANGERS.attached();
-                RawSession three = STRANGERS.attached()) {
+    void concurrentJoinsSendsAndLeavesEachGetAnOutcome() {
+        try (RawSession owner = RAW_CLIENTS.attached();
+                RawSession one = RAW_CLIENTS.attached();
+                RawSession two = RAW_CLIENTS.attached();
+                RawSession three = RAW_CLIENTS.attached()) {
             owner.outcome(requests(1, Frames.createGroup("odd-busy")));
             List<Request> round =
                     List.of(Frames.joinGroup("odd-busy"), Frames.send("odd-busy", "x"), leave("odd-busy"));
@@ -178,13 +181,13 @@ final class InvalidNameAndBodyIT {
         }
     }
 
-    /** Registers a name and tries to register the same as the other kind, from both sides at once. */
+    /** Registers one name as a peer and as a group, in both orders and concurrently. */
     @Test
-    void aNameIsAPeersOrAGroups() {
-        try (RawSession groups = STRANGERS.attached()) {
+    void peersAndGroupsShareOneNamespace() {
+        try (RawSession groups = RAW_CLIENTS.attached()) {
             for (int i = 0; i < 10; i++) {
                 Identity rival = Identity.generate("odd-rival-" + i);
-                try (RawSession peer = STRANGERS.open()) {
+                try (RawSession peer = RAW_CLIENTS.open()) {
                     Attach.Builder attach = Frames.attach(rival, peer.challenge(rival.name()));
                     groups.send(requests(i + 1, Frames.createGroup(rival.name())));
                     peer.send(Frames.frame(attach));
@@ -202,8 +205,8 @@ final class InvalidNameAndBodyIT {
     }
 
     @Test
-    void whoTriesManyNamesLearnsOnlyWhetherTheyExist() {
-        try (RawSession session = STRANGERS.attached()) {
+    void probingNamesRevealsOnlyWhetherTheyExist() {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             List<Request> guesses = new ArrayList<>();
             for (int i = 0; i < 1_000; i++) {
                 guesses.add(Frames.send("odd-guess-" + i, "x"));

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Bad input on the session stream gets its code; the stream survives where the protocol says so. After every test two honest
- * sessions that were there before still talk, over connections that never broke.
+ * Invalid input on the session stream gets its error code, and the stream survives where the protocol requires it. After each test, two
+ * well-behaved sessions still exchange messages without having reconnected.
  */
 @Tag("parallel")
 final class InvalidSessionFrameIT {
@@ -44,7 +44,7 @@ final class InvalidSessionFrameIT {
 
     @RegisterExtension
     @Order(2)
-    static final RawClients STRANGERS = RawClients.on(CLUSTER);
+    static final RawClients RAW_CLIENTS = RawClients.on(CLUSTER);
 
     @Test
     void theFirstFrameMustBeHello() {
@@ -58,29 +58,29 @@ final class InvalidSessionFrameIT {
                 ClientFrame.newBuilder()
                         .setDetach(io.peerlink.protocol.v1.Detach.getDefaultInstance())
                         .build())) {
-            try (RawSession session = STRANGERS.open()) {
+            try (RawSession session = RAW_CLIENTS.open()) {
                 session.send(first).assertEndsWith(ErrorCode.PROTOCOL_VIOLATION);
             }
         }
     }
 
     @Test
-    void helloAndAttachComeOnce() {
-        try (RawSession session = STRANGERS.open()) {
+    void repeatedHelloOrAttachIsRejected() {
+        try (RawSession session = RAW_CLIENTS.open()) {
             session.challenge("twice");
             session.send(Frames.hello("twice")).assertEndsWith(ErrorCode.PROTOCOL_VIOLATION);
         }
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(Frames.frame(Attach.newBuilder())).assertEndsWith(ErrorCode.PROTOCOL_VIOLATION);
         }
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(Frames.hello("again")).assertEndsWith(ErrorCode.PROTOCOL_VIOLATION);
         }
     }
 
     @Test
     void anotherProtocolVersionIsRefused() {
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             session.send(ClientFrame.newBuilder()
                             .setHello(Hello.newBuilder().setProtocolVersion(99).setName("alice"))
                             .build())
@@ -109,10 +109,10 @@ final class InvalidSessionFrameIT {
                 "0123456789012345678901234567890123456789012345678901234567890123x"
             })
     void badNamesAreRefusedEverywhere(String name) {
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             session.send(Frames.hello(name)).assertEndsWith(ErrorCode.BAD_NAME);
         }
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.assertRefused(requests(1, Frames.send(name, "x")), ErrorCode.BAD_NAME);
             session.assertRefused(requests(2, Frames.createGroup(name)), ErrorCode.BAD_NAME);
             session.assertAlive();
@@ -122,20 +122,20 @@ final class InvalidSessionFrameIT {
     @Test
     void onlyTheHolderOfTheKeyAttaches() throws GeneralSecurityException {
         Identity owner = Identity.generate("key-holder");
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             session.attach(owner);
         }
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             Attach.Builder forged = Frames.attach(owner, session.challenge("key-holder"));
             forged.setSignature(ByteString.copyFrom(new byte[64]));
             session.send(Frames.frame(forged)).assertEndsWith(ErrorCode.BAD_SIGNATURE);
         }
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             Identity thief = Identity.generate("key-holder");
             Attach.Builder attach = Frames.attach(thief, session.challenge("key-holder"));
             session.send(Frames.frame(attach.setRegister(false))).assertEndsWith(ErrorCode.WRONG_KEY);
         }
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             Attach.Builder nobody = Frames.attach(Identity.generate("nobody"), session.challenge("nobody"));
             session.send(Frames.frame(nobody.setRegister(false))).assertEndsWith(ErrorCode.NOT_REGISTERED);
         }
@@ -148,7 +148,7 @@ final class InvalidSessionFrameIT {
                 .getPublic()
                 .getEncoded();
         for (byte[] bad : List.of(new byte[0], new byte[44], agreementKey, rsaKey)) {
-            try (RawSession session = STRANGERS.open()) {
+            try (RawSession session = RAW_CLIENTS.open()) {
                 Attach.Builder attach = Frames.attach(owner, session.challenge("key-holder"));
                 attach.setPublicKey(ByteString.copyFrom(bad));
                 session.send(Frames.frame(attach)).assertEndsWith(ErrorCode.BAD_KEY);
@@ -157,23 +157,23 @@ final class InvalidSessionFrameIT {
     }
 
     @Test
-    void aRecordedAttachIsWorthlessOnAnotherStream() {
+    void attachCannotBeReplayedOnAnotherStream() {
         Identity owner = Identity.generate("replayed");
-        try (RawSession first = STRANGERS.open();
-                RawSession second = STRANGERS.open()) {
+        try (RawSession first = RAW_CLIENTS.open();
+                RawSession second = RAW_CLIENTS.open()) {
             Attach.Builder recorded = Frames.attach(owner, first.challenge("replayed"));
             second.challenge("replayed");
             second.send(Frames.frame(recorded)).assertEndsWith(ErrorCode.BAD_SIGNATURE);
         }
     }
 
-    /** A client gave the first connection up; what it had sent on it arrives when it is long attached by another. */
+    /** A client abandoned its first connection. That connection's Attach arrives after the client has attached on a second one. */
     @Test
     void anAttachThatArrivesLateDoesNotEndItsSuccessor() {
         Identity owner = Identity.generate("overtaken");
-        try (RawSession begun = STRANGERS.open();
-                RawSession late = STRANGERS.open();
-                RawSession successor = STRANGERS.open()) {
+        try (RawSession begun = RAW_CLIENTS.open();
+                RawSession late = RAW_CLIENTS.open();
+                RawSession successor = RAW_CLIENTS.open()) {
             long incarnation = begun.attach(owner).getIncarnation();
             Attach.Builder resumed = Frames.attach(owner, late.challenge("overtaken"));
             successor.send(Frames.frame(
@@ -187,8 +187,8 @@ final class InvalidSessionFrameIT {
     }
 
     @Test
-    void requestsThatMakeNoSenseAreOutcomesAndTheStreamSurvives() {
-        try (RawSession session = STRANGERS.attached()) {
+    void invalidRequestsAreRefusedWithoutEndingTheStream() {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.assertRefused(requests(1, Request.getDefaultInstance()), ErrorCode.BAD_REQUEST);
             session.assertRefused(requests(2, Frames.send("no-such-peer", "x")), ErrorCode.UNKNOWN_NAME);
             session.assertRefused(
@@ -200,14 +200,14 @@ final class InvalidSessionFrameIT {
 
     @Test
     void aFrameBeyondTheTransportsLimitEndsOnlyItsOwnStream() {
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(requests(1, Frames.send("honest-alice", 16 << 20))).awaitEnd();
         }
     }
 
     @Test
-    void aRequestCountsOnceAndItsSequenceIsTakenForGood() {
-        try (RawSession session = STRANGERS.attached()) {
+    void requestIsAppliedOnceAndItsSequenceCannotBeReused() {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             ClientFrame first = requests(1, Frames.send("honest-sink", "once"));
             OutcomeRun outcome = session.outcome(first);
             assertThat(outcome.hasSent()).isTrue();
@@ -227,7 +227,7 @@ final class InvalidSessionFrameIT {
 
     @Test
     void anAbsurdRetryHorizonHarmsOnlyItsOwnSession() {
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(requests(1, -1, List.of(Frames.send("honest-sink", "x"))))
                     .next();
             session.send(requests(1, 1L << 40, List.of(Frames.send("honest-sink", "x"))))
@@ -237,10 +237,10 @@ final class InvalidSessionFrameIT {
 
     @Test
     void aFrameHoldsOneToAThousandRequests() {
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(requests(1)).assertEndsWith(ErrorCode.PROTOCOL_VIOLATION);
         }
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             Request request = Frames.send("honest-sink", "x");
             session.send(requests(1, 1, Collections.nCopies(REQUESTS_MAX, request)));
             session.outcomes(REQUESTS_MAX);
@@ -250,8 +250,8 @@ final class InvalidSessionFrameIT {
     }
 
     @Test
-    void aCursorMayNotLeadTheInboxAndNeverGoesBack() {
-        try (RawSession session = STRANGERS.attached()) {
+    void cursorCannotPassTheHeadOrMoveBack() {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(ack(1));
             assertThat(session.error().getCode()).isEqualTo(ErrorCode.NOT_SUBSCRIBED);
             session.send(Frames.credit(1));
@@ -259,7 +259,7 @@ final class InvalidSessionFrameIT {
             session.assertAlive();
         }
         Identity who = Identity.generate("raw-cursor");
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             session.attach(who);
             session.outcome(requests(1, Frames.send("raw-cursor", "to myself")));
             RouterFrame delivery = session.send(Frames.subscribe(100)).next();
@@ -274,23 +274,23 @@ final class InvalidSessionFrameIT {
             assertThat(receipt.getDeliveries().getDeliveries(0).hasReceipt()).isTrue();
             session.send(ack(0)).assertAlive();
         }
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             assertThat(session.attach(who).getCursor()).as("the cursor stayed").isPositive();
         }
     }
 
     @Test
-    void aSubscriptionNeedsCreditAndComesOnce() {
-        try (RawSession session = STRANGERS.attached()) {
+    void subscribeNeedsCreditAndCannotBeRepeated() {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(Frames.subscribe(0)).assertEndsWith(ErrorCode.PROTOCOL_VIOLATION);
         }
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(Frames.subscribe(1)).send(Frames.subscribe(1)).assertEndsWith(ErrorCode.PROTOCOL_VIOLATION);
         }
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(Frames.subscribe(1)).send(Frames.credit(0)).assertAlive();
         }
-        try (RawSession session = STRANGERS.attached()) {
+        try (RawSession session = RAW_CLIENTS.attached()) {
             session.send(ClientFrame.newBuilder()
                             .setSubscribe(Subscribe.newBuilder().setCredit(1).setReceiptsOnly(true))
                             .build())

@@ -55,18 +55,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Bad unary calls, more requests than a stream may have under way, calls to the Raft port, and bytes that are no protocol at
- * all; honest peers notice nothing.
+ * Tests invalid unary calls, too many unsettled requests, calls to the Raft port, and random bytes. Well-behaved peers are not affected.
  */
 @Tag("parallel")
 final class InvalidUnaryCallIT {
     private static final int GARBAGE_BYTES = 64 * 1024;
     private static final int READ_LIMIT_MS = 20_000;
-    /** A fixed seed: a failure can be repeated. */
+    /** A fixed seed makes failures reproducible. */
     private static final long SEED = 20261122;
 
     private static final int HONEST_SESSIONS = 2;
-    /** Less than a frame may hold, so that one frame is too much whatever is settled meanwhile. */
+    /** Below the size of one frame, so that a single frame exceeds the limit regardless of timing. */
     private static final int UNSETTLED_REQUESTS_MAX = 100;
 
     private static final Duration PATIENCE = TestCluster.PATIENCE;
@@ -80,7 +79,7 @@ final class InvalidUnaryCallIT {
 
     @RegisterExtension
     @Order(2)
-    static final RawClients STRANGERS = RawClients.on(CLUSTER);
+    static final RawClients RAW_CLIENTS = RawClients.on(CLUSTER);
 
     private static String reason(StatusRuntimeException refusal) {
         com.google.rpc.Status status = StatusProto.fromThrowable(refusal);
@@ -110,11 +109,11 @@ final class InvalidUnaryCallIT {
     }
 
     @Test
-    void aKeyChangesOnlyByTheWordOfBothKeysInThisSession() {
+    void keyRotationNeedsSignaturesOfBothKeysForThisSession() {
         Identity old = Identity.generate("bad-rotation");
         Identity next = Identity.generate("bad-rotation");
         Identity thief = Identity.generate("bad-rotation");
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             String token = session.attach(old).getSessionToken();
             RotateKeyRequest good = rotation(old, next, token);
             ByteString stolen = ByteString.copyFrom(thief.publicKey());
@@ -162,7 +161,7 @@ final class InvalidUnaryCallIT {
     }
 
     @Test
-    void whatAStrangerSaysOfARouterIsNotRemembered() {
+    void unauthenticatedClaimsAboutARouterAreNotStored() {
         var router = CLUSTER.info(CLUSTER.leader());
         IntroduceRequest claim = IntroduceRequest.newBuilder()
                 .setSelf(RouterIdentity.newBuilder()
@@ -171,7 +170,7 @@ final class InvalidUnaryCallIT {
                         .setIncarnation("a stranger's")
                         .setOrigin("new"))
                 .build();
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             var stub = ClusterGrpc.newBlockingStub(session.channel());
             assertThat(stub.introduce(claim).getMember()).isTrue();
             assertThat(stub.introduce(claim).getKnownIncarnation()).isNotEqualTo("a stranger's");
@@ -185,7 +184,7 @@ final class InvalidUnaryCallIT {
             admin.createInvite(Optional.empty(), Duration.ofHours(1));
         }
         List<String> all = admin.invites().stream().map(InviteInfo::codeHash).toList();
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             var stub = AdministrationGrpc.newBlockingStub(session.channel());
             List<String> found = new ArrayList<>();
             ListInvitesResponse page =
@@ -221,9 +220,9 @@ final class InvalidUnaryCallIT {
     }
 
     @Test
-    void questionsNeedTheTokenOfAnAttachedSession() {
+    void queriesNeedTheTokenOfAnAttachedSession() {
         String token;
-        try (RawSession session = STRANGERS.open()) {
+        try (RawSession session = RAW_CLIENTS.open()) {
             token = session.attach(Identity.generate("token-holder")).getSessionToken();
             ListGroupsRequest question = ListGroupsRequest.getDefaultInstance();
             assertThat(session.queries(token).listGroups(question).getGroupsList())
@@ -243,10 +242,10 @@ final class InvalidUnaryCallIT {
     @Test
     void aRouterForgetsASessionHoweverItsStreamEnds() {
         awaitSessions(HONEST_SESSIONS);
-        try (RawSession detached = STRANGERS.open();
-                RawSession violated = STRANGERS.open();
-                RawSession halfClosed = STRANGERS.open();
-                RawSession cut = STRANGERS.open()) {
+        try (RawSession detached = RAW_CLIENTS.open();
+                RawSession violated = RAW_CLIENTS.open();
+                RawSession halfClosed = RAW_CLIENTS.open();
+                RawSession cut = RAW_CLIENTS.open()) {
             for (RawSession session : List.of(detached, violated, halfClosed, cut)) {
                 session.attach(Identity.generate("ends-" + System.nanoTime()));
             }
@@ -267,8 +266,8 @@ final class InvalidUnaryCallIT {
     }
 
     @Test
-    void aStreamHasNoMoreRequestsUnderWayThanItWasTold() {
-        try (RawSession session = STRANGERS.open()) {
+    void streamCannotExceedItsRequestWindow() {
+        try (RawSession session = RAW_CLIENTS.open()) {
             assertThat(session.attach(Identity.generate("window")).getUnsettledRequestsMax())
                     .isEqualTo(UNSETTLED_REQUESTS_MAX);
             Request request = Frames.send("honest-sink", "x");
@@ -281,9 +280,9 @@ final class InvalidUnaryCallIT {
     }
 
     @Test
-    void whatIsNotYoursDoesNotExist() {
-        try (RawSession one = STRANGERS.open();
-                RawSession other = STRANGERS.open()) {
+    void otherPeersMessagesAreReportedAsUnknown() {
+        try (RawSession one = RAW_CLIENTS.open();
+                RawSession other = RAW_CLIENTS.open()) {
             one.attach(Identity.generate("pair-one"));
             String token = other.attach(Identity.generate("pair-other")).getSessionToken();
             OutcomeRun sent = one.outcome(Frames.requests(1, Frames.send("honest-sink", "private")));
@@ -322,13 +321,13 @@ final class InvalidUnaryCallIT {
         var leader = CLUSTER.info(CLUSTER.leader());
         for (var router : leader.routers()) {
             for (byte[] bytes : garbage) {
-                throwAt(router.clientAddress(), bytes);
-                throwAt(router.raftAddress(), bytes);
+                sendGarbage(router.clientAddress(), bytes);
+                sendGarbage(router.raftAddress(), bytes);
             }
         }
     }
 
-    private static void throwAt(String address, byte[] bytes) throws IOException {
+    private static void sendGarbage(String address, byte[] bytes) throws IOException {
         int colon = address.lastIndexOf(':');
         try (Socket socket = new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)))) {
             socket.setSoTimeout(READ_LIMIT_MS);
@@ -336,17 +335,17 @@ final class InvalidUnaryCallIT {
                 socket.getOutputStream().write(bytes);
                 InputStream answer = socket.getInputStream();
                 while (answer.read() >= 0) {
-                    // Whatever it answers (an HTTP/2 goodbye, as a rule), it has to hang up.
+                    // The response, usually a GOAWAY, does not matter. The router must close the connection.
                 }
             } catch (SocketException e) {
-                // It hung up before all was written.
+                // The router closed the connection before the write finished.
             }
         }
     }
 
     @Test
     void ratisOwnClientAndAdministrationCallsAreRefusedOnTheRaftPort() {
-        for (String method : RawCall.OF_RATIS) {
+        for (String method : RawCall.RATIS_METHODS) {
             String raft = CLUSTER.info(CLUSTER.leader()).routers().get(0).raftAddress();
             ManagedChannel channel =
                     ManagedChannelBuilder.forTarget(raft).usePlaintext().build();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Whoever goes beyond a limit is told so, and nobody else notices. */
+/** A peer that exceeds a limit gets an error, and other peers are not affected. */
 @Tag("parallel")
 final class LimitsIT {
     private static final int CONNECTIONS = 60;
@@ -39,7 +39,7 @@ final class LimitsIT {
 
     @RegisterExtension
     @Order(2)
-    static final RawClients STRANGERS = RawClients.on(CLUSTER);
+    static final RawClients RAW_CLIENTS = RawClients.on(CLUSTER);
 
     private static RawSession attached(Identity who) {
         RawSession session = RawSession.open(CLUSTER.leader().clientAddress());
@@ -48,7 +48,7 @@ final class LimitsIT {
     }
 
     @Test
-    void aPeerHasSoManySessions() {
+    void sessionsPerPeerAreLimited() {
         Identity busy = Identity.generate("limit-busy");
         try (RawSession first = attached(busy);
                 RawSession second = attached(busy);
@@ -71,7 +71,7 @@ final class LimitsIT {
     }
 
     @Test
-    void groupsAndMembersAreCounted() {
+    void groupsAndMembersAreLimited() {
         try (RawSession alice = attached(Identity.generate("limit-alice"));
                 RawSession bob = attached(Identity.generate("limit-bob"));
                 RawSession carol = attached(Identity.generate("limit-carol"))) {
@@ -86,7 +86,7 @@ final class LimitsIT {
     }
 
     @Test
-    void soMuchWaitsForAPeerAndTheRestIsRefused() {
+    void inboxMessageLimitRefusesFurtherSends() {
         try (RawSession sender = attached(Identity.generate("limit-sender"))) {
             attached(Identity.generate("limit-away")).close();
             for (int sequence = 1; sequence <= 3; sequence++) {
@@ -99,7 +99,7 @@ final class LimitsIT {
     }
 
     @Test
-    void soManyBytesWaitForAPeerAndTheRestIsRefused() {
+    void inboxByteLimitRefusesFurtherSends() {
         try (RawSession sender = attached(Identity.generate("limit-large"))) {
             attached(Identity.generate("limit-laden")).close();
             assertThat(sender.outcome(Frames.requests(1, Frames.send("limit-laden", "x".repeat(INBOX_BYTES))))
@@ -110,10 +110,10 @@ final class LimitsIT {
     }
 
     @Test
-    void whoSendsTooFastIsRefusedAndTheStreamStays() {
+    void sendRateLimitRefusesWithoutEndingTheStream() {
         try (RawSession hasty = attached(Identity.generate("limit-hasty"))) {
             attached(Identity.generate("limit-sink")).close();
-            // The first frame is taken, whatever it holds: five seconds' worth. The second one finds a debt.
+            // The first frame is accepted although it holds five seconds' worth of sends. The second finds the token bucket in debt.
             send(hasty, 1, 1_000);
             send(hasty, 1_001, 10);
             List<OutcomeRun> runs = hasty.outcomes(1_010);
@@ -125,13 +125,13 @@ final class LimitsIT {
     }
 
     @Test
-    void whoCausesTooManyDeliveriesIsRefusedAndTheStreamStays() {
+    void deliveryRateLimitRefusesWithoutEndingTheStream() {
         try (RawSession loud = attached(Identity.generate("limit-loud"))) {
             loud.outcome(Frames.requests(1, Frames.createGroup("limit-crowd")));
             try (RawSession member = attached(Identity.generate("limit-member"))) {
                 member.outcome(Frames.requests(1, Frames.joinGroup("limit-crowd")));
             }
-            // Within what it may send in a second, and four seconds' worth of deliveries.
+            // These sends are within the send rate, but cause four seconds' worth of deliveries.
             loud.send(Frames.requests(2, 1, Collections.nCopies(100, Frames.send("limit-crowd", "x"))));
             loud.outcomes(100);
             loud.assertRefused(Frames.requests(102, Frames.send("limit-crowd", "x")), ErrorCode.FANOUT_LIMITED);
@@ -140,7 +140,7 @@ final class LimitsIT {
     }
 
     @Test
-    void strangersConnectionsBeyondTheirNumberAreClosedAtOnce() throws Exception {
+    void excessUnauthenticatedConnectionsAreClosedImmediately() throws Exception {
         List<Socket> strangers = new ArrayList<>();
         try {
             for (int i = 0; i < UNATTACHED + 10; i++) {
@@ -149,7 +149,7 @@ final class LimitsIT {
             await("those beyond the limit are cut off")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> strangers.stream().filter(LimitsIT::isClosed).count() >= 10);
-            STRANGERS.assertHonestPairHearsEachOther();
+            RAW_CLIENTS.assertHonestPairHearsEachOther();
             assertThat(Scrape.of(CLUSTER.routers().get(0)).sum("peerlink_connections_refused_total"))
                     .isGreaterThanOrEqualTo(10);
         } finally {
@@ -169,7 +169,7 @@ final class LimitsIT {
     }
 
     private static Socket connect() throws IOException {
-        // Not asked who leads: that takes a connection, too.
+        // Do not query for the leader, because that would also use a connection.
         String address = CLUSTER.routers().get(0).clientAddress();
         int colon = address.lastIndexOf(':');
         Socket socket = new Socket();
@@ -180,7 +180,7 @@ final class LimitsIT {
         return socket;
     }
 
-    /** An open one says HTTP/2 settings only once it was spoken to, so silence is a good sign. */
+    /** The router sends its SETTINGS only after the client's preface, so a read timeout means that the connection is open. */
     private static boolean isClosed(Socket socket) {
         try {
             int read = socket.getInputStream().read();

@@ -51,8 +51,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Bytes that are no frames, and calls that no gRPC library would make: each gets a definite end, leaves the state as it was, and
- * the router as well as an honest pair beside it go on.
+ * Sends malformed bytes, and calls that no gRPC library would make. Each ends with a specific error and leaves the state unchanged. The
+ * router and a well-behaved pair keep working.
  */
 @Tag("parallel")
 final class MalformedBytesIT {
@@ -63,7 +63,7 @@ final class MalformedBytesIT {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** No ticks between, so that the state is the same as long as nobody changes it. */
+    /** Rare ticks keep the state constant unless a request changes it. */
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofOne().with("tick = 1m");
 
@@ -81,7 +81,7 @@ final class MalformedBytesIT {
     }
 
     @AfterEach
-    void nobodyElseNotices() throws IOException {
+    void assertOtherPeersUnaffected() throws IOException {
         honest.assertTalk();
         assertThat(linesInLog() - logLines).as("lines in the log").isLessThan(LOG_LINES_MAX);
     }
@@ -103,7 +103,7 @@ final class MalformedBytesIT {
         return CLUSTER.digest(CLUSTER.leader());
     }
 
-    /** The router's own rare entries change the digest too, and late confirmations of the honest pair. */
+    /** Retries the trial, because the router's own entries and the pair's late confirmations also change the digest. */
     private static void leavesNoTrace(Runnable trial) {
         await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(50)).until(() -> {
             Optional<RouterInfo.StateDigest> before = digest();
@@ -118,7 +118,7 @@ final class MalformedBytesIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.peerlink.integration.support.FrameBytes#none")
-    void bytesThatAreNoFrameEndTheStream(String what, byte[] bytes) {
+    void malformedFrameEndsTheStream(String what, byte[] bytes) {
         leavesNoTrace(() -> {
             try (RawFrames stream = RawFrames.open(leader())) {
                 assertViolation(what, stream.send(bytes));
@@ -131,9 +131,9 @@ final class MalformedBytesIT {
         assertThat(stream.end()).as(what).isEqualTo(Status.Code.OK);
     }
 
-    /** Here too the stream is one that has a session, which must end with it. */
+    /** This stream has an attached session, which must end too. */
     @Test
-    void bytesThatAreNoFrameEndASessionToo() {
+    void malformedFrameEndsAnAttachedSession() {
         try (RawFrames stream = RawFrames.open(leader())) {
             Identity who = Identity.generate("wire-session");
             Challenge challenge =
@@ -185,9 +185,9 @@ final class MalformedBytesIT {
         }
     }
 
-    /** As protobuf says: of several the last one counts, unknown fields do not, and numbers have 64 bits. */
+    /** In protobuf, the last of several values wins, unknown fields are ignored, and varints have 64 bits. */
     @Test
-    void oddFramesMeanWhatTheyMeanToProtobuf() {
+    void unusualEncodingsFollowProtobufSemantics() {
         byte[] hello = helloAs(ByteString.copyFromUtf8("odd"));
         byte[] flood = written(out -> {
             for (int field = 100; field < 100_000; field++) {
@@ -221,7 +221,7 @@ final class MalformedBytesIT {
     }
 
     @Test
-    void whatIsLargeOnlyOnceUnpackedIsRefusedAsWell() {
+    void frameThatIsTooLargeAfterDecompressionIsRefused() {
         leavesNoTrace(() -> {
             try (RawFrames stream = RawFrames.compressed(leader())) {
                 assertViolation("64 MiB of zeros, packed", stream.send(new byte[LARGE]));
@@ -242,7 +242,7 @@ final class MalformedBytesIT {
     }
 
     @Test
-    void dataBehindTheEndOfACallIsNotHeard() throws IOException {
+    void dataAfterTheEndOfACallIsIgnored() throws IOException {
         try (RawHttp2 connection = RawHttp2.open(leader())) {
             connection.send(HEADERS, END_HEADERS | END_STREAM, 1, RawHttp2.callHeaders(SESSION));
             connection.await(MalformedBytesIT::isEnd);
@@ -273,7 +273,7 @@ final class MalformedBytesIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("oddCalls")
-    void oddCallsEndAndTheConnectionStays(String what, byte[] headers) throws IOException {
+    void invalidCallsEndWithoutClosingTheConnection(String what, byte[] headers) throws IOException {
         try (RawHttp2 connection = RawHttp2.open(leader())) {
             connection.send(HEADERS, END_HEADERS, 1, headers);
             assertThat(connection.await(MalformedBytesIT::isEnd)).as(what).isNotNull();
@@ -281,7 +281,7 @@ final class MalformedBytesIT {
         }
     }
 
-    /** The router has one tenant: it looks at no authority. */
+    /** The router has no virtual hosts, so it ignores the :authority header. */
     @Test
     void anyAuthorityReachesTheSameRouter() throws IOException {
         for (String authority : new String[] {"evil.example", "127.0.0.1:1", "a@b", "localhost:99999"}) {
@@ -303,7 +303,7 @@ final class MalformedBytesIT {
         }
     }
 
-    /** Of the first call. */
+    /** Returns true if the frame ends the first call. */
     private static boolean isEnd(RawHttp2.Frame frame) {
         return frame.stream() == 1 && (frame.type() == RST_STREAM || (frame.flags() & END_STREAM) != 0);
     }
@@ -316,28 +316,28 @@ final class MalformedBytesIT {
     }
 
     @Test
-    void aTokenCountsOnlyWhereAndAsItIsExpected() {
+    void tokenIsAcceptedOnlyInTheExpectedHeaderAndForm() {
         try (RawSession session = RawSession.open(leader())) {
             String token = session.attach(Identity.generate("wire-token")).getSessionToken();
             Metadata binary = new Metadata();
             binary.put(
                     Metadata.Key.of("peerlink-session-bin", Metadata.BINARY_BYTE_MARSHALLER),
                     token.getBytes(StandardCharsets.US_ASCII));
-            assertThat(question(session, binary)).isEqualTo(Status.Code.UNAUTHENTICATED);
+            assertThat(query(session, binary)).isEqualTo(Status.Code.UNAUTHENTICATED);
             Metadata last = new Metadata();
             last.put(TOKEN, token);
             last.put(TOKEN, "guess");
-            assertThat(question(session, last)).as("of two the last one counts").isEqualTo(Status.Code.UNAUTHENTICATED);
+            assertThat(query(session, last)).as("of two the last one counts").isEqualTo(Status.Code.UNAUTHENTICATED);
             Metadata both = new Metadata();
             both.put(TOKEN, token + "," + token);
-            assertThat(question(session, both)).isEqualTo(Status.Code.UNAUTHENTICATED);
+            assertThat(query(session, both)).isEqualTo(Status.Code.UNAUTHENTICATED);
             Metadata own = new Metadata();
             own.put(TOKEN, token);
-            assertThat(question(session, own)).isEqualTo(Status.Code.OK);
+            assertThat(query(session, own)).isEqualTo(Status.Code.OK);
         }
     }
 
-    private static Status.Code question(RawSession session, Metadata headers) {
+    private static Status.Code query(RawSession session, Metadata headers) {
         try {
             session.queries()
                     .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))

@@ -106,7 +106,7 @@ final class ChatIT extends SdkFixture {
         phone.subscribe(IncomingMessage::markRead);
         events.expect("ben typing true", "read ann~ben 1");
 
-        CLUSTER.restartOrderly(CLUSTER.leader());
+        CLUSTER.restartGracefully(CLUSTER.leader());
         events.expect("catch up", "ben ONLINE");
         // A signal is lost if the leader changes again, and then the listener must be asked to catch up.
         await().until(() -> {

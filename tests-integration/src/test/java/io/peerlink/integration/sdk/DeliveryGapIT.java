@@ -22,7 +22,7 @@ final class DeliveryGapIT extends SdkFixture {
     }
 
     @Test
-    void itIsToldWhatItMissedAndContinues() {
+    void laggingSessionGetsAGapNoticeAndContinues() {
         PeerLinkClient sender = connect("alice");
         Identity bob = Identity.generate("bob");
         PeerLinkClient slow = connect(builder(bob).credit(1));

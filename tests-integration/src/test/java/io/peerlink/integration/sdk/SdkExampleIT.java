@@ -20,7 +20,7 @@ final class SdkExampleIT {
     static final TestCluster CLUSTER = TestCluster.ofOne();
 
     @Test
-    void exampleOfTheReadmeDoesWhatItSaysEachTime(@TempDir Path keys) {
+    void readmeExampleWorksOnEveryRun(@TempDir Path keys) {
         String[] servers = CLUSTER.servers().toArray(String[]::new);
         SdkExample.run(keys, servers);
         SdkExample.run(keys, servers);

@@ -37,9 +37,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Who may register, act as a peer, manage a group and administrate, on three routers that speak TLS, ask for invites, list one
- * operator, and have a file with more of them. After each test every router holds the same, and its audit log follows from
- * line to line through its files.
+ * Tests who may register, act as a peer, manage a group and administer the cluster. The three routers use TLS, require invites, and list
+ * operators in their configuration and in a file. After each test, all routers have the same state, and each audit log's hash chain is
+ * intact across its files.
  */
 @Tag("parallel")
 final class AuthorizationIT {
@@ -74,10 +74,10 @@ final class AuthorizationIT {
     }
 
     @AfterEach
-    void everyRouterHoldsTheSame() throws IOException {
+    void assertRoutersAgree() throws IOException {
         await("equal digests").atMost(TestCluster.PATIENCE).until(() -> {
             List<Optional<RouterInfo.StateDigest>> digests = CLUSTER.routers().stream()
-                    .map(router -> asked(Optional.of(ANN))
+                    .map(router -> clusterClient(Optional.of(ANN))
                             .routerWithDigest(router.clientAddress())
                             .digest())
                     .distinct()
@@ -93,7 +93,7 @@ final class AuthorizationIT {
         return new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, CLUSTER.trust(), operator);
     }
 
-    private static ClusterClient asked(Optional<Identity> operator) {
+    private static ClusterClient clusterClient(Optional<Identity> operator) {
         return new ClusterClient(TestCluster.PATIENCE, CLUSTER.trust(), operator);
     }
 
@@ -140,7 +140,7 @@ final class AuthorizationIT {
 
     @Test
     @Tag("long")
-    void anInviteIsGoodOnceOnWhicheverRouterLeads() {
+    void inviteIsSingleUseAcrossLeaderChanges() {
         assertCannotAttach(Identity.generate("uninvited"), "", ErrorCode.INVITE_NEEDED);
         assertCannotAttach(Identity.generate("uninvited"), "plinv_guess", ErrorCode.INVITE_INVALID);
         InviteCode any = admin(Optional.of(ANN)).createInvite(Optional.empty(), HOUR);
@@ -163,7 +163,7 @@ final class AuthorizationIT {
     }
 
     @Test
-    void administrationNeedsAnOperatorsKeyAndIsWrittenDown() throws IOException {
+    void administrationNeedsAnOperatorKeyAndIsAudited() throws IOException {
         for (Optional<Identity> nobody : List.of(Optional.<Identity>empty(), Optional.of(Identity.generate("ann")))) {
             ClusterAdmin stranger = admin(nobody);
             assertRefused(stranger::invites, ErrorCode.OPERATOR_NEEDED);
@@ -174,9 +174,9 @@ final class AuthorizationIT {
             String leader = CLUSTER.leader().clientAddress();
             assertRefused(() -> stranger.checkpoint(leader), ErrorCode.OPERATOR_NEEDED);
             assertRefused(() -> stranger.backup(CLUSTER.directory().resolve("stolen")), ErrorCode.OPERATOR_NEEDED);
-            assertRefused(() -> asked(nobody).routerWithDigest(leader), ErrorCode.OPERATOR_NEEDED);
-            assertRefused(() -> asked(nobody).router(leader), ErrorCode.OPERATOR_NEEDED);
-            assertThat(asked(nobody).leadership(leader).ready())
+            assertRefused(() -> clusterClient(nobody).routerWithDigest(leader), ErrorCode.OPERATOR_NEEDED);
+            assertRefused(() -> clusterClient(nobody).router(leader), ErrorCode.OPERATOR_NEEDED);
+            assertThat(clusterClient(nobody).leadership(leader).ready())
                     .as("who leads is for everybody")
                     .isTrue();
         }
@@ -187,7 +187,7 @@ final class AuthorizationIT {
                         "peerlink_operator_calls_total{result=\"refused\"}",
                         refused -> assertThat(refused).isGreaterThanOrEqualTo(2));
         admin(Optional.of(ANN)).checkpoint(leader.clientAddress());
-        assertThat(asked(Optional.of(ANN))
+        assertThat(clusterClient(Optional.of(ANN))
                         .routerWithDigest(leader.clientAddress())
                         .digest())
                 .isPresent();
@@ -205,7 +205,7 @@ final class AuthorizationIT {
 
     @Test
     @Tag("long")
-    void whoIsTakenOffTheFileIsNoOperatorAnyMore() throws IOException {
+    void operatorRemovedFromTheFileLosesAccess() throws IOException {
         for (LocalRouter router : CLUSTER.routers()) {
             admin(Optional.of(BEA)).checkpoint(router.clientAddress());
         }
@@ -234,7 +234,7 @@ final class AuthorizationIT {
     }
 
     @Test
-    void aNewKeyEndsWhatTheOldOneOpened() {
+    void keyRotationEndsSessionsOfTheOldKey() {
         Identity old = Identity.generate("rotates");
         Identity next = Identity.generate("rotates");
         Identity thief = Identity.generate("rotates");
@@ -255,7 +255,7 @@ final class AuthorizationIT {
     }
 
     @Test
-    void aLockedPeerComesBackWithTheCode() {
+    void lockedPeerRecoversWithTheUnlockCode() {
         Identity lost = Identity.generate("loses-key");
         Identity fresh = Identity.generate("loses-key");
         try (PeerLinkClient own = registered(lost)) {
@@ -314,7 +314,7 @@ final class AuthorizationIT {
     }
 
     @Test
-    void aBlockedPeerIsToldOfNobody() {
+    void blockedSenderGetsUnknownName() {
         try (PeerLinkClient alice = registered("block-alice");
                 PeerLinkClient mallory = registered("block-mallory")) {
             alice.block("block-mallory").join();

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Whoever comes too fast, with connections, handshakes or names, or begins and does not go on, is turned away; an honest pair does not
- * notice, and who is known comes in all the same. The bad ones call from addresses of their own.
+ * The router rejects clients that connect, handshake or register too fast, or that stall. A well-behaved pair is not affected, and
+ * registered peers can still attach. The abusive clients use separate source addresses.
  */
 @Tag("parallel")
 @Tag("long")
@@ -46,15 +46,15 @@ final class ConnectionFloodIT {
     private static final String HASTY = "127.0.0.2";
     private static final String STALLING = "127.0.0.3";
     private static final String NOISY = "127.0.0.4";
-    /** Ten seconds' worth. */
+    /** Ten seconds' worth of the connection rate. */
     private static final int CONNECTIONS_AT_ONCE = 200;
 
-    private static final int STRANGERS_AT_ONCE = 100;
+    private static final int UNAUTHENTICATED_MAX = 100;
     private static final int NAMES_AT_ONCE = 10;
     private static final int SESSIONS_AT_ONCE = 20;
     private static final int STALLED = 50;
     private static final int FLOODS = 1_000;
-    /** Less than Netty's own limit of a handshake, 10 s. */
+    /** Shorter than Netty's own handshake timeout of 10 s. */
     private static final int SOCKET_PATIENCE_MS = 6_000;
 
     private static final long LOG_LINES_MAX = 20;
@@ -64,13 +64,13 @@ final class ConnectionFloodIT {
     static final TestCluster CLUSTER = TestCluster.ofOne()
             .withTls()
             .with("connections { new-per-second = " + CONNECTIONS_AT_ONCE / 10 + ", handshake-timeout = 1s }")
-            .with("connections.unattached = " + STRANGERS_AT_ONCE)
+            .with("connections.unattached = " + UNAUTHENTICATED_MAX)
             .with("limits.registrations-per-second = " + NAMES_AT_ONCE / 10)
             .with("limits.sessions-per-second = " + SESSIONS_AT_ONCE / 10);
 
     @RegisterExtension
     @Order(2)
-    static final RawClients STRANGERS = RawClients.on(CLUSTER);
+    static final RawClients RAW_CLIENTS = RawClients.on(CLUSTER);
 
     private static Socket connect(String from) throws IOException {
         String address = CLUSTER.routers().get(0).clientAddress();
@@ -84,7 +84,7 @@ final class ConnectionFloodIT {
         return socket;
     }
 
-    /** Waits for the end of what the router says, with patience. */
+    /** Reads until the router closes the connection or the read times out. */
     private static boolean isClosed(Socket socket) {
         try {
             int read = socket.getInputStream().read();
@@ -100,7 +100,7 @@ final class ConnectionFloodIT {
     }
 
     private static boolean shakesHands(Socket socket) throws GeneralSecurityException {
-        SSLSocketFactory factory = ServerCertificate.believingAnybody();
+        SSLSocketFactory factory = ServerCertificate.trustingAll();
         try (SSLSocket secured = (SSLSocket) factory.createSocket(socket, "router", socket.getPort(), true)) {
             secured.startHandshake();
             return true;
@@ -109,43 +109,43 @@ final class ConnectionFloodIT {
         }
     }
 
-    private static double turnedAway() {
-        return turnedAway("too_fast");
+    private static double rejectedCount() {
+        return rejectedCount("too_fast");
     }
 
-    private static double turnedAway(String reason) {
+    private static double rejectedCount(String reason) {
         return Scrape.of(CLUSTER.leader()).value("peerlink_connections_refused_total{reason=\"" + reason + "\"}");
     }
 
     @Test
     void connectionsThatAreMadeTooFastAreClosedAtOnce() throws Exception {
-        double before = turnedAway();
-        // Few at a time: a router that is slow to notice that they have gone would turn them away as too many.
+        double before = rejectedCount();
+        // Use small batches. A router that has not yet noticed the closed connections would otherwise count them against its limit.
         await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
-            for (int i = 0; i < STRANGERS_AT_ONCE / 2; i++) {
+            for (int i = 0; i < UNAUTHENTICATED_MAX / 2; i++) {
                 connect(HASTY).close();
             }
-            assertThat(turnedAway() - before).isGreaterThan(CONNECTIONS_AT_ONCE);
+            assertThat(rejectedCount() - before).isGreaterThan(CONNECTIONS_AT_ONCE);
         });
-        STRANGERS.assertHonestPairTalks();
+        RAW_CLIENTS.assertHonestPairWorks();
         await("there is room again").atMost(TestCluster.PATIENCE).until(() -> shakesHands(connect(HASTY)));
     }
 
     @Test
-    void newcomersGetInWhoeverHoldsConnectionsFromAnyNumberOfAddresses() throws Exception {
+    void idleConnectionsFromManyAddressesDoNotLockOutNewPeers() throws Exception {
         List<Socket> silent = new ArrayList<>();
         try {
-            for (int i = 1; i <= 2 * STRANGERS_AT_ONCE; i++) {
+            for (int i = 1; i <= 2 * UNAUTHENTICATED_MAX; i++) {
                 silent.add(connect("127.0.1." + i));
             }
             await().atMost(TestCluster.PATIENCE)
                     .untilAsserted(
-                            () -> assertThat(turnedAway("unattached")).isGreaterThanOrEqualTo(STRANGERS_AT_ONCE));
-            // Others may have used up the rate of new names; the client library tries again.
+                            () -> assertThat(rejectedCount("unattached")).isGreaterThanOrEqualTo(UNAUTHENTICATED_MAX));
+            // Other tests may have used up the registration rate, in which case the SDK retries.
             try (TestPeer late = CLUSTER.peer("newcomers-among-many")) {
                 late.sent("newcomers-among-many");
             }
-            STRANGERS.assertHonestPairTalks();
+            RAW_CLIENTS.assertHonestPairWorks();
         } finally {
             for (Socket socket : silent) {
                 socket.close();
@@ -154,20 +154,20 @@ final class ConnectionFloodIT {
     }
 
     @Test
-    void handshakesThatGoNoFurtherAreCutOff() throws Exception {
-        double before = turnedAway();
+    void stalledHandshakesAreClosed() throws Exception {
+        double before = rejectedCount();
         long lines = linesInLog();
         List<Socket> stalled = new ArrayList<>();
         try {
             for (int i = 0; i < STALLED; i++) {
                 Socket socket = connect(STALLING);
                 stalled.add(socket);
-                // A handshake record of 512 bytes, and not all of them.
+                // An incomplete handshake record that announces 512 bytes.
                 socket.getOutputStream().write(new byte[] {0x16, 3, 1, 2, 0, 1, 0, 1, (byte) 0xfc, 3, 3});
             }
-            STRANGERS.assertHonestPairTalks();
+            RAW_CLIENTS.assertHonestPairWorks();
             assertThat(stalled).allMatch(ConnectionFloodIT::isClosed);
-            assertThat(turnedAway()).as("not at once").isEqualTo(before);
+            assertThat(rejectedCount()).as("not at once").isEqualTo(before);
         } finally {
             for (Socket socket : stalled) {
                 socket.close();
@@ -177,8 +177,8 @@ final class ConnectionFloodIT {
     }
 
     @Test
-    void framesThatSayNothingAreCountedBehindTls() throws Exception {
-        SSLSocketFactory factory = ServerCertificate.believingAnybody();
+    void controlFrameFloodIsDetectedOverTls() throws Exception {
+        SSLSocketFactory factory = ServerCertificate.trustingAll();
         Socket socket = connect(NOISY);
         try (SSLSocket secured = (SSLSocket) factory.createSocket(socket, "router", socket.getPort(), true)) {
             SSLParameters parameters = secured.getSSLParameters();
@@ -187,7 +187,7 @@ final class ConnectionFloodIT {
             OutputStream out = secured.getOutputStream();
             out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             out.write(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0});
-            // Priorities of call 1.
+            // PRIORITY frames for stream 1.
             byte[] flood = new byte[14 * 1_000];
             for (int at = 0; at < flood.length; at += 14) {
                 flood[at + 2] = 5;
@@ -207,7 +207,7 @@ final class ConnectionFloodIT {
     }
 
     @Test
-    void namesBeyondTheRateAreRefusedAndWhoIsKnownIsNot() throws Exception {
+    void registrationRateLimitDoesNotAffectRegisteredPeers() throws Exception {
         Identity known = Identity.generate("newcomers-known");
         assertThat(attach(known).hasAttached()).isTrue();
 
@@ -222,7 +222,7 @@ final class ConnectionFloodIT {
         assertThat(refusal.getCode()).isEqualTo(ErrorCode.RATE_LIMITED);
         assertThat(refusal.getRetryable()).isTrue();
         assertThat(attach(known).hasAttached()).as("known").isTrue();
-        // The client library tries again by itself.
+        // The SDK retries automatically.
         try (TestPeer late = CLUSTER.peer("newcomers-late")) {
             late.sent("newcomers-late");
             assertThat(late.troubles()).isEmpty();
@@ -244,14 +244,14 @@ final class ConnectionFloodIT {
         assertThat(attached).isGreaterThanOrEqualTo(SESSIONS_AT_ONCE);
         assertThat(Scrape.of(CLUSTER.leader()).value("peerlink_attaches_limited_total{reason=\"sessions\"}"))
                 .isPositive();
-        STRANGERS.assertHonestPairTalks();
+        RAW_CLIENTS.assertHonestPairWorks();
     }
 
     private static long linesInLog() throws IOException {
         return Files.readAllLines(CLUSTER.leader().log()).size();
     }
 
-    /** What the router says to Attach. */
+    /** Returns the router's response to Attach. */
     private static RouterFrame attach(Identity who) throws IOException {
         String leader = CLUSTER.leader().clientAddress();
         ChannelCredentials trust = TlsChannelCredentials.newBuilder()

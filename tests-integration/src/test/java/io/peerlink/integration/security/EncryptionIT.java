@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** End-to-end encryption: what routers hold, and what people see. */
+/** Tests end-to-end encryption: what the routers store, and what users see. */
 @Tag("parallel")
 final class EncryptionIT {
     private static final int OK = 0;
@@ -64,7 +64,7 @@ final class EncryptionIT {
     }
 
     @Test
-    void noRouterHoldsWhatWasSealedAlsoWhenTheLeaderIsKilledMeanwhile() throws IOException {
+    void noRouterStoresPlaintextEvenAcrossALeaderKill() throws IOException {
         List<IncomingMessage> received = new CopyOnWriteArrayList<>();
         List<String> texts = IntStream.range(0, 60)
                 .mapToObj(number -> "unspeakable-" + number)
@@ -118,7 +118,7 @@ final class EncryptionIT {
     }
 
     @Test
-    void theShellMarksWhatIsSealedAndShowsAChangedKeyUntilItIsAccepted() {
+    void shellMarksSealedMessagesAndReportsAChangedKeyUntilAccepted() {
         try (ShellProcess ida = peerlink("i", "shell", "--id", "ida");
                 ShellProcess max = peerlink("m", "shell", "--id", "max", "--encrypt")) {
             ida.type("REGISTER", "Registered ida");
@@ -130,7 +130,7 @@ final class EncryptionIT {
                     "SEND_MSG loud x",
                     "error: NOT_A_PEER loud is a group or a queue and has no encryption key (line 4)");
 
-            // As if another one had been met under the name.
+            // Simulate a different key that was pinned for this name earlier.
             Identity other = Identity.generate("max");
             new KnownPeers(data.resolve("i/peerlink/known_peers")).accept("max", other.publicKey());
             max.type("SEND_MSG ida still me", "Sent", "Delivered to ida");
@@ -172,10 +172,10 @@ final class EncryptionIT {
         }
     }
 
-    /** Its identity was copied there, its encryption key was not. */
+    /** The second machine has a copy of the identity key, but not of the encryption key. */
     @Test
     @Tag("long")
-    void aLookFromAnotherMachineLeavesAPeersKeyAlone() throws IOException {
+    void oneShotCommandOnAnotherMachineKeepsThePublishedKey() throws IOException {
         assertThat(exitCodeOf("home", "--id", "ron", "register")).isEqualTo(OK);
         Path away = Files.createDirectories(data.resolve("away/peerlink/keys"));
         Files.copy(data.resolve("home/peerlink/keys/ron.pem"), away.resolve("ron.pem"));
@@ -195,7 +195,7 @@ final class EncryptionIT {
     }
 
     @Test
-    void whomAPeerBlocksIsNotToldItsKeys() {
+    void blockedPeerCannotFetchKeys() {
         try (PeerLinkClient dan = sealing("dan");
                 PeerLinkClient eve = sealing("eve")) {
             assertThat(eve.keys("dan").join().receivesSealed()).isTrue();
@@ -218,7 +218,7 @@ final class EncryptionIT {
 
     @Test
     @Tag("long")
-    void aKeyThatWasRotatedIsAChangedOneForWhoMetTheFormer() throws IOException {
+    void rotatedKeyIsReportedToPeersThatPinnedTheOldOne() throws IOException {
         assertThat(exitCodeOf("turn-a", "--id", "tea", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("turn-b", "--id", "teo", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("turn-a", "--id", "tea", "send", "teo", "--encrypt", "before"))

@@ -37,10 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Who puts HTTP/2 to bad use is cut off, an honest pair beside it talks on over the connections it had, and the log does not grow
- * by it.
- */
+/** The router closes connections that abuse HTTP/2. A well-behaved pair keeps its connections, and the abuse does not flood the log. */
 @Tag("long")
 final class Http2AbuseIT {
     private static final String SESSION = "/peerlink.v1.Router/Session";
@@ -51,14 +48,14 @@ final class Http2AbuseIT {
     private static final int MANY = 300_000;
     private static final int PADDED = 8;
     private static final int ACK = 1;
-    /** Some 900 KB, and 25 MB for the router if it reads none of them. */
+    /** About 900 KB of pings. Their unread responses would cost the router 25 MB. */
     private static final int UNREAD_PINGS = 50_000;
 
     /** RFC 9113, section 6.5.2. */
     private static final int HEADER_TABLE_SIZE = 1;
 
     private static final int INITIAL_WINDOW_SIZE = 4;
-    /** RFC 7541, section 6.1: the index of what entered last. */
+    /** RFC 7541, section 6.1: the index of the newest entry in the dynamic table. */
     private static final int NEWEST_IN_TABLE = 0x80 | 62;
 
     @RegisterExtension
@@ -81,7 +78,7 @@ final class Http2AbuseIT {
     }
 
     @AfterEach
-    void nobodyElseNotices() throws IOException {
+    void assertOtherPeersUnaffected() throws IOException {
         honest.assertTalk();
         assertThat(linesInLog() - logLines).as("lines in the log").isLessThan(LOG_LINES_MAX);
     }
@@ -108,7 +105,7 @@ final class Http2AbuseIT {
     }
 
     @Test
-    void callsThatAreCancelledAtOnce() throws IOException {
+    void rapidResetFloodClosesTheConnection() throws IOException {
         double before = closed("resets");
         for (int attempt = 0; attempt < 20; attempt++) {
             try (RawHttp2 connection = open()) {
@@ -122,48 +119,48 @@ final class Http2AbuseIT {
                                     2 * i + 1,
                                     ByteBuffer.allocate(4).putInt(CANCEL).array());
                 }
-                connection.assertThrownOut();
+                connection.assertClosedWithError();
             }
         }
         assertThat(closed("resets") - before).isEqualTo(20);
     }
 
     @Test
-    void callsThatTheRouterIsMadeToReset() throws IOException {
+    void provokedResetFloodClosesTheConnection() throws IOException {
         double before = closed("resets");
         for (int attempt = 0; attempt < 20; attempt++) {
             try (RawHttp2 connection = open()) {
                 boolean going = true;
                 for (int i = 0; i < 2 * RESETS && going; i++) {
                     going = connection.sends(1, HEADERS, END_HEADERS, 2 * i + 1, RawHttp2.callHeaders(SESSION))
-                            // By 0: an error of that stream, which has to be answered with a reset.
+                            // An increment of 0 is a stream error, which the router must answer with a reset.
                             && connection.sends(1, WINDOW_UPDATE, 0, 2 * i + 1, new byte[4]);
                 }
-                connection.assertThrownOut();
+                connection.assertClosedWithError();
             }
         }
         assertThat(closed("resets") - before).isEqualTo(20);
     }
 
     @Test
-    void pingsWithoutEnd() throws IOException {
+    void pingFloodClosesTheConnection() throws IOException {
         double before = closed("pings");
         try (RawHttp2 connection = open()) {
             connection.sends(100, PING, 0, 0, new byte[8]);
-            connection.assertThrownOut();
+            connection.assertClosedWithError();
         }
         assertThat(closed("pings") - before).isOne();
     }
 
     @Test
-    void settingsWhoseAcknowledgementsAreNotRead() throws IOException {
+    void settingsFloodClosesTheConnection() throws IOException {
         try (RawHttp2 connection = open()) {
-            connection.assertThrownOutByFlood(MANY, SETTINGS, 0, 0, new byte[0]);
+            connection.assertClosedByFlood(MANY, SETTINGS, 0, 0, new byte[0]);
         }
     }
 
     @Test
-    void framesThatSayNothing() throws IOException {
+    void controlFrameFloodClosesTheConnection() throws IOException {
         assertThatAFloodIsCutOff(DATA, 0, 1, new byte[0]);
         assertThatAFloodIsCutOff(DATA, PADDED, 1, new byte[1]);
         assertThatAFloodIsCutOff(DATA, 0, 1, new byte[1]);
@@ -172,7 +169,7 @@ final class Http2AbuseIT {
         assertThatAFloodIsCutOff(
                 WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(1).array());
         assertThatAFloodIsCutOff(77, 0, 0, new byte[1]);
-        // The first one ends the call; gRPC counts no other.
+        // The first reset ends the call, and gRPC does not count the others.
         assertThatAFloodIsCutOff(RST_STREAM, 0, 1, new byte[] {0, 0, 0, 8});
         assertThat(closed("control_frames")).isGreaterThanOrEqualTo(8);
     }
@@ -180,23 +177,26 @@ final class Http2AbuseIT {
     private static void assertThatAFloodIsCutOff(int type, int flags, int stream, byte[] payload) throws IOException {
         try (RawHttp2 connection = open()) {
             connection.send(HEADERS, END_HEADERS, 1, RawHttp2.callHeaders(SESSION));
-            connection.assertThrownOutByFlood(MANY, type, flags, stream, payload);
+            connection.assertClosedByFlood(MANY, type, flags, stream, payload);
         }
     }
 
     @Test
-    void requestsThatNeverArriveWhole() throws IOException {
-        assertOldestStrangerGivesWay(CALLS * 8 * 1024, startOfARequest(3_000));
+    void incompleteRequestsEvictTheOldestUnauthenticatedConnection() throws IOException {
+        assertOldestUnauthenticatedIsClosed(CALLS * 8 * 1024, startOfARequest(3_000));
     }
 
-    /** Each is a whole request, so nothing of it is kept but the call. */
+    /** Each request is complete, so the router holds only the call itself. */
     @Test
-    void callsThatGoNoFurther() throws IOException {
-        assertOldestStrangerGivesWay((CALLS - 1) * 4 * 1024, message(Frames.hello("nobody")));
+    void stalledCallsEvictTheOldestUnauthenticatedConnection() throws IOException {
+        assertOldestUnauthenticatedIsClosed((CALLS - 1) * 4 * 1024, message(Frames.hello("nobody")));
     }
 
-    /** When strangers hold more than an eighth of the limit. Few connections: each that is cut off costs their address new ones. */
-    private static void assertOldestStrangerGivesWay(int bytesOfEach, byte[] dataOfACall) throws IOException {
+    /**
+     * Fills more than an eighth of the memory limit from unauthenticated connections. It uses few of them, because each one that the router
+     * closes reduces the address's connection allowance.
+     */
+    private static void assertOldestUnauthenticatedIsClosed(int bytesOfEach, byte[] dataOfACall) throws IOException {
         int connections = (2 << 20) / bytesOfEach;
         double before = closed("half_requests");
         List<RawHttp2> open = new ArrayList<>();
@@ -209,14 +209,14 @@ final class Http2AbuseIT {
                     connection.send(DATA, 0, 2 * call + 1, dataOfACall);
                 }
                 if (i == 0) {
-                    // Else the router's other thread may hear of the second first. By the second answer it has counted
-                    // what came before.
-                    assertHeard(connection);
-                    assertHeard(connection);
+                    // Otherwise another event loop may process the second connection first. After two round trips, the router has counted
+                    // the earlier bytes.
+                    awaitRoundTrip(connection);
+                    awaitRoundTrip(connection);
                 }
             }
-            open.get(0).assertCutOff();
-            assertHeard(open.get(connections));
+            open.get(0).assertClosed();
+            awaitRoundTrip(open.get(connections));
         } finally {
             for (RawHttp2 connection : open) {
                 connection.close();
@@ -225,16 +225,16 @@ final class Http2AbuseIT {
         assertThat(closed("half_requests") - before).isBetween(1.0, (double) connections);
     }
 
-    private static void assertHeard(RawHttp2 connection) throws IOException {
+    private static void awaitRoundTrip(RawHttp2 connection) throws IOException {
         connection.send(PING, 0, 0, new byte[8]);
         assertThat(connection.await(frame -> frame.type() == PING).flags()).isEqualTo(ACK);
     }
 
     @Test
-    void requestsThatNobodyReadsAsTheirAnswersAreNotTaken() throws IOException {
+    void clientThatNeverReadsResponsesIsBounded() throws IOException {
         Identity deaf = Identity.generate("abuse-deaf");
         try (RawHttp2 connection = open()) {
-            // From here on the router's window is its own.
+            // After this ACK, the router's own window size applies.
             connection.send(SETTINGS, ACK, 0, new byte[0]);
             connection.send(HEADERS, END_HEADERS, 1, RawHttp2.callHeaders(SESSION));
             connection.send(DATA, 0, 1, message(Frames.hello(deaf.name())));
@@ -243,11 +243,11 @@ final class Http2AbuseIT {
             assertThat(answer(connection).hasAttached()).isTrue();
 
             double before = closed("half_requests");
-            // Within the window of a MiB, and large enough not to count as frames that say nothing.
+            // These fit into the 1 MiB window, and are large enough not to count as empty frames.
             byte[] ping = message(Frames.ping(-1));
             connection.sends(UNREAD_PINGS, DATA, 0, 1, ping);
 
-            connection.assertCutOff();
+            connection.assertClosed();
             assertThat(closed("half_requests") - before).isOne();
         }
     }
@@ -266,13 +266,13 @@ final class Http2AbuseIT {
         return RouterFrame.parseFrom(ByteString.copyFrom(data, 5, data.length - 5));
     }
 
-    /** Of two MiB. */
+    /** Returns the start of a request that announces 2 MiB. */
     private static byte[] startOfARequest(int bytes) {
         return ByteBuffer.allocate(bytes).put((byte) 0).putInt(2 << 20).array();
     }
 
     @Test
-    void noTableOfHeadersGrowsByWhatACallerSends() throws IOException {
+    void clientCannotGrowTheHeaderTable() throws IOException {
         String path = "/no.such/" + "Call".repeat(20);
         try (RawHttp2 connection = open()) {
             connection.send(SETTINGS, 0, 0, RawHttp2.setting(HEADER_TABLE_SIZE, Integer.MAX_VALUE));
@@ -288,9 +288,9 @@ final class Http2AbuseIT {
     }
 
     @Test
-    void headersThatSwell() throws IOException {
+    void headerCompressionBombIsRejected() throws IOException {
         double before = closed("protocol_error");
-        // One field that enters the table, then references to it, of one byte each.
+        // One field enters the dynamic table, followed by one-byte references to it.
         ByteBuffer block = ByteBuffer.allocate(16_000);
         block.put(RawHttp2.callHeaders(SESSION)).put(RawHttp2.indexed("x", "y".repeat(120)));
         while (block.hasRemaining()) {
@@ -298,35 +298,35 @@ final class Http2AbuseIT {
         }
         try (RawHttp2 connection = open()) {
             connection.send(HEADERS, END_HEADERS, 1, block.array());
-            connection.assertThrownOut();
+            connection.assertClosedWithError();
         }
         assertThat(closed("protocol_error") - before).isOne();
     }
 
     @Test
-    void headersThatNeverEnd() throws IOException {
+    void endlessHeadersCloseTheConnection() throws IOException {
         for (int attempt = 0; attempt < 20; attempt++) {
             try (RawHttp2 connection = open()) {
                 connection.send(HEADERS, 0, 1, RawHttp2.callHeaders(SESSION));
                 connection.sends(1_000, CONTINUATION, 0, 1, RawHttp2.padding(8_000));
-                connection.assertThrownOut();
+                connection.assertClosedWithError();
             }
         }
     }
 
     @Test
-    void headersInPiecesThatHoldNothing() throws IOException {
+    void emptyContinuationFloodClosesTheConnection() throws IOException {
         double before = closed("header_pieces");
         try (RawHttp2 connection = open()) {
             connection.send(HEADERS, 0, 1, RawHttp2.callHeaders(SESSION));
             connection.sends(100, CONTINUATION, 0, 1, new byte[0]);
-            connection.assertThrownOut();
+            connection.assertClosedWithError();
         }
         assertThat(closed("header_pieces") - before).isOne();
     }
 
     @Test
-    void moreCallsThanAConnectionMayHave() throws IOException {
+    void callsBeyondTheStreamLimitAreRefused() throws IOException {
         double before = refused("too_many");
         try (RawHttp2 connection = open()) {
             for (int i = 0; i <= CALLS; i++) {
@@ -340,7 +340,7 @@ final class Http2AbuseIT {
     }
 
     @Test
-    void headersThatAreTooLarge() throws IOException {
+    void oversizedHeadersAreRejected() throws IOException {
         double before = refused("headers_too_large");
         try (RawHttp2 connection = open()) {
             connection.send(HEADERS, 0, 1, RawHttp2.callHeaders(SESSION));
@@ -356,7 +356,7 @@ final class Http2AbuseIT {
     }
 
     @Test
-    void connectionsThatSayNothing() throws IOException {
+    void silentConnectionsAreClosed() throws IOException {
         double before = closed("handshake_timeout");
         double idle = closed("idle");
         try (RawHttp2 silent = RawHttp2.silent(CLUSTER.leader().clientAddress());
@@ -364,10 +364,10 @@ final class Http2AbuseIT {
                 RawHttp2 slow = open()) {
             // A call begins when its headers have ended.
             slow.send(HEADERS, 0, 1, RawHttp2.callHeaders(SESSION));
-            silent.assertCutOff();
+            silent.assertClosed();
             slow.send(CONTINUATION, 0, 1, RawHttp2.padding(100));
-            settled.assertCutOff();
-            slow.assertCutOff();
+            settled.assertClosed();
+            slow.assertClosed();
         }
         assertThat(closed("handshake_timeout") - before).isOne();
         assertThat(closed("idle") - idle).isEqualTo(2);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets which name: JWTs as login providers issue them, reserved names, recovery and repeated registrations. */
+/** Tests name assignment: JWTs as login providers issue them, reserved names, recovery and repeated registrations. */
 @Tag("parallel")
 final class IssuerNamesIT {
     private static final TestIssuer SHOP = new TestIssuer("shop");
@@ -37,7 +37,7 @@ final class IssuerNamesIT {
     private Path home;
 
     @Test
-    void aSubjectThatIsNoNameGetsADerivedOne() throws Exception {
+    void subjectThatIsNotAValidNameGetsADerivedName() throws Exception {
         assertThat(nameOf(SHOP.valid("auth0|64f1c2"))).isEqualTo("shop.b7c5630e84819816cee6705ad8e0d60f");
         for (String subject : List.of("00u1AbCdEf", "00u1abcdef", "ann@example.com", "\u00e4".repeat(255))) {
             assertThat(nameOf(SHOP.valid(subject))).isEqualTo(JwtNames.of("shop", subject));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Key files survive a power cut, by the system calls that the command line makes; needs strace. */
+/** Checks with strace that the command line syncs key files, so that they survive a power cut. */
 @Tag("parallel")
 final class KeyFilesIT {
     private static final Path STRACE = Path.of("/usr/bin/strace");
@@ -50,7 +50,7 @@ final class KeyFilesIT {
 
         Path keys = data.resolve("xdg/peerlink/operators/keys");
         List<String> calls = Files.readAllLines(trace);
-        // Each directory that was made, in the one above it; the key itself; its name.
+        // Expect syncs of each new directory's parent, of the key file, and of its directory.
         assertThat(String.join("\n", calls))
                 .as("%s", calls)
                 .containsSubsequence(

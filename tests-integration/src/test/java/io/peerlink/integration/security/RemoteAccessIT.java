@@ -65,8 +65,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three routers with TLS in network namespaces of their own, and what somebody on that network may try. All of it is refused with a
- * code and leaves no trace in the digest of what the routers hold.
+ * Three TLS routers run in their own network namespaces, and the tests act as an attacker on that network. Every attempt is refused with an
+ * error code and leaves the state digest unchanged.
  */
 @Tag("parallel")
 @Tag("long")
@@ -88,7 +88,7 @@ final class RemoteAccessIT {
 
     @BeforeAll
     static void start() throws IOException, GeneralSecurityException {
-        Environment laid = Environment.lay(Set.of(Environment.Need.NETWORK), ROUTERS, directory);
+        Environment laid = Environment.setUp(Set.of(Environment.Need.NETWORK), ROUTERS, directory);
         ground = laid;
         String obstacle = laid.obstacle(Environment.Need.NETWORK).orElse("");
         assumeTrue(obstacle.isEmpty(), "SKIPPED: nothing is tried beyond loopback: " + obstacle);
@@ -128,7 +128,7 @@ final class RemoteAccessIT {
         return cluster().awaitLeader(PATIENCE).clientAddress();
     }
 
-    /** The digest of what all routers hold, once two looks find the same: nothing of before is still under way. */
+    /** Returns the routers' content digest once two consecutive polls agree, so that no earlier request is still in flight. */
     private static String content() {
         List<Set<String>> looks = new ArrayList<>(List.of(Set.of()));
         await().atMost(PATIENCE).until(() -> {
@@ -193,16 +193,16 @@ final class RemoteAccessIT {
     }
 
     @Test
-    void anOlderVersionIsSpokenWithClientsOnlyAndWhereAllowed() {
+    void olderTlsVersionIsAcceptedOnlyFromClientsWhenEnabled() {
         assertThat(ServerCertificate.at(leader(), "TLSv1.2")).isEqualTo(certificate());
         String raft = cluster().awaitLeader(PATIENCE).raftAddress();
         assertThatThrownBy(() -> ServerCertificate.at(raft, "TLSv1.2"))
                 .hasRootCauseMessage("Received fatal alert: protocol_version");
     }
 
-    /** On a network that is trusted like the machine, as its router's log says aloud. */
+    /** Plain text is only for a fully trusted network, and the router logs a warning about it. */
     @Test
-    void withoutTlsARouterWarnsAndStrangersNeedAnInvite() throws IOException {
+    void withoutTlsTheRouterWarnsAndRegistrationNeedsAnInvite() throws IOException {
         RouterPlacement place = Objects.requireNonNull(ground).place(0, Map.of());
         try (LocalCluster open = LocalCluster.prepare(
                 Distribution.home(), directory.resolve("insecure"), List.of(place), "insecure = true")) {
@@ -217,7 +217,7 @@ final class RemoteAccessIT {
     }
 
     @Test
-    void aRouterOfAnotherAuthorityIsLeft() throws IOException, GeneralSecurityException {
+    void clientRejectsARouterFromAnotherCa() throws IOException, GeneralSecurityException {
         RouterTrust other =
                 RouterTrust.authority(ClusterCertificates.create(directory.resolve("other-" + System.nanoTime()))
                         .authority());
@@ -232,7 +232,7 @@ final class RemoteAccessIT {
     }
 
     @Test
-    void aProofIsGoodOnceAndHereOnly() {
+    void attachProofCannotBeReplayedOrForwarded() {
         Identity owner = Identity.generate("prover");
         leavesNoTrace(() -> {
             try (RawSession first = open();
@@ -243,7 +243,7 @@ final class RemoteAccessIT {
             }
         });
         leavesNoTrace(() -> {
-            // As a router in between would pass it on, which has a certificate of its own.
+            // Simulate a man in the middle, which presents its own certificate to the client.
             try (RawSession session = open()) {
                 ByteString other = ServerCertificate.in(shown.resolve("raft.pem"));
                 session.send(Frames.frame(Frames.attach(owner, session.challenge("prover"), other)))
@@ -275,7 +275,7 @@ final class RemoteAccessIT {
     }
 
     @Test
-    void nobodyConfirmsForAnotherOrSendsWhereItIsNoMember() {
+    void peerCannotConfirmForOthersOrSendToForeignGroups() {
         Identity owner = Identity.generate("mail-owner");
         try (PeerLinkClient client = client(owner, trust, cluster().servers()).connect();
                 RawSession mallory = open()) {
@@ -297,7 +297,7 @@ final class RemoteAccessIT {
     }
 
     @Test
-    void aSessionThatEndedIsWorthNothing() {
+    void tokenOfAnEndedSessionIsRejected() {
         Identity who = Identity.generate("stale");
         Attached before;
         try (RawSession session = open()) {
@@ -320,15 +320,15 @@ final class RemoteAccessIT {
     }
 
     @Test
-    void aRedirectToAStrangerIsNotBelieved() throws IOException, GeneralSecurityException {
-        Greedy impostor = new Greedy("");
+    void redirectToAnUntrustedServerIsRejected() throws IOException, GeneralSecurityException {
+        RedirectingRouter impostor = new RedirectingRouter("");
         Server trap = serve(impostor, ClusterCertificates.create(directory.resolve("stranger-" + System.nanoTime())));
         String strange = "127.0.0.1:" + trap.getPort();
-        Greedy liar = new Greedy(strange);
-        // A follower in wrong hands: what it shows is the cluster's own.
-        Server fallen = serve(liar, ClusterCertificates.open(directory.resolve("tls")));
+        RedirectingRouter liar = new RedirectingRouter(strange);
+        // Simulate a compromised follower, whose certificate is valid for the cluster.
+        Server compromised = serve(liar, ClusterCertificates.open(directory.resolve("tls")));
         try {
-            List<String> fallenOnly = List.of("127.0.0.1:" + fallen.getPort());
+            List<String> fallenOnly = List.of("127.0.0.1:" + compromised.getPort());
             leavesNoTrace(() -> assertThat(refusal(Identity.generate("led"), trust, fallenOnly))
                     .isEqualTo(ErrorCode.UNTRUSTED_ROUTER));
             assertThat(liar.heard).isTrue();
@@ -351,11 +351,11 @@ final class RemoteAccessIT {
             assertThat(impostor.heard).isFalse();
         } finally {
             trap.shutdownNow();
-            fallen.shutdownNow();
+            compromised.shutdownNow();
         }
     }
 
-    private static Server serve(Greedy router, ClusterCertificates authority)
+    private static Server serve(RedirectingRouter router, ClusterCertificates authority)
             throws IOException, GeneralSecurityException {
         Path host = authority.issue(List.of("127.0.0.1"), Duration.ofDays(1), true);
         ServerCredentials own = TlsServerCredentials.create(
@@ -363,12 +363,12 @@ final class RemoteAccessIT {
         return Grpc.newServerBuilderForPort(0, own).addService(router).build().start();
     }
 
-    /** Sends everybody to an address, and notes whether anybody said anything. */
-    private static final class Greedy extends RouterGrpc.RouterImplBase {
+    /** Redirects every client to an address, and records whether any client sent a frame. */
+    private static final class RedirectingRouter extends RouterGrpc.RouterImplBase {
         private final String leader;
         private volatile boolean heard;
 
-        private Greedy(String leader) {
+        private RedirectingRouter(String leader) {
             this.leader = leader;
         }
 
@@ -395,7 +395,7 @@ final class RemoteAccessIT {
     }
 
     @Test
-    void ratisTakesNoCommandsFromStrangersOrRouters() {
+    void ratisClientCallsAreRefusedFromAnyCaller() {
         String raft = cluster().awaitLeader(PATIENCE).raftAddress();
         leavesNoTrace(() -> RawCall.assertRaftPortIsForRouters(raft, shown));
     }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three routers that speak TLS to clients and to each other: who is believed, who is not, and new certificates on the run. */
+/** Tests three routers that use TLS with clients and with each other: trust decisions, and certificate renewal without a restart. */
 @Tag("parallel")
 final class TlsIT {
     @RegisterExtension
@@ -72,7 +72,7 @@ final class TlsIT {
 
     @Test
     @Tag("long")
-    void shellsTalkAcrossTheLeadersDeath() {
+    void shellsExchangeMessagesAcrossALeaderKill() {
         String authority = CLUSTER.authority().toString();
         try (ShellProcess ann = ShellProcess.start(CLUSTER.servers(), data, "--ca", authority, "shell", "--id", "ann");
                 ShellProcess ben =
@@ -92,7 +92,7 @@ final class TlsIT {
     }
 
     @Test
-    void whoTrustsAnotherAuthorityStopsAtOnce() throws IOException, GeneralSecurityException {
+    void clientWithAnotherCaFailsImmediately() throws IOException, GeneralSecurityException {
         Path other = ClusterCertificates.create(data.resolve("other")).authority();
 
         PeerLinkException refused = refusal(RouterTrust.authority(other));
@@ -107,7 +107,7 @@ final class TlsIT {
     }
 
     @Test
-    void whoSpeaksPlainTextIsToldSo() {
+    void plainTextClientGetsTlsMismatch() {
         assertThat(refusal(RouterTrust.plainText()).code()).isEqualTo(ErrorCode.TLS_MISMATCH);
         try (ShellProcess shell = ShellProcess.start(CLUSTER.servers(), data, "cluster", "members")) {
             assertThat(shell.end()).isEqualTo(2);
@@ -125,7 +125,7 @@ final class TlsIT {
     }
 
     @Test
-    void strangersAtThePortForRoutersLeaveNothingInTheLog() throws IOException {
+    void failedHandshakesOnTheRaftPortAreNotLogged() throws IOException {
         LocalRouter leader = CLUSTER.leader();
         long lines = Files.readAllLines(leader.log()).size();
         for (int i = 0; i < 40; i++) {
@@ -138,7 +138,7 @@ final class TlsIT {
 
     @Test
     @Tag("long")
-    void whatIsSeenFirstMustStay() throws IOException {
+    void certificateIsPinnedOnFirstUse() throws IOException {
         Path file = data.resolve("peerlink/known_routers");
         String leader = CLUSTER.leader().clientAddress();
         try (ShellProcess shell = ShellProcess.start(List.of(leader), data, "--tls", "--id", "pin", "register")) {
@@ -148,7 +148,7 @@ final class TlsIT {
         String seen = new KnownRouters(file).fingerprint(leader).orElseThrow();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
-        // Without --tls now: a router that was seen by TLS is not called without.
+        // Omit --tls: once a router is pinned, the client never falls back to plain text.
         try (ShellProcess shell = ShellProcess.start(List.of(leader), data, "--id", "pin", "send", "pin", "hi")) {
             assertThat(shell.end()).as(String.join("\n", shell.errors())).isZero();
             assertThat(shell.errors()).isEmpty();
@@ -205,7 +205,7 @@ final class TlsIT {
 
     @Test
     @Tag("long")
-    void newCertificatesAreTakenWithoutARestart() throws IOException, GeneralSecurityException {
+    void newCertificatesAreLoadedWithoutARestart() throws IOException, GeneralSecurityException {
         try (HonestPair honest = HonestPair.attach(CLUSTER)) {
             CLUSTER.renewCertificates();
             awaitShown();
@@ -222,7 +222,7 @@ final class TlsIT {
             awaitShown();
             honest.assertTalk();
         }
-        // New connections between routers, by the new certificates.
+        // Force new connections between the routers, which use the new certificates.
         CLUSTER.kill(CLUSTER.leader());
         CLUSTER.startAll();
         try (TestPeer after = CLUSTER.peer("after-renewal")) {
@@ -232,18 +232,18 @@ final class TlsIT {
     }
 
     @Test
-    void whenCertificatesEndIsShown() throws IOException {
-        assertThat(OpsFiles.metrics()).contains(OpsFiles.OF_TLS);
+    void certificateExpiryIsExported() throws IOException {
+        assertThat(OpsFiles.metrics()).contains(OpsFiles.TLS_METRIC);
         for (LocalRouter router : CLUSTER.routers()) {
             for (String port : List.of("client", "raft")) {
-                assertThat(Scrape.of(router).value(OpsFiles.OF_TLS + "{port=\"" + port + "\"}"))
+                assertThat(Scrape.of(router).value(OpsFiles.TLS_METRIC + "{port=\"" + port + "\"}"))
                         .as(port + " of " + router.id())
                         .isBetween(1.0, (double) Duration.ofDays(1).toSeconds());
             }
         }
     }
 
-    /** Waits until all six ports show what is in the files. */
+    /** Waits until all six ports present the certificates in the files. */
     private static void awaitShown() {
         ByteString forClients = ServerCertificate.in(CLUSTER.shown().resolve("router.pem"));
         ByteString forRouters = ServerCertificate.in(CLUSTER.shown().resolve("raft.pem"));

@@ -3,28 +3,28 @@ package io.peerlink.integration.simulation;
 import io.peerlink.integration.simulation.Plan.Trouble;
 import java.util.List;
 
-/** Planted bugs: what the model does wrong, so that it shows whether the simulation finds it. */
+/** Bugs that can be planted in the model, to check that the simulation detects them. */
 enum Bug {
-    /** The log acknowledges what only the leader has. */
+    /** The log acknowledges entries that only the leader has. */
     ACKNOWLEDGED_BEFORE_MAJORITY,
     /** A checkpoint lacks the table of outcomes. */
     CHECKPOINT_WITHOUT_OUTCOMES,
-    /** A follower passes over one entry. */
+    /** A follower skips one entry. */
     FOLLOWER_SKIPS_AN_ENTRY,
-    /** One router's clock gets into its state. */
+    /** One router applies entries with its own clock. */
     OWN_CLOCK_IN_APPLY,
-    /** The router is not told whose inboxes have grown. */
+    /** The router is not notified of new inbox entries. */
     EFFECTS_FORGOTTEN,
-    /** The network loses a frame and the stream goes on. */
+    /** The network drops a frame without ending the stream. */
     FRAME_LOST,
     /** The network swaps two frames of a stream. */
     FRAMES_SWAPPED,
-    /** A client's cursor does not survive its death. */
+    /** A client's cursor does not survive a crash. */
     CURSOR_FORGOTTEN,
     /** A client's cursor is stored too high. */
     CURSOR_TOO_HIGH;
 
-    /** Trouble without which it does no harm. */
+    /** Returns the faults that are needed to expose this bug. */
     List<Trouble> needs() {
         return switch (this) {
             case ACKNOWLEDGED_BEFORE_MAJORITY -> List.of(Trouble.LEADER_CHANGE);

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** The routers of a run, and what happens to them. */
+/** The simulated routers and their faults. */
 final class Cluster {
     static final String ID = "simulation";
     /** The routers' clocks differ by less than this. */
@@ -28,7 +28,7 @@ final class Cluster {
 
     private static final long MILLI = 1_000_000;
     private static final int PORT = 7400;
-    /** As long as the edge lets calls end before it cuts them. */
+    /** The grace period that the edge gives calls during a shutdown. */
     private static final long STOP_NANOS = 2_000 * MILLI;
 
     private final Scheduler scheduler;
@@ -38,7 +38,7 @@ final class Cluster {
     private final @Nullable Bug bug;
     private final List<Seat> seats = new ArrayList<>();
 
-    /** A router's place in the cluster. */
+    /** A router's configuration and replica, which outlive its restarts. */
     private static final class Seat {
         private final ServerConfig config;
         private final Replica replica;
@@ -150,7 +150,7 @@ final class Cluster {
                 2);
     }
 
-    /** Where clients find them. */
+    /** Returns the client addresses. */
     List<String> addresses() {
         return seats.stream().map(seat -> seat.replica.address()).toList();
     }
@@ -163,7 +163,7 @@ final class Cluster {
         return seats.stream().map(seat -> seat.replica).toList();
     }
 
-    /** The leader, if it serves. */
+    /** Returns the leader, if it is ready. */
     Optional<Replica> serving() {
         return Optional.ofNullable(raft.leader())
                 .filter(leader ->
@@ -190,10 +190,10 @@ final class Cluster {
         return some.get(scheduler.random().nextInt(some.size()));
     }
 
-    /** Somebody else leads, or the same router in a later term. */
+    /** Starts a new term, with the same or another leader. */
     void changeLeader() {
         if (2 * up().size() > seats.size()) {
-            // Without a majority's word, as in the bug, even the one that has least may win.
+            // With this planted bug, even the replica with the shortest log can win.
             elect(
                     bug == Bug.ACKNOWLEDGED_BEFORE_MAJORITY
                             ? Collections.min(replicas(), Comparator.comparingInt(Replica::appliedEntries))
@@ -210,14 +210,14 @@ final class Cluster {
         raft.elect(elected);
     }
 
-    /** For the bug: what this router has applied, the log has lost. */
+    /** Resets a router that has applied entries which the planted bug lost from the log. */
     private void startFromNothing(Seat seat) {
         seat.replica.process().kill();
         network.died(seat.replica.process(), false);
         start(seat, databases.empty(), 0);
     }
 
-    /** One router is stopped in good order and comes back, if all are up: it hands over what it leads and sends its clients there. */
+    /** Gracefully restarts one router, if all are up. A leader first hands over and redirects its clients. */
     void stopOne() {
         Seat seat = any(seats);
         if (up().size() < seats.size() || seats.size() < 3) {
@@ -235,7 +235,7 @@ final class Cluster {
         });
     }
 
-    /** One router dies and comes back, if all are up. */
+    /** Kills and restarts one router, if all are up. */
     void restartOne() {
         if (up().size() < seats.size()) {
             return;
@@ -277,7 +277,7 @@ final class Cluster {
         scheduler.trace().add(scheduler.now(), "started", seat.replica.number(), entries);
     }
 
-    /** One router makes a checkpoint, from which it will start again. */
+    /** Takes a checkpoint on one router, which its next start uses. */
     void checkpointOne() {
         Seat seat = any(seats);
         int entries = seat.replica.appliedEntries();
@@ -290,7 +290,7 @@ final class Cluster {
         }
     }
 
-    /** One router stands still; if it leads, another one may be elected meanwhile. */
+    /** Pauses one router. If it is the leader, another may be elected during the pause. */
     void pauseOne() {
         Seat seat = any(seats);
         long nanos = scheduler.upTo(4_000 * MILLI);
@@ -300,7 +300,7 @@ final class Cluster {
         }
     }
 
-    /** Nothing gets a majority for a time. */
+    /** Prevents commits for a while. */
     void stall() {
         raft.stall(scheduler.upTo(3_000 * MILLI));
     }

@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Real databases, used again by seed after seed, because opening one costs more than a whole run in it. They lie in memory where
- * the machine has a file system for that. One thread.
+ * A pool of real databases that are reused across seeds, because opening one costs more than a whole run. They are stored on an in-memory
+ * file system if the machine has one. Not thread-safe.
  */
 public final class Databases implements AutoCloseable {
     private static final Path MEMORY = Path.of("/dev/shm");
-    /** Deleted rows linger until their table is written out, and every scan wades through them. */
+    /** Limits reuse, because tombstones accumulate until a flush and slow down every scan. */
     private static final int USES_MAX = 10;
 
     private final Path directory;
@@ -57,7 +57,7 @@ public final class Databases implements AutoCloseable {
         }
     }
 
-    /** An empty state, until {@link #giveBack}. */
+    /** Returns an empty state, which is valid until {@link #giveBack}. */
     public StateMachine empty() {
         if (taken == shelves.size()) {
             shelves.add(new Shelf(RocksStore.open(fresh())));
@@ -72,7 +72,7 @@ public final class Databases implements AutoCloseable {
         return over(shelf.store);
     }
 
-    /** The same state once more, as after a restart: of what the state machine remembered only its store's caches are left. */
+    /** Returns a new state machine over the same store, as after a restart. Only the store's caches carry over. */
     StateMachine again(StateMachine machine) {
         RocksStore store = stores.get(machine);
         if (store == null) {
@@ -87,12 +87,12 @@ public final class Databases implements AutoCloseable {
         return machine;
     }
 
-    /** Makes a checkpoint, by the router's own code. */
+    /** Takes a checkpoint with the production code. */
     Checkpoint checkpoint(StateMachine machine, LogPosition position) {
         return machine.checkpoint(fresh(), position);
     }
 
-    /** The state of a checkpoint, checked and brought by the router's own code, until {@link #giveBack}. */
+    /** Verifies and installs a checkpoint with the production code. The state is valid until {@link #giveBack}. */
     StateMachine restore(Checkpoint checkpoint) {
         checkpoint.verify();
         Path live = fresh();
@@ -102,7 +102,7 @@ public final class Databases implements AutoCloseable {
         return over(store);
     }
 
-    /** For the bug: the state of a checkpoint without one of its tables. */
+    /** Restores a checkpoint without one of its tables, for a planted bug. */
     StateMachine restoreWithout(Checkpoint checkpoint, ColumnFamily missing) {
         Path live = fresh();
         checkpoint.restoreTo(live);
@@ -139,7 +139,7 @@ public final class Databases implements AutoCloseable {
         }
     }
 
-    /** Everything that was taken is no longer used. */
+    /** Returns all databases to the pool. */
     public void giveBack() {
         taken = 0;
         restored.forEach(RocksStore::close);

@@ -3,7 +3,7 @@ package io.peerlink.integration.simulation;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
-/** Nonces out of a few, so that what is signed repeats and {@link RememberedSignatures} has something to remember. */
+/** Draws nonces from a small set, so that signed messages repeat and {@link RememberedSignatures} gets cache hits. */
 final class FewNonces implements RandomGenerator {
     private static final int NONCES = 8;
 

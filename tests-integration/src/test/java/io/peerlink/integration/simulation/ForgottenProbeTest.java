@@ -10,8 +10,8 @@ import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Seed 2367: streams were lost soon after each attach, the last one while the client looked for another leader beside it. It went on
- * looking everywhere but at the router of that stream, which led still.
+ * A client loses its stream soon after each attach, the last time while it is probing for another leader. It must then also retry the
+ * router of the lost stream, which is still the leader.
  */
 final class ForgottenProbeTest {
     private static final long MILLI = 1_000_000;
@@ -21,12 +21,12 @@ final class ForgottenProbeTest {
     private static void pass(Scheduler scheduler, long nanos) {
         long until = scheduler.now() + nanos;
         while (scheduler.step(until)) {
-            // The next one.
+            // Run the next task.
         }
     }
 
     @Test
-    void whoLosesItsStreamsQuicklyFindsTheSameLeaderAgain() {
+    void clientThatKeepsLosingStreamsFindsTheSameLeaderAgain() {
         RememberedSignatures.use();
         try (Databases databases = new Databases()) {
             for (int seed = 1; seed <= TRIES; seed++) {
@@ -38,8 +38,8 @@ final class ForgottenProbeTest {
 
     private static boolean isBack(long seed, Databases databases) {
         Scheduler scheduler = new Scheduler(seed, new Trace(null));
-        Network network = new Network(scheduler, new Network.Weather(MILLI, MILLI, 10, null));
-        Plan plan = new Plan(1, 1, 0, 0, 0, EnumSet.noneOf(Trouble.class), 0, Duration.ofDays(1), network.weather());
+        Network network = new Network(scheduler, new Network.Conditions(MILLI, MILLI, 10, null));
+        Plan plan = new Plan(1, 1, 0, 0, 0, EnumSet.noneOf(Trouble.class), 0, Duration.ofDays(1), network.conditions());
         Cluster cluster = new Cluster(plan, network, databases, null);
         VirtualPeer.Habits habits = new VirtualPeer.Habits(10, false, Integer.MAX_VALUE, 30_000, 600, 10);
         VirtualPeer peer = new VirtualPeer(
@@ -49,7 +49,7 @@ final class ForgottenProbeTest {
         pass(scheduler, 100 * MILLI);
         network.reset(1);
         pass(scheduler, 100 * MILLI);
-        // Half a second in which nothing comes, with something to wait for, and then the stream breaks.
+        // The link is silent for half a second while a request is outstanding, and then the stream breaks.
         peer.send(Names.direct(0, 0), Names.peer(0), 40, 0, 0);
         network.silence(1, 500 * MILLI);
         pass(scheduler, 501 * MILLI);

@@ -11,26 +11,26 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What lies between clients and routers: who listens where, which connections there are, and what is wrong with them. */
+/** The simulated network between clients and routers: listeners, connections and their faults. */
 final class Network {
-    /** After so long gRPC's keep-alive gives up a connection on which nothing comes any more. */
+    /** The time after which gRPC's keepalive closes a silent connection. */
     private static final long KEEP_ALIVE_NANOS = 30_000_000_000L;
 
     private final Scheduler scheduler;
-    private final Weather weather;
+    private final Conditions conditions;
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final Set<String> refused = new HashSet<>();
     private final List<VirtualConnection> connections = new ArrayList<>();
 
     /**
-     * What this seed's network is like.
+     * The network conditions of one seed.
      *
-     * @param latencyNanos the most that a frame usually takes
-     * @param spikeNanos the most that one in fifty takes
-     * @param window frames on their way or unread in one direction of a call before the sender is not ready
-     * @param bug what it does wrong
+     * @param latencyNanos the usual maximum latency of a frame
+     * @param spikeNanos the maximum latency of one frame in fifty
+     * @param window the frames in flight or unread, per call and direction, at which the sender stops being ready
+     * @param bug the planted bug, if any
      */
-    record Weather(
+    record Conditions(
             long latencyNanos,
             long spikeNanos,
             int window,
@@ -39,31 +39,31 @@ final class Network {
     /** A router's port. */
     private record Host(VirtualProcess process, List<ServerServiceDefinition> services) {}
 
-    Network(Scheduler scheduler, Weather weather) {
+    Network(Scheduler scheduler, Conditions conditions) {
         this.scheduler = scheduler;
-        this.weather = weather;
+        this.conditions = conditions;
     }
 
     Scheduler scheduler() {
         return scheduler;
     }
 
-    Weather weather() {
-        return weather;
+    Conditions conditions() {
+        return conditions;
     }
 
-    /** From now on this process answers at this address. */
+    /** Binds a process to an address. */
     void listen(String address, VirtualProcess process, List<ServerServiceDefinition> services) {
         hosts.put(address, new Host(process, services));
         refused.remove(address);
     }
 
-    /** Nobody listens there any more; connections that are open stay. */
+    /** Refuses new connections to an address. Open connections stay. */
     void refuse(String address) {
         refused.add(address);
     }
 
-    /** A connection of its own to a router; nothing happens before the first call. */
+    /** Creates a channel with its own connection, which opens on the first call. */
     ManagedChannel channel(VirtualProcess client, String address) {
         connections.removeIf(VirtualConnection::isOver);
         VirtualConnection connection = new VirtualConnection(this, client, address);
@@ -71,7 +71,7 @@ final class Network {
         return new VirtualChannel(connection);
     }
 
-    /** The process that listens there; null if none does. */
+    /** Returns the process that listens at an address, or null. */
     @Nullable VirtualProcess listener(String address) {
         Host host = hosts.get(address);
         return host == null || host.process().isDead() || refused.contains(address) ? null : host.process();
@@ -92,10 +92,10 @@ final class Network {
     }
 
     long latency() {
-        return 20_000 + scheduler.upTo(scheduler.oneIn(50) ? weather.spikeNanos() : weather.latencyNanos());
+        return 20_000 + scheduler.upTo(scheduler.oneIn(50) ? conditions.spikeNanos() : conditions.latencyNanos());
     }
 
-    /** A process died: the kernel closes its connections, or its machine went with it and nobody says anything. */
+    /** Handles a process's death. Its connections close, or go silent if the whole machine failed. */
     void died(VirtualProcess process, boolean silently) {
         for (VirtualConnection connection : of(process)) {
             if (silently) {
@@ -105,7 +105,7 @@ final class Network {
         }
     }
 
-    /** Breaks what some connections carry; both ends learn of it. */
+    /** Resets some connections. Both ends are notified. */
     void reset(int share) {
         for (VirtualConnection connection : List.copyOf(connections)) {
             if (scheduler.oneIn(share)) {
@@ -114,7 +114,7 @@ final class Network {
         }
     }
 
-    /** Some connections carry nothing for a time; then they go on, or they break. */
+    /** Stalls some connections for a while. They then resume or break. */
     void silence(int share, long nanos) {
         for (VirtualConnection connection : List.copyOf(connections)) {
             if (scheduler.oneIn(share)) {

@@ -3,8 +3,8 @@ package io.peerlink.integration.simulation;
 import java.util.ArrayDeque;
 
 /**
- * One direction of a call. Frames arrive in the order in which they were sent, each after its time on the way, and are handed over
- * as far as the receiver asked for them; what is not a message needs no asking.
+ * One direction of a call. Frames arrive in order after a simulated latency. Messages are delivered only as the receiver requests them, and
+ * control frames need no request.
  */
 final class Pipe {
     private final VirtualConnection connection;
@@ -18,12 +18,12 @@ final class Pipe {
     private boolean cut;
     private int frames;
 
-    /** What arrives: a message, or a control frame that {@link #run} carries out. */
+    /** A message or a control frame. {@link #run} delivers it. */
     record Frame(boolean message, Runnable run) {}
 
-    /** The two ends as the pipe sees them. */
+    /** The pipe's view of its sender and receiver. */
     interface End {
-        /** Who receives; a dead one receives nothing. */
+        /** Returns the receiving process. A dead process receives nothing. */
         VirtualProcess receiver();
 
         /** The sender may send again. */
@@ -41,7 +41,7 @@ final class Pipe {
     }
 
     void send(boolean message, Runnable run) {
-        Bug bug = connection.network().weather().bug();
+        Bug bug = connection.network().conditions().bug();
         if (message && ++frames > 3 && bug == Bug.FRAME_LOST && scheduler().oneIn(20)) {
             return;
         }
@@ -80,7 +80,7 @@ final class Pipe {
         end.receiver().at(scheduler().now(), this::handOver);
     }
 
-    /** The receiver takes so many more messages. */
+    /** Requests this many more messages for the receiver. */
     void ask(int messages) {
         asked += messages;
         end.receiver().at(scheduler().now(), this::handOver);
@@ -102,12 +102,12 @@ final class Pipe {
         }
     }
 
-    /** Whether the sender may send without piling up. */
+    /** Returns true if the window has room. */
     boolean isReady() {
-        return !cut && unread < connection.network().weather().window();
+        return !cut && unread < connection.network().conditions().window();
     }
 
-    /** Nothing more arrives. */
+    /** Discards all further frames. */
     void cut() {
         cut = true;
         onTheWay.clear();

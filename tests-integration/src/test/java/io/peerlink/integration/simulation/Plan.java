@@ -7,18 +7,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a seed stands for. Every seed leaves some kinds of trouble out: a fault that happens all the time hides what happens only
- * without it (swarm testing).
+ * The scenario that a seed generates. Each seed omits some kinds of fault, because a frequent fault hides the bugs that occur only without
+ * it (swarm testing).
  *
- * @param routers how many routers
- * @param peers how many peers
- * @param groups how many groups
- * @param acts how many things the peers do
- * @param nanos how long they do them
- * @param troubles which kinds of trouble there are
- * @param troubleCount how often there is some
- * @param sessionsKept how long routers remember an idle session
- * @param weather what the network is like
+ * @param acts the number of peer actions
+ * @param nanos the period over which the actions are spread
+ * @param troubles the enabled kinds of fault
+ * @param troubleCount the number of faults
+ * @param sessionsKept how long routers keep an idle session
+ * @param conditions the network conditions
  */
 record Plan(
         int routers,
@@ -29,10 +26,10 @@ record Plan(
         Set<Trouble> troubles,
         int troubleCount,
         Duration sessionsKept,
-        Network.Weather weather) {
+        Network.Conditions conditions) {
     private static final long MILLI = 1_000_000;
 
-    /** What may go wrong. */
+    /** The kinds of fault. */
     enum Trouble {
         LEADER_CHANGE,
         ROUTER_RESTART,
@@ -51,7 +48,7 @@ record Plan(
         Random random = new Random(seed);
         Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
         for (Trouble trouble : Trouble.values()) {
-            // Opening the state of a checkpoint costs as much as a run.
+            // Checkpoints are rare, because opening one costs as much as a whole run.
             int oneIn = trouble == Trouble.CHECKPOINT ? 12 : 2;
             if (random.nextInt(oneIn) == 0) {
                 troubles.add(trouble);
@@ -74,7 +71,7 @@ record Plan(
                 troubles,
                 troubles.isEmpty() ? 0 : 1 + random.nextInt(14),
                 Duration.ofSeconds(random.nextInt(4) == 0 ? 1 + random.nextInt(4) : 1_000_000),
-                new Network.Weather(
+                new Network.Conditions(
                         (1 + random.nextInt(5)) * MILLI / 2,
                         (1 + random.nextInt(400)) * MILLI,
                         1 + random.nextInt(random.nextBoolean() ? 3 : 40),

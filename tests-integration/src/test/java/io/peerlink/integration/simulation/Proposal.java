@@ -5,7 +5,7 @@ import io.peerlink.log.v1.Batch;
 import io.peerlink.server.raft.CommandLog.AppendResult;
 import java.util.concurrent.CompletableFuture;
 
-/** A batch that a router proposed; whoever finishes it first wins, as in the router's own table of such batches. */
+/** A batch that a router proposed. Only its first completion counts, as in the production code. */
 final class Proposal {
     private final Batch batch;
     private final VirtualProcess proposer;
@@ -26,7 +26,7 @@ final class Proposal {
         return proposer;
     }
 
-    /** As it is stored and sent to followers. */
+    /** Returns the serialized batch, as stored and replicated. */
     ByteString bytes() {
         return bytes;
     }

@@ -6,9 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated log without Ratis: what is committed, who leads, what is on its way to a majority. It keeps Raft's promises and
- * none that Raft does not make: an old leader takes entries that nobody will ever see, an entry whose leader is gone may be
- * committed all the same, a follower lags, and every term begins with an entry that holds no commands.
+ * A model of the replicated log without Ratis. It provides Raft's guarantees and no others. A deposed leader accepts entries that never
+ * commit, an entry can commit after its leader has died, and followers lag. Every term starts with an entry without commands.
  */
 final class RaftModel {
     private final Scheduler scheduler;
@@ -24,10 +23,10 @@ final class RaftModel {
     private long commitNanos = 2_000_000;
 
     /**
-     * One entry.
+     * A log entry.
      *
-     * @param bytes the batch as it is stored; null: the first entry of a term
-     * @param origin what the proposer remembers of it, if it was proposed here
+     * @param bytes the serialized batch; null for the first entry of a term
+     * @param origin the proposal, if a simulated router proposed it
      */
     record Entry(
             long term,
@@ -60,7 +59,7 @@ final class RaftModel {
         return leader == replica && term == inTerm;
     }
 
-    /** How many entries are committed; a replica has applied so many in the end. */
+    /** Returns the number of committed entries, which every replica eventually applies. */
     int size() {
         return committed.size();
     }
@@ -73,17 +72,16 @@ final class RaftModel {
         return uncommitted.isEmpty();
     }
 
-    /** Entries take at most so long to a majority, as a rule. */
+    /** Sets the usual maximum commit latency. */
     void setCommitNanos(long nanos) {
         commitNanos = nanos;
     }
 
-    /** No entry gets a majority for a time. */
+    /** Prevents commits for a while. */
     void stall(long nanos) {
         noMajorityUntil = Math.max(noMajorityUntil, scheduler.now() + nanos);
     }
 
-    /** The leader proposes. */
     void propose(Proposal proposal) {
         replicate(new Entry(term, nextIndex++, proposal.bytes(), proposal));
     }
@@ -97,7 +95,7 @@ final class RaftModel {
         scheduler.at(lastReplication, () -> reachedMajority(entry, inTerm));
     }
 
-    /** Everything before it is committed with it; entries of earlier terms only that way. */
+    /** Commits the entry and all before it. Entries of earlier terms commit only in this way. */
     private void reachedMajority(Entry entry, long inTerm) {
         if (term != inTerm || !uncommitted.contains(entry)) {
             return;
@@ -113,7 +111,7 @@ final class RaftModel {
         replicas.forEach(replica -> replica.learnCommitted(leader == replica));
     }
 
-    /** A new leader in a new term. It has what is committed, and of the rest a part from the front that no one can foresee. */
+    /** Starts a new term. The new leader has all committed entries, and a random prefix of the uncommitted ones. */
     void elect(Replica elected) {
         Replica old = leader;
         term += 1 + scheduler.random().nextInt(2);
@@ -127,11 +125,11 @@ final class RaftModel {
                 : carried.get(kept - 1).index() + 1;
         scheduler.trace().add(scheduler.now(), "leader", elected.number(), term);
         lastReplication = scheduler.now();
-        replicas.forEach(replica -> replica.hearOfLeader(elected, term, old == replica && old != elected));
+        replicas.forEach(replica -> replica.onLeaderChanged(elected, term, old == replica && old != elected));
         replicate(new Entry(term, nextIndex++, null, null));
     }
 
-    /** For the bug that acknowledges too early: what is behind these was only the old leader's. */
+    /** Truncates the committed log, for the planted bug that acknowledges entries which only the old leader had. */
     void forgetBehind(int entries) {
         if (committed.size() > entries) {
             committed.subList(entries, committed.size()).clear();
@@ -139,7 +137,7 @@ final class RaftModel {
         }
     }
 
-    /** The leader is gone and no other one elected yet. */
+    /** Leaves the cluster without a leader if this replica was the leader. */
     void deposeIfLeader(Replica gone) {
         if (leader == gone) {
             leader = null;

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JDK's Ed25519, which works each thing out only once: an attach costs two milliseconds of it, more than all the rest of an
- * attach. What is remembered is exactly what was worked out. Thread-safe.
+ * A caching wrapper for the JDK's Ed25519. Signatures take 2 ms per attach, which is more than all its other work. Cached results are
+ * exactly those that the JDK computed. Thread-safe.
  */
 public final class RememberedSignatures extends SignatureSpi {
     private static final String JDK = "SunEC";
@@ -28,15 +28,15 @@ public final class RememberedSignatures extends SignatureSpi {
     private final ByteArrayOutputStream message = new ByteArrayOutputStream();
     private @Nullable Key key;
 
-    /** What was asked; a signature to check is part of it. */
+    /** The cache key. For a verification it includes the signature. */
     private record Question(ByteBuffer key, ByteBuffer message, ByteBuffer signature) {
         private static final ByteBuffer NONE = ByteBuffer.allocate(0);
     }
 
-    /** For the JDK, by reflection. */
+    /** Called by the JDK through reflection. */
     public RememberedSignatures() {}
 
-    /** From here on, in this JVM. */
+    /** Installs the provider for the rest of this JVM's life. */
     static synchronized void use() {
         if (Security.getProvider(Remembering.NAME) == null) {
             Security.insertProviderAt(new Remembering(), 1);

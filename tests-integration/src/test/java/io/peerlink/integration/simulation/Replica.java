@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One router's share in the log: what it has applied, and what it believes about who leads. */
+/** One router's view of the log: its applied entries, and which router it believes to be the leader. */
 final class Replica implements CommandLog, LinearizableReads {
     private static final long BELATED_NANOS = 3_000_000_000L;
     private static final long LAG_NANOS = 4_000_000;
@@ -31,7 +31,7 @@ final class Replica implements CommandLog, LinearizableReads {
     private final String address;
     private StateMachine machine;
     private VirtualProcess process;
-    private RaftListener listener = new Nobody();
+    private RaftListener listener = new NoListener();
     private final List<Proposal> inFlight = new ArrayList<>();
     private final List<PendingRead> reads = new ArrayList<>();
     private int applied;
@@ -44,8 +44,8 @@ final class Replica implements CommandLog, LinearizableReads {
 
     private record PendingRead(int entries, CompletableFuture<Void> done) {}
 
-    /** Before the router is put together. */
-    private static final class Nobody implements RaftListener {
+    /** The listener until the router is assembled. */
+    private static final class NoListener implements RaftListener {
         @Override
         public void onApplied(List<io.peerlink.statemachine.Effect> effects) {}
 
@@ -95,7 +95,7 @@ final class Replica implements CommandLog, LinearizableReads {
         listener = router;
     }
 
-    /** The process is new and so is its state, which holds so many entries; the rest is applied again. */
+    /** Restarts with a new process and a state that contains this many entries. Later entries are applied again. */
     void restart(VirtualProcess fresh, StateMachine restored, int entries) {
         process = fresh;
         machine = restored;
@@ -110,7 +110,7 @@ final class Replica implements CommandLog, LinearizableReads {
         learnCommitted(false);
     }
 
-    /** This router leads and may serve. */
+    /** Returns the term if this router is the ready leader. */
     OptionalLong servingTerm() {
         return leadsTerm > 0 && readyTerm == leadsTerm ? OptionalLong.of(leadsTerm) : OptionalLong.empty();
     }
@@ -119,7 +119,7 @@ final class Replica implements CommandLog, LinearizableReads {
         return Optional.ofNullable(leaderAddress).filter(known -> !known.equals(address));
     }
 
-    void hearOfLeader(Replica elected, long term, boolean deposed) {
+    void onLeaderChanged(Replica elected, long term, boolean deposed) {
         long late = deposed
                 ? scheduler().upTo(BELATED_NANOS)
                 : elected == this ? 0 : scheduler().upTo(LAG_NANOS);
@@ -144,7 +144,7 @@ final class Replica implements CommandLog, LinearizableReads {
         leadsTerm = 0;
         readyTerm = 0;
         Optional<String> other = otherLeaderAddress();
-        // Ratis tells the router and fails the requests from different threads.
+        // Ratis notifies the router and fails the requests on different threads.
         process.after(scheduler().upTo(LAG_NANOS), listener::onNotLeader);
         for (Proposal proposal : List.copyOf(inFlight)) {
             process.after(
@@ -272,14 +272,16 @@ final class Replica implements CommandLog, LinearizableReads {
         return done;
     }
 
-    /** The majority's word that this router leads still, and the wait until it has applied what was committed at the question. */
+    /**
+     * Simulates ReadIndex: confirms the leadership with a majority, and waits until the commit index at the time of the query is applied.
+     */
     private void prove(long term, PendingRead read) {
         if (leadsTerm != term) {
             read.done().completeExceptionally(new NotLeaderException(otherLeaderAddress()));
         } else if (raft.isLeader(this, term) && applied >= read.entries()) {
             read.done().complete(null);
         } else {
-            // Without a majority it waits until it has to step down.
+            // Without a majority, the read waits until the leader steps down.
             reads.add(raft.isLeader(this, term) ? read : new PendingRead(Integer.MAX_VALUE, read.done()));
         }
     }

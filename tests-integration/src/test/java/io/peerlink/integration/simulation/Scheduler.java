@@ -6,8 +6,8 @@ import java.util.PriorityQueue;
 import java.util.Random;
 
 /**
- * Virtual time and everything that is going to happen in it, on one thread. What happens when is drawn from the seed by those
- * who plan it, so the same seed gives the same order. Times are nanoseconds since the beginning of the run.
+ * A single-threaded event queue in virtual time. All randomness comes from the seed, so a seed always gives the same order. Times are
+ * nanoseconds since the start of the run.
  */
 final class Scheduler {
     private static final long EPOCH_MS = 1_700_000_000_000L;
@@ -15,13 +15,13 @@ final class Scheduler {
     private final PriorityQueue<Planned> queue = new PriorityQueue<>();
     private final Random random;
     private final Trace trace;
-    /** What {@link System#nanoTime} would say at the beginning: any number, also one that soon overflows. */
+    /** The initial value of the simulated {@link System#nanoTime}. It is arbitrary, and may be close to overflow. */
     private final long nanoOrigin;
 
     private long now = 1;
     private long planned;
 
-    /** Of two at the same time the one that was planned first comes first. */
+    /** A scheduled task. Tasks with the same time run in the order of scheduling. */
     private record Planned(long nanos, long number, Runnable task) implements Comparable<Planned> {
         @Override
         public int compareTo(Planned other) {
@@ -44,7 +44,7 @@ final class Scheduler {
         return nanoOrigin + now;
     }
 
-    /** A clock that is so far ahead of the others. */
+    /** Returns a wall clock with this offset. */
     InstantSource wallClock(long aheadMs) {
         return () -> Instant.ofEpochMilli(EPOCH_MS + aheadMs + now / 1_000_000);
     }
@@ -57,13 +57,13 @@ final class Scheduler {
         return trace;
     }
 
-    /** A number from 0 to this one, small ones far more often: most things are quick, some are not. */
+    /** Returns a random number up to this one, strongly skewed towards small values like real latencies. */
     long upTo(long nanos) {
         double share = random.nextDouble();
         return (long) (nanos * share * share * share);
     }
 
-    /** Whether something happens that happens once in so many times. */
+    /** Returns true with a probability of 1 / {@code times}. */
     boolean oneIn(int times) {
         return random.nextInt(times) == 0;
     }
@@ -76,7 +76,7 @@ final class Scheduler {
         at(now + nanos, task);
     }
 
-    /** Does the next thing, unless it lies behind this time. */
+    /** Runs the next task, unless it is scheduled after the limit. */
     boolean step(long limit) {
         Planned next = queue.peek();
         if (next == null || next.nanos > limit) {

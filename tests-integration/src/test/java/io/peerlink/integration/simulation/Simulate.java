@@ -124,7 +124,7 @@ public final class Simulate {
         }
     }
 
-    /** What is to be said of a seed that failed, and how to see it again. */
+    /** Describes a failed seed, with the command that reproduces it. */
     static String failure(long seed, @Nullable Bug bug, Result result) {
         return "seed " + seed + " failed: " + result.why() + "\n  again: tests-integration/simulate --seed " + seed
                 + (bug == null ? "" : " --bug " + bug.name()) + " --trace";

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One seed: routers and peers, real but for the log, the network, the clock and the threads, which are models. They live through
- * what the seed has for them; then everything is made whole, everything settles, and the invariants are checked.
+ * Runs one seed. Routers and peers use the production code, with a simulated log, network, clock and threads. After the seed's actions and
+ * faults, the simulation heals all faults, waits for quiescence and checks the invariants.
  */
 final class Simulation {
     /** Stamped into every body. */
@@ -38,7 +38,7 @@ final class Simulation {
     private long lastNoted;
     private boolean healed;
 
-    /** Keys cost a millisecond each. */
+    /** Generates the keys once, because each takes a millisecond. */
     private static List<Identity> identities() {
         List<Identity> made = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
@@ -47,7 +47,7 @@ final class Simulation {
         return List.copyOf(made);
     }
 
-    /** What came of a seed. */
+    /** The result of one seed. */
     record Result(Verdict verdict, Trace trace, int entries, long nanos) {
         boolean holds() {
             return verdict.violations().isEmpty() && trace.complaint().isEmpty();
@@ -67,7 +67,7 @@ final class Simulation {
         this.plan = Plan.of(seed, bug);
         this.trace = trace;
         this.scheduler = new Scheduler(seed, trace);
-        this.network = new Network(scheduler, plan.weather());
+        this.network = new Network(scheduler, plan.conditions());
         this.cluster = new Cluster(plan, network, databases, bug);
         Random random = scheduler.random();
         VirtualPeer.World world = new VirtualPeer.World(
@@ -112,11 +112,11 @@ final class Simulation {
 
     private void proceed(long until) {
         while (scheduler.step(until)) {
-            // The next one.
+            // Run the next task.
         }
     }
 
-    /** Puts everything into the calendar that the run is to bring. */
+    /** Schedules all actions and faults of the run. */
     private void plan() {
         Random random = scheduler.random();
         for (VirtualPeer peer : peers) {
@@ -140,7 +140,7 @@ final class Simulation {
             Trouble trouble = troubles.get(random.nextInt(troubles.size()));
             long when = anytime();
             scheduler.after(when, () -> happen(trouble));
-            // So that there is something under way to do harm to.
+            // Add actions just before the fault, so that it hits requests in flight.
             for (int j = 0; j < ACTS_AT_TROUBLE; j++) {
                 scheduler.after(when - scheduler.upTo(20 * MILLI), this::act);
             }
@@ -229,7 +229,7 @@ final class Simulation {
         }
     }
 
-    /** No new trouble; what is broken gets whole by itself, and who is away comes back. */
+    /** Stops injecting faults and brings absent peers back. Active faults end by themselves. */
     private void heal() {
         healed = true;
     }
@@ -291,7 +291,7 @@ final class Simulation {
         return text.toString();
     }
 
-    /** Every direct conversation is read by one of its two, every group by who is in it. */
+    /** Reads each direct conversation as one of its two peers, and each group as its members. */
     private void readHistory() {
         List<CompletableFuture<Void>> questions = new ArrayList<>();
         for (VirtualPeer peer : peers) {

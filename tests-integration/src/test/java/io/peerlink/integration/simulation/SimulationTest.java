@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
-/** Seeds that must hold, fresh ones, that a seed repeats exactly, and that planted bugs are found. */
+/** Runs fixed and random seeds, and checks that a seed is reproducible and that planted bugs are detected. */
 final class SimulationTest {
     private static final int FIXED_SEEDS = 60;
     private static final int FRESH_SEEDS = 15;
@@ -25,7 +25,7 @@ final class SimulationTest {
     private static Level before = Level.INFO;
     private static Databases databases = new Databases();
 
-    /** Routers and clients report what happens to them, hundreds of times a second here. */
+    /** Disables logging, because routers and clients would log hundreds of lines per second. */
     @BeforeAll
     static void silence() {
         before = LOGGER.getLevel();

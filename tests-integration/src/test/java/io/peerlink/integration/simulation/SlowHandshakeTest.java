@@ -14,16 +14,16 @@ import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Seed 3002566: a client that stood still in the middle of the handshake was refused for good. */
+/** A client that pauses in the middle of the handshake must not be refused permanently. */
 final class SlowHandshakeTest {
     private static final long SECOND = 1_000_000_000;
 
     private final Scheduler scheduler = new Scheduler(1, new Trace(null));
-    private final Network network = new Network(scheduler, new Network.Weather(1_000_000, 1_000_000, 10, null));
+    private final Network network = new Network(scheduler, new Network.Conditions(1_000_000, 1_000_000, 10, null));
     private final Plan plan =
-            new Plan(1, 1, 0, 0, SECOND, EnumSet.noneOf(Trouble.class), 0, Duration.ofDays(1), network.weather());
+            new Plan(1, 1, 0, 0, SECOND, EnumSet.noneOf(Trouble.class), 0, Duration.ofDays(1), network.conditions());
 
-    private static final class Heard implements StreamObserver<RouterFrame> {
+    private static final class RecordingObserver implements StreamObserver<RouterFrame> {
         private final List<RouterFrame.KindCase> frames = new ArrayList<>();
         private boolean over;
 
@@ -46,17 +46,17 @@ final class SlowHandshakeTest {
     private void pass(long nanos) {
         long until = scheduler.now() + nanos;
         while (scheduler.step(until)) {
-            // The next one.
+            // Run the next task.
         }
     }
 
     @Test
-    void whoDoesNotAttachInTimeMayTryAgain() {
+    void handshakeTimeoutIsRetryable() {
         try (Databases databases = new Databases()) {
             Cluster cluster = new Cluster(plan, network, databases, null);
             pass(3 * SECOND);
             assertThat(cluster.serving()).isPresent();
-            Heard heard = new Heard();
+            RecordingObserver heard = new RecordingObserver();
             StreamObserver<ClientFrame> requests = RouterGrpc.newStub(network.channel(
                             new VirtualProcess(scheduler, "client"),
                             cluster.addresses().get(0)))

@@ -4,19 +4,19 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that happened in a run, as one number; and line by line for whoever wants to read it. */
+/** Records a run's events as a hash, and optionally as lines of text. */
 final class Trace {
     private final @Nullable Consumer<String> reader;
     private long hash = 1;
     private long lines;
     private @Nullable String complaint;
 
-    /** {@code reader} gets the lines; null: nobody. */
+    /** {@code reader} receives the lines, and may be null. */
     Trace(@Nullable Consumer<String> reader) {
         this.reader = reader;
     }
 
-    /** Something happened, told by two numbers. */
+    /** Records an event with two numeric arguments. */
     void add(long nanos, String what, long one, long other) {
         mix(nanos);
         mix(what.hashCode());
@@ -28,7 +28,7 @@ final class Trace {
         }
     }
 
-    /** Something happened that must not; the first such thing counts. It is kept here because callbacks must not throw. */
+    /** Records the first violation. It is stored instead of thrown, because callbacks must not throw. */
     void complain(String what) {
         if (complaint == null) {
             complaint = what;
@@ -44,12 +44,12 @@ final class Trace {
         hash ^= hash >>> 29;
     }
 
-    /** The same for two runs in which the same happened. */
+    /** Returns a hash that is equal for runs with the same events. */
     long hash() {
         return hash;
     }
 
-    /** How much happened. */
+    /** Returns the number of events. */
     long lines() {
         return lines;
     }

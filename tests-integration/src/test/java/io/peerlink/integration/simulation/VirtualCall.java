@@ -10,8 +10,8 @@ import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call, both its ends: gRPC's stubs are real, what is between them is not. Messages pass as the objects they are, which
- * protobuf never changes.
+ * Both ends of one call. The gRPC stubs are real, and the transport is simulated. Messages are passed by reference, which is safe because
+ * they are immutable.
  */
 final class VirtualCall<Q, R> {
     private static final long HALF_OPEN_NANOS = 20_000_000_000L;
@@ -73,17 +73,17 @@ final class VirtualCall<Q, R> {
         void tell(ServerCall.Listener<Q> listener);
     }
 
-    private void tellClient(ToClient<R> event) {
+    private void sendToClient(ToClient<R> event) {
         if (!clientOver && clientListener != null) {
             event.tell(clientListener);
         }
     }
 
     private void atClient(ToClient<R> event) {
-        connection.client().at(scheduler().now(), () -> tellClient(event));
+        connection.client().at(scheduler().now(), () -> sendToClient(event));
     }
 
-    private void tellServer(ToServer<Q> event) {
+    private void sendToServer(ToServer<Q> event) {
         if (!serverOver && !serverCancelled && serverListener != null) {
             event.tell(serverListener);
         }
@@ -91,7 +91,7 @@ final class VirtualCall<Q, R> {
 
     private void atServer(ToServer<Q> event) {
         if (router != null) {
-            router.at(scheduler().now(), () -> tellServer(event));
+            router.at(scheduler().now(), () -> sendToServer(event));
         }
     }
 
@@ -149,16 +149,16 @@ final class VirtualCall<Q, R> {
         }
     }
 
-    /** The client gives it up. */
+    /** Cancels the call from the client side. */
     void cancel(Status status) {
         if (!clientOver) {
-            // Behind what was sent before it, as in one TCP stream.
+            // The cancellation follows the frames already sent, as on a TCP stream.
             toServer.send(false, this::cancelServer);
             endClient(status);
         }
     }
 
-    /** The connection broke: what is on the way is lost, and each side learns of it, not before this time. */
+    /** Breaks the connection. Frames in flight are lost, and each side is notified no earlier than the given time. */
     void lose(long notBefore) {
         toServer.cut();
         toClient.cut();
@@ -166,13 +166,13 @@ final class VirtualCall<Q, R> {
         scheduler().at(notice(notBefore), () -> endClient(Status.UNAVAILABLE.withDescription("connection reset")));
     }
 
-    /** Mostly soon; sometimes one side is left alone with a connection that the other side has long forgotten. */
+    /** Returns when one side notices the break. It is usually soon, but sometimes the connection stays half-open for a long time. */
     private long notice(long notBefore) {
         long late = scheduler().oneIn(5) ? scheduler().upTo(HALF_OPEN_NANOS) : 0;
         return Math.max(notBefore, scheduler().now()) + connection.network().latency() + late;
     }
 
-    /** What the SDK's stub holds. */
+    /** The call as the SDK's stub sees it. */
     private final class ClientSide extends ClientCall<Q, R> {
         private boolean started;
 
@@ -196,12 +196,12 @@ final class VirtualCall<Q, R> {
 
         @Override
         public void halfClose() {
-            toServer.send(false, () -> tellServer(listener -> listener.onHalfClose()));
+            toServer.send(false, () -> sendToServer(listener -> listener.onHalfClose()));
         }
 
         @Override
         public void sendMessage(Q message) {
-            toServer.send(true, () -> tellServer(listener -> listener.onMessage(message)));
+            toServer.send(true, () -> sendToServer(listener -> listener.onMessage(message)));
         }
 
         @Override
@@ -210,7 +210,7 @@ final class VirtualCall<Q, R> {
         }
     }
 
-    /** What the router's stub holds. */
+    /** The call as the router's service sees it. */
     private final class ServerSide extends ServerCall<Q, R> {
         @Override
         public void request(int messages) {
@@ -219,13 +219,13 @@ final class VirtualCall<Q, R> {
 
         @Override
         public void sendHeaders(Metadata headers) {
-            // Nobody here looks at them.
+            // The client does not read response headers.
         }
 
         @Override
         public void sendMessage(R message) {
             if (!serverOver && !serverCancelled) {
-                toClient.send(true, () -> tellClient(listener -> listener.onMessage(message)));
+                toClient.send(true, () -> sendToClient(listener -> listener.onMessage(message)));
             }
         }
 

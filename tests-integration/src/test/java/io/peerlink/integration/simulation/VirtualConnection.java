@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One TCP connection: it carries calls until one end goes or it breaks. */
+/** A simulated TCP connection, which carries calls until it closes or breaks. */
 final class VirtualConnection {
     private final Network network;
     private final VirtualProcess client;
     private final String address;
     private final List<VirtualCall<?, ?>> calls = new ArrayList<>();
-    /** Who accepted it: it stays with that process, even if another one listens there later. */
+    /** The process that accepted the connection. It does not change if another process later binds the address. */
     private @Nullable VirtualProcess router;
 
     private long silentUntil;
@@ -43,7 +43,7 @@ final class VirtualConnection {
         return client == process || router == process;
     }
 
-    /** The process at the other end, connecting if need be; null if it refuses. */
+    /** Returns the process at the other end, and connects first if necessary. Returns null if the connection is refused. */
     @Nullable VirtualProcess router() {
         if (over) {
             return null;
@@ -58,7 +58,7 @@ final class VirtualConnection {
         calls.add(call);
     }
 
-    /** Nothing arrives for a time. */
+    /** Delays all frames for a while. */
     void silence(long nanos) {
         silentUntil = Math.max(silentUntil, network.scheduler().now() + nanos);
     }
@@ -67,7 +67,7 @@ final class VirtualConnection {
         return silentUntil;
     }
 
-    /** What is on the way is lost; both ends learn of it, each in its time. */
+    /** Breaks the connection. Frames in flight are lost, and each end notices after its own delay. */
     void breakUp() {
         if (!over) {
             over = true;

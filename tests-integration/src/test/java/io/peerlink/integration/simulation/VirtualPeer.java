@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One peer, life after life: the real SDK in a process of the model. What it is shown and told goes into the history. */
+/** A peer that runs the real SDK in successive simulated processes, called lives. It records its messages and outcomes in the history. */
 final class VirtualPeer implements CursorStore {
     private static final long LATE_ACK_NANOS = 300_000_000;
 
@@ -48,10 +48,10 @@ final class VirtualPeer implements CursorStore {
     private boolean changing;
 
     /**
-     * What a peer lives in.
+     * A peer's environment.
      *
-     * @param servers where routers listen
-     * @param history takes events and puts in the time
+     * @param servers the routers' addresses
+     * @param history timestamps and records events
      */
     record World(
             Scheduler scheduler,
@@ -62,14 +62,14 @@ final class VirtualPeer implements CursorStore {
             @Nullable Bug bug) {}
 
     /**
-     * How a peer uses its client.
+     * A peer's client settings and behaviour.
      *
-     * @param credit how many unconfirmed messages it takes
-     * @param lateAcks whether it confirms later, and in any order
-     * @param handlerFails its handler throws once in so many times
-     * @param requestMs after so long a request without outcome has failed, milliseconds
-     * @param ackMs after so long a silent router is left, milliseconds
-     * @param inFlight how many requests may be without outcome
+     * @param credit the limit on unconfirmed messages
+     * @param lateAcks whether it confirms later, in any order
+     * @param handlerFails its handler throws once in this many calls
+     * @param requestMs the request timeout in milliseconds
+     * @param ackMs the time after which it leaves an unresponsive router, in milliseconds
+     * @param inFlight the limit on unsettled requests
      */
     record Habits(int credit, boolean lateAcks, int handlerFails, int requestMs, int ackMs, int inFlight) {
         static Habits of(Random random) {
@@ -99,7 +99,7 @@ final class VirtualPeer implements CursorStore {
         return client != null && !parting;
     }
 
-    /** Whether everything it asked for has an outcome. */
+    /** Returns true if all its requests have an outcome. */
     boolean isSettled() {
         return isHere()
                 && process != null
@@ -147,14 +147,14 @@ final class VirtualPeer implements CursorStore {
         born.subscribe(new SubscribeOptions(mode, false), message -> onMessage(message, fresh, thisLife));
     }
 
-    /** Its process stands still. */
+    /** Pauses its process. */
     void pause(long nanos) {
         if (process != null) {
             process.pause(nanos);
         }
     }
 
-    /** Dies without a word. */
+    /** Kills its process. */
     void crash(boolean silently) {
         if (process != null) {
             process.kill();
@@ -166,7 +166,7 @@ final class VirtualPeer implements CursorStore {
         }
     }
 
-    /** Closes its client, in the middle of whatever it does, and runs {@code then} once that is over. */
+    /** Closes its client without waiting for outcomes, and then runs {@code then}. */
     void leave(Runnable then) {
         PeerLinkClient closing = client;
         if (closing != null && !parting) {
@@ -195,7 +195,7 @@ final class VirtualPeer implements CursorStore {
             throw new IllegalStateException("the program is not in the mood");
         }
         inLife.presented(message);
-        // Presented and remembered in one: a crash comes before or after both.
+        // Recording the message and storing the cursor are atomic with respect to a crash.
         stored = Math.max(stored, message.inboxSequence());
         lastPresented = message.id();
         if (world.habits().lateAcks()) {
@@ -221,8 +221,8 @@ final class VirtualPeer implements CursorStore {
     /**
      * Sends to a peer or a group.
      *
-     * @param lifeMs how long it may wait for its recipients, milliseconds; 0: longer than any run
-     * @param surelyNanos how long it cannot have expired
+     * @param lifeMs the time to live in milliseconds; 0 for longer than any run
+     * @param surelyNanos the time during which the message cannot have expired
      */
     void send(int conversation, String to, int bytes, long lifeMs, long surelyNanos) {
         long request = chronicle.nextNumber();
@@ -278,7 +278,7 @@ final class VirtualPeer implements CursorStore {
         change(Op.LEAVE, group, () -> client().leaveGroup(Names.group(group)));
     }
 
-    /** One at a time, as the checker tells from a peer's own requests where it is a member. */
+    /** Makes one membership change at a time, because the checker derives membership from the order of a peer's requests. */
     private void change(Op op, int group, Supplier<CompletableFuture<GroupChange>> request) {
         if (!changing) {
             changing = true;
@@ -297,7 +297,7 @@ final class VirtualPeer implements CursorStore {
         }
     }
 
-    /** Reads what is stored of a conversation into the history; completes when all of it is there. */
+    /** Records a conversation's stored messages in the history. The future completes after the last page. */
     CompletableFuture<Void> noteStored(int conversation) {
         CompletableFuture<CompletableFuture<Void>> asked = client().history(
                         Names.conversationName(conversation), 0, 1_000)
@@ -305,7 +305,7 @@ final class VirtualPeer implements CursorStore {
                     if (page != null) {
                         page.messages().forEach(witness()::stored);
                     } else if (Chronicle.codeOf(failure) == ErrorCode.UNAVAILABLE) {
-                        // Its connection was broken and it had not noticed yet.
+                        // The connection had broken before the client noticed, so retry.
                         return noteStored(conversation);
                     } else if (Chronicle.codeOf(failure) != ErrorCode.UNKNOWN_CONVERSATION) {
                         String what = "no history of " + Names.conversationName(conversation) + ": " + failure;

@@ -2,7 +2,7 @@ package io.peerlink.integration.simulation;
 
 import java.util.function.BooleanSupplier;
 
-/** A process of the model: a router's or a client's. It can be paused as by SIGSTOP, and killed; a killed one stays dead. */
+/** A simulated router or client process. It can be paused as by SIGSTOP, or killed permanently. */
 final class VirtualProcess {
     private static final long LOOP_NANOS = 40_000;
 
@@ -29,30 +29,27 @@ final class VirtualProcess {
         return scheduler;
     }
 
-    /** One task at a time, in the order of their times. */
+    /** Returns a single-threaded executor that runs tasks in the order of their times. */
     VirtualThread thread(String role) {
         return new VirtualThread(this, name + " " + role, true, VirtualThread.STALL_NANOS, false);
     }
 
-    /** As {@link #thread}, for a session of the SDK. */
+    /** Like {@link #thread}, for a session of the SDK. */
     VirtualThread sessionThread() {
         return new VirtualThread(this, name + " session", true, VirtualThread.STALL_NANOS, true);
     }
 
-    /** As many threads as there are tasks. */
+    /** Returns an unbounded thread pool. */
     VirtualThread pool(String role) {
         return new VirtualThread(this, name + " " + role, false, VirtualThread.STALL_NANOS, false);
     }
 
-    /** As {@link #pool}, but nothing waits long there: what it notes is noted before anything can come of it. */
+    /** Like {@link #pool}, without scheduling stalls, so that its tasks record an event before any consequence of it. */
     VirtualThread promptPool(String role) {
         return new VirtualThread(this, name + " " + role, false, 0, false);
     }
 
-    /**
-     * Makes {@code step} the loop of a thread that waits for something to do: it is taken soon after anything has run here, and
-     * again as long as it says that it did something.
-     */
+    /** Simulates a worker thread's loop. {@code step} runs soon after any task of this process, and repeats while it returns true. */
     void loop(BooleanSupplier step) {
         afterwards = new Loop(step)::plan;
     }
@@ -96,7 +93,7 @@ final class VirtualProcess {
         dead = true;
     }
 
-    /** Runs a task of this process at this time, or when it goes on. */
+    /** Runs a task at this time, or when the process resumes from a pause. */
     void at(long nanos, Runnable task) {
         scheduler.at(nanos, () -> run(task));
     }

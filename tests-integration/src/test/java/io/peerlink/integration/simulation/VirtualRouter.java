@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Puts a router's real parts together, as {@code PeerLinkServer} does, over the model of everything else. */
+/** Assembles a router's production components as {@code PeerLinkServer} does, in the simulated environment. */
 final class VirtualRouter {
     private static final long CHECK_MS = 500;
 
@@ -34,9 +34,9 @@ final class VirtualRouter {
     private final List<AutoCloseable> parts;
 
     /**
-     * Starts it in the replica's process.
+     * Starts the router in the replica's process.
      *
-     * @param clockAheadMs how wrong its clock is
+     * @param clockAheadMs the offset of its wall clock
      */
     VirtualRouter(ServerConfig config, Replica replica, Network network, long clockAheadMs) {
         this.network = network;
@@ -84,7 +84,7 @@ final class VirtualRouter {
                 new GrpcServices(api, api, context.limits().connections()).definitions());
     }
 
-    /** Stops as {@code PeerLinkServer} does, after it handed over: nobody comes in, who is in is sent on, the parts close. */
+    /** Stops in the same order as {@code PeerLinkServer}: refuses new clients, redirects the attached ones, and closes the components. */
     void stop() {
         sessions.goAway("the router is shutting down", replica.otherLeaderAddress());
         network.refuse(replica.address());

@@ -13,13 +13,13 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An executor of the JVM as the model has it: tasks wait for their time, and then a little longer for the processor. Ordered, it is
- * a single thread; otherwise a pool, whose tasks overtake each other. A task that throws ends the run. Stopped, it runs
- * what is due and refuses the rest; or it drops everything without a word, as the executor of a session does.
+ * A simulated executor. A task waits until it is due, and then for a random scheduling delay. An ordered executor is a single thread, and
+ * an unordered one is a pool whose tasks can overtake each other. A task that throws ends the run. After a shutdown it either runs the due
+ * tasks and rejects others, or silently drops all tasks as a session's executor does.
  */
 final class VirtualThread extends AbstractExecutorService implements ScheduledExecutorService {
     private static final long HURRY_NANOS = 60_000;
-    /** What one in fifty waits for its turn at most. */
+    /** The maximum scheduling delay of one task in fifty. */
     static final long STALL_NANOS = 8_000_000;
 
     private final VirtualProcess process;
@@ -81,7 +81,7 @@ final class VirtualThread extends AbstractExecutorService implements ScheduledEx
         }
     }
 
-    /** There is a turn for each task, not before its time; in a single thread the turn goes to who has waited longest. */
+    /** Schedules one execution slot for the task. A single thread uses each slot for the task that has waited longest. */
     private void plan(Task task) {
         Scheduler scheduler = process.scheduler();
         long turn = Math.max(scheduler.now(), task.trigger)

@@ -1,6 +1,6 @@
 /**
- * The real client library, the real edge and the real state machine over a modelled log, network, clock and scheduler, on one thread:
- * a seed decides everything, and gives the same run again.
+ * A deterministic simulation: the real SDK, edge and state machine run on one thread, with a simulated log, network, clock and scheduler. A
+ * seed determines the whole run.
  */
 @NullMarked
 package io.peerlink.integration.simulation;

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backup taken from a working cluster becomes another cluster, in which everybody goes on with the same keys. */
+/** A backup of a running cluster is restored as a new cluster, where all peers continue with their keys. */
 @Tag("parallel")
 @Tag("long")
 final class BackupIT {
@@ -70,7 +70,7 @@ final class BackupIT {
                 .connect();
     }
 
-    /** What the restore said, and how it ended. */
+    /** The exit status and output of a restore. */
     private record Restored(int exitStatus, String output) {}
 
     private static Restored restore(Path backup, LocalRouter router, String... options) throws Exception {
@@ -127,7 +127,7 @@ final class BackupIT {
                                 .filter(info -> info.log().applied() > ofLeader.index())
                                 .isPresent());
             }
-            goOn(alice, bob, restored.servers(), before, cursor);
+            assertPeersContinue(alice, bob, restored.servers(), before, cursor);
         }
     }
 
@@ -145,14 +145,14 @@ final class BackupIT {
         }
     }
 
-    /** To a recipient who is away. */
+    /** Sends to an offline recipient. */
     private static void sendOne(Identity alice) {
         try (PeerLinkClient sender = attach(alice, CLUSTER.servers())) {
             sender.send(OutgoingMessage.text("backup-bob", "just before"));
         }
     }
 
-    /** By the command; returns the line that it prints. */
+    /** Runs the backup command, and returns the line that it prints. */
     private String backup(Path directory, String... options) {
         List<String> arguments = new ArrayList<>(List.of("cluster", "backup", directory.toString()));
         arguments.addAll(List.of(options));
@@ -172,7 +172,7 @@ final class BackupIT {
                 .connect();
     }
 
-    /** The recipient remembers to have read more than the backup knows of. */
+    /** Advances the recipient's stored cursor beyond the state in the backup. */
     private static void readWhatWillBeLost(Identity alice, Identity bob, Path cursor) {
         Queue<IncomingMessage> messages = new ConcurrentLinkedQueue<>();
         try (PeerLinkClient sender = attach(alice, CLUSTER.servers());
@@ -183,7 +183,7 @@ final class BackupIT {
         }
     }
 
-    private static void goOn(Identity alice, Identity bob, List<String> servers, MessageId before, Path cursor) {
+    private static void assertPeersContinue(Identity alice, Identity bob, List<String> servers, MessageId before, Path cursor) {
         try (PeerLinkClient sender = attach(alice, servers)) {
             assertThat(sender.status(before).join().recipients())
                     .singleElement()
@@ -205,9 +205,9 @@ final class BackupIT {
         }
     }
 
-    /** It is asked while it sleeps, so that the request is among the first things that it finds when it goes on. */
+    /** The backup is requested while the leader is paused, so that the request is among the first that it handles on resuming. */
     @Test
-    void aLeaderThatWasDeposedInItsSleepGivesNoOldBackup() throws Exception {
+    void leaderDeposedWhilePausedServesNoStaleBackup() throws Exception {
         LocalRouter deposed = CLUSTER.leader();
         ManagedChannel channel = ManagedChannelBuilder.forTarget(deposed.clientAddress())
                 .usePlaintext()
@@ -240,7 +240,7 @@ final class BackupIT {
     }
 
     @Test
-    void whatIsNoBackupOrDoesNotFitIsRefusedAndChangesNothing() throws Exception {
+    void invalidOrMismatchedBackupIsRefusedWithoutChanges() throws Exception {
         await("there is something to back up")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(CLUSTER.leader()).log().applied() > 1);
@@ -265,9 +265,9 @@ final class BackupIT {
         assertThat(fresh.data().resolve("raft")).doesNotExist();
     }
 
-    /** The way out when a majority is lost and nobody took a backup in time. */
+    /** This is the recovery path when a majority is lost and there is no recent backup. */
     @Test
-    void aStoppedRoutersDataAreAsGoodAsABackup() throws Exception {
+    void stoppedRoutersDataDirectoryCanBeRestored() throws Exception {
         Identity alice = Identity.generate("left-alice");
         Identity bob = Identity.generate("left-bob");
         LocalCluster lost = LocalCluster.prepare(Distribution.home(), scratch.resolve("lost"), 1, "");

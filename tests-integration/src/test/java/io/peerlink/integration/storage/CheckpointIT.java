@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A log that is cut after each checkpoint: routers come back from checkpoints, their own or the leader's. */
+/** The log is purged after each checkpoint, so routers recover from their own checkpoint or from the leader's. */
 @Tag("parallel")
 @Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -37,7 +37,7 @@ public final class CheckpointIT {
     private static final long CHECKPOINT_ENTRIES = 100;
     private static final int SEVERAL = 4;
     private static final int LARGE_BYTES = 250_000;
-    /** Ratis cuts whole segments, of 2 MB: this many bodies fill more than one. */
+    /** Ratis purges whole segments of 2 MB. This many bodies fill more than one. */
     private static final int BODIES_FOR_SEGMENTS = 20;
 
     private static final int BODIES_OF_A_ROUND = 160;
@@ -49,7 +49,7 @@ public final class CheckpointIT {
             TestCluster.ofThree().with("raft { checkpoint-entries = " + CHECKPOINT_ENTRIES + ", keep-entries = 50 }");
 
     @Test
-    void aClusterComesBackFromItsCheckpoints() {
+    void clusterRestartsFromItsCheckpoints() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "checkpoint")) {
             LocalRouter leader = CLUSTER.leader();
             awaitCheckpointAfter(leader, CLUSTER.info(leader).log().applied() + SEVERAL * CHECKPOINT_ENTRIES);
@@ -66,7 +66,7 @@ public final class CheckpointIT {
     }
 
     @Test
-    void aFollowerBehindTheCutLogTakesTheLeadersCheckpoint() {
+    void followerBehindThePurgedLogInstallsTheLeadersCheckpoint() {
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "install")) {
             load.awaitMore(20);
             LocalRouter away = CLUSTER.follower();
@@ -88,12 +88,12 @@ public final class CheckpointIT {
     }
 
     /**
-     * A lost disk and 100 MB of state, more than the log still holds: by the documented way, and how fast. The last, since others
-     * would compare the 100 MB too, which takes routers without their optimising compiler many seconds.
+     * Replaces a lost disk by the documented procedure, with 100 MB of state that the log no longer holds. It runs last, because digests of
+     * 100 MB would add many seconds to each later test.
      */
     @Test
     @Order(Integer.MAX_VALUE)
-    void aRouterThatLostItsDiskIsBackInStepWith100Megabytes() {
+    void replacedRouterCatchesUpWith100Megabytes() {
         for (int round = 0; round < ROUNDS_TO_100_MB; round++) {
             fill("wiped" + round, BODIES_OF_A_ROUND);
         }
@@ -137,7 +137,7 @@ public final class CheckpointIT {
         }
     }
 
-    /** Random: bytes that a table cannot compress. */
+    /** Returns a message with an incompressible body. */
     private static OutgoingMessage body(String to, Random random) {
         byte[] bytes = new byte[LARGE_BYTES];
         random.nextBytes(bytes);
@@ -150,7 +150,7 @@ public final class CheckpointIT {
                 .until(() -> CLUSTER.info(router).log().checkpoint() > index);
     }
 
-    /** Where a router's log on disk begins. Lists names only: files come and go meanwhile. */
+    /** Returns the first index of a router's log on disk. It reads only file names, because files can be deleted concurrently. */
     public static long firstLogIndex(LocalRouter router) throws IOException {
         Path groups = router.data().resolve("raft");
         long first = Long.MAX_VALUE;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A router whose disk was damaged refuses to start and names the file; an unfinished last entry is cut off, and said so. */
+/** A router with damaged data refuses to start and names the file. An incomplete last entry is truncated, and the router logs that. */
 @Tag("parallel")
 @Order(1)
 @Tag("long")
@@ -37,12 +37,12 @@ final class CorruptDataIT {
     private static final String CLOSED = "log_\\d+-\\d+";
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne().leftAsItIs();
+    static final TestCluster CLUSTER = TestCluster.ofOne().manuallyStarted();
 
     private LocalRouter router;
 
-    /** What happens to a file. */
-    private enum Blow {
+    /** A way to damage a file. */
+    private enum Corruption {
         FLIP,
         DELETE,
         OVERWRITE;
@@ -56,25 +56,25 @@ final class CorruptDataIT {
         }
     }
 
-    /** One damage: to the file of that number among those of the name, log segments in order, the newest checkpoint first. */
+    /** One case of damage. The number selects among the matching files: log segments from the oldest, and checkpoints from the newest. */
     private enum Damage {
-        OPEN_SEGMENT("current", "log_inprogress.*", 0, Blow.FLIP),
-        CLOSED_SEGMENT("current", CLOSED, 0, Blow.FLIP),
-        /** The fourth: the checkpoint does not cover it. */
-        MISSING_SEGMENT("current", CLOSED, 3, Blow.DELETE),
-        MISSING_VOTE("current", "raft-meta", 0, Blow.DELETE),
-        BAD_VOTE("current", "raft-meta", 0, Blow.OVERWRITE),
-        BAD_CONFIGURATION("current", "raft-meta.conf", 0, Blow.OVERWRITE),
-        CHECKPOINT_TABLE("sm", ".*[.]sst", 0, Blow.FLIP),
-        MISSING_CHECKPOINT_FILE("sm", "CURRENT", 0, Blow.DELETE),
-        CHECKPOINT_MANIFEST("sm", "MANIFEST.peerlink", 0, Blow.FLIP);
+        OPEN_SEGMENT("current", "log_inprogress.*", 0, Corruption.FLIP),
+        CLOSED_SEGMENT("current", CLOSED, 0, Corruption.FLIP),
+        /** The fourth segment, which the checkpoint does not cover. */
+        MISSING_SEGMENT("current", CLOSED, 3, Corruption.DELETE),
+        MISSING_VOTE("current", "raft-meta", 0, Corruption.DELETE),
+        BAD_VOTE("current", "raft-meta", 0, Corruption.OVERWRITE),
+        BAD_CONFIGURATION("current", "raft-meta.conf", 0, Corruption.OVERWRITE),
+        CHECKPOINT_TABLE("sm", ".*[.]sst", 0, Corruption.FLIP),
+        MISSING_CHECKPOINT_FILE("sm", "CURRENT", 0, Corruption.DELETE),
+        CHECKPOINT_MANIFEST("sm", "MANIFEST.peerlink", 0, Corruption.FLIP);
 
         private final String directory;
         private final String name;
         private final int number;
-        private final Blow blow;
+        private final Corruption blow;
 
-        Damage(String directory, String name, int number, Blow blow) {
+        Damage(String directory, String name, int number, Corruption blow) {
             this.directory = directory;
             this.name = name;
             this.number = number;
@@ -91,7 +91,7 @@ final class CorruptDataIT {
         }
     }
 
-    /** Five terms, hence four closed segments, of which the newest checkpoint covers the first two; then the router is stopped. */
+    /** Creates five terms and therefore four closed segments, and stops the router. The newest checkpoint covers the first two segments. */
     @BeforeAll
     static void fill() throws IOException {
         LocalRouter filled = CLUSTER.routers().get(0);
@@ -131,7 +131,7 @@ final class CorruptDataIT {
 
     @ParameterizedTest
     @EnumSource(Damage.class)
-    void isRefusedWithTheFilesNameAndTheWayBack(Damage damage) throws Exception {
+    void startIsRefusedWithTheFileNameAndARemedy(Damage damage) throws Exception {
         Files.delete(copyOfConfiguration());
         Path hit = find(damage);
         damage.blow.hit(hit);
@@ -145,13 +145,13 @@ final class CorruptDataIT {
     }
 
     @Test
-    void anUnfinishedLastEntryIsCutOff() throws Exception {
+    void incompleteLastEntryIsTruncated() throws Exception {
         assertThat(doctor()).doesNotContain("fail  ").contains("all entries are intact");
         Path open = find(Damage.OPEN_SEGMENT);
         long end = endOfEntries(open);
         try (RandomAccessFile bytes = new RandomAccessFile(open.toFile(), "rw")) {
             bytes.seek(end);
-            // Says that it has 200 bytes, and has 20.
+            // The entry declares 200 bytes, but has 20.
             bytes.write(new byte[] {(byte) 0xC8, 1});
             bytes.write("twenty bytes of it..".getBytes(StandardCharsets.US_ASCII));
         }
@@ -161,7 +161,7 @@ final class CorruptDataIT {
     }
 
     @Test
-    void aConfigurationThatWasNotWrittenIsTakenFromItsCopy() throws Exception {
+    void unwrittenRaftConfigurationIsRestoredFromItsCopy() throws Exception {
         Path configuration = find(Damage.BAD_CONFIGURATION);
         Files.write(configuration, new byte[0]);
         assertThat(doctor()).doesNotContain("fail  ");
@@ -175,7 +175,7 @@ final class CorruptDataIT {
     }
 
     @Test
-    void aPurgeThatWasCutShortIsFinished() throws Exception {
+    void interruptedPurgeIsCompleted() throws Exception {
         Path covered = find("current", CLOSED).get(1);
         Files.delete(covered);
         assertThat(doctor()).doesNotContain("fail  ");
@@ -184,9 +184,9 @@ final class CorruptDataIT {
         assertThat(Files.readString(router.log())).contains(" covers and an interrupted purge left behind");
     }
 
-    /** A kill between Ratis' setting its checkpoints aside and putting the received one in their place. */
+    /** Simulates a kill after Ratis has moved its checkpoints aside, but before it has installed the received one. */
     @Test
-    void checkpointsThatWereSetAsideComeBack() throws Exception {
+    void checkpointsMovedAsideAreRestored() throws Exception {
         Path checkpoints = checkpoints();
         Path aside = checkpoints.resolveSibling("sm.tmp20260101-000000");
         Files.move(checkpoints, aside);
@@ -202,7 +202,7 @@ final class CorruptDataIT {
         assertStartsAgain();
     }
 
-    /** A kill behind that, before the log under the received checkpoint was purged: its last segment is still an open one. */
+    /** Simulates a kill after a checkpoint was installed, but before the log below it was purged. The last segment is still open. */
     @Test
     void aLogThatEndsBelowTheNewestCheckpointIsRemoved() throws Exception {
         List<Path> closed = find("current", CLOSED);
@@ -220,7 +220,7 @@ final class CorruptDataIT {
         assertStartsAgain();
     }
 
-    /** From what it wrote since: with a hole in its log it would not. */
+    /** Restarts from the entries written since the repair, which would fail if the log had a gap. */
     private void assertStartsAgain() throws Exception {
         CLUSTER.kill(router);
         assertThat(doctor()).doesNotContain("fail  ").doesNotContain("warn  checkpoints");

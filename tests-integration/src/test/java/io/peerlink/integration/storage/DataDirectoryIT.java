@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data directories that a router starts from, or says why not. */
+/** Tests which data directories a router accepts, and its errors for the others. */
 @Tag("parallel")
 final class DataDirectoryIT {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
-    /** Not even by root. */
+    /** Even root cannot write here. */
     private static final Path NOT_WRITABLE = Path.of("/sys/kernel");
 
     @TempDir
@@ -36,7 +36,7 @@ final class DataDirectoryIT {
     }
 
     @Test
-    void aPlaceThatCannotBeOneIsNamed() throws IOException {
+    void unusableDataDirectoryIsNamedInTheError() throws IOException {
         Path file = Files.writeString(scratch.resolve("file"), "x");
         for (Path place : List.of(file, file.resolve("below"), Path.of("/proc/peerlink"), NOT_WRITABLE)) {
             try (LocalCluster cluster = single("no-place", place)) {
@@ -53,9 +53,9 @@ final class DataDirectoryIT {
         assertThat(file).hasContent("x");
     }
 
-    /** As after a start by hand as root: the router must not take itself for one that lost its disk. */
+    /** Simulates files left by a manual start as root. The router must not mistake this for a lost disk. */
     @Test
-    void aDirectoryThatItsUserMayNotEnterIsNotTakenForAnEmptyOne() throws IOException {
+    void inaccessibleDirectoryIsNotTreatedAsEmpty() throws IOException {
         List<String> likeOthers = System.getProperty("user.name").equals("root")
                 ? List.of("setpriv", "--bounding-set", "-dac_override,-dac_read_search")
                 : List.of();
@@ -74,7 +74,7 @@ final class DataDirectoryIT {
         }
     }
 
-    /** The build goes on without archives where a JVM makes none, so a rehearsal that fails would show in nothing but slow starts. */
+    /** The build tolerates a JVM that creates no archives, so a failed training run would otherwise show only as slow starts. */
     @Test
     void classesComeFromTheArchivesThatTheBuildMade() throws Exception {
         Path loaded = scratch.resolve("loaded");
@@ -113,7 +113,7 @@ final class DataDirectoryIT {
         }
     }
 
-    /** Libraries that were unpacked there, 17 MB at each start, would be left by each router that is killed. */
+    /** Otherwise each killed router would leave 17 MB of unpacked native libraries there. */
     @Test
     void aRouterThatIsKilledLeavesNothingInTheTemporaryDirectory() throws IOException {
         Path temporary = Files.createDirectory(scratch.resolve("temporary"));
@@ -143,9 +143,9 @@ final class DataDirectoryIT {
                 .isEqualTo("rwx------");
     }
 
-    /** Else a link that leads to a new version would have routers that run load classes of both. */
+    /** Otherwise, repointing the link to a new version would make running routers load classes of both versions. */
     @Test
-    void aRouterThatWasStartedThroughALinkRunsFromWhereItLed() throws IOException {
+    void routerStartedThroughASymlinkRunsFromItsTarget() throws IOException {
         Path link = Files.createSymbolicLink(scratch.resolve("peerlink"), Distribution.home());
         try (LocalCluster cluster = LocalCluster.prepare(link, scratch.resolve("through"), 1, "")) {
             cluster.start();
@@ -159,7 +159,7 @@ final class DataDirectoryIT {
     }
 
     @Test
-    void oneIsForOneRouterAtATime() throws IOException {
+    void dataDirectoryIsLockedByOneRouter() throws IOException {
         Path data = scratch.resolve("data");
         try (LocalCluster first = single("first", data);
                 LocalCluster second = single("second", data)) {

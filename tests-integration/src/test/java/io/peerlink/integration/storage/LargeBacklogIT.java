@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Many messages: they all arrive, and those that wait cost a router no memory. */
+/** A large backlog is delivered completely, and waiting messages use no router memory. */
 @Tag("parallel")
 @Tag("long")
 final class LargeBacklogIT {
@@ -29,7 +29,7 @@ final class LargeBacklogIT {
 
     private static final int WAITING_FIRST = 5_000;
     private static final int WAITING = 30_000;
-    /** Those behind the first are 100 MB. */
+    /** The bodies after the first batch total 100 MB. */
     private static final int WAITING_BODY_BYTES = 4_000;
 
     private static final long GROWTH_MAX_BYTES = 70L << 20;
@@ -59,7 +59,7 @@ final class LargeBacklogIT {
         return sends;
     }
 
-    /** Numbers as they were presented; thread-safe. */
+    /** The received numbers, in order. Thread-safe. */
     private static final class Numbers {
         private final List<Integer> seen = new ArrayList<>();
 

@@ -25,17 +25,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The disk fills up: new messages are refused with a clear code, everything else goes on, and room cures it. */
+/** On a nearly full disk, new messages are refused with a clear code and other requests continue. Freeing space restores sends. */
 @Tag("parallel")
 final class LowDiskSpaceIT {
     private static final int MIB = 1 << 20;
 
     private static final long FREE = usable();
 
-    /** Leaves the cluster more to write than the test needs, on any disk that this could be built on. */
+    /** Leaves the cluster enough free space for the test, on any disk that can hold the build. */
     private static final long FLOOR = FREE - Math.min(512L * MIB, FREE / 4);
 
-    /** How far below the floor the disk is filled: what others free meanwhile must not lift it. */
+    /** How far below the floor the test fills the disk, so that space freed by other processes does not end the condition. */
     private static final long BELOW = Math.min(128L * MIB, FLOOR / 4);
 
     @RegisterExtension
@@ -51,7 +51,7 @@ final class LowDiskSpaceIT {
     }
 
     @Test
-    void belowTheFloorMessagesAreRefusedUntilThereIsRoom() throws Exception {
+    void messagesAreRefusedUntilDiskSpaceIsFreed() throws Exception {
         Path ballast = CLUSTER.directory().resolve("ballast");
         try (TestPeer alice = CLUSTER.peer("room-alice");
                 TestPeer bob = CLUSTER.peer("room-bob")) {
@@ -75,7 +75,7 @@ final class LowDiskSpaceIT {
         }
     }
 
-    /** Writes until the disk is below the floor. With contents, because some file systems store none for zeros. */
+    /** Writes until the free space is below the floor. It writes real data, because some file systems do not allocate blocks for zeros. */
     private static void fill(Path file) throws IOException {
         byte[] chunk = new byte[16 * MIB];
         new Random(1).nextBytes(chunk);
@@ -83,13 +83,13 @@ final class LowDiskSpaceIT {
             while (usable() > FLOOR - BELOW) {
                 assertThat(channel.size()).as("bytes that did not fill it").isLessThan(8 * (FREE - FLOOR));
                 channel.write(ByteBuffer.wrap(chunk));
-                // Until then a file system may not have counted it.
+                // A file system may not account for the data before the sync.
                 channel.force(false);
             }
         }
     }
 
-    /** Why a send was refused; empty if it was not. */
+    /** Sends a message, and returns its error code if it is refused. */
     private static Optional<ErrorCode> refusal(TestPeer sender) {
         try {
             sender.client().sendAsync(OutgoingMessage.text("room-bob", "hello")).join();

@@ -17,7 +17,7 @@ final class TidyTest {
     private final List<String> findings = new ArrayList<>();
 
     @Test
-    void everyPackageSaysWhatItIs() throws IOException {
+    void everyPackageHasAPackageInfo() throws IOException {
         Set<Path> missing = new TreeSet<>();
         for (Path source : sources()) {
             if (source.toString().contains("/src/main/") && !Files.exists(source.resolveSibling("package-info.java"))) {
@@ -28,7 +28,7 @@ final class TidyTest {
     }
 
     @Test
-    void nothingIsLeftToDo() throws IOException {
+    void noSourceFileHasADeferredWorkMarker() throws IOException {
         for (Path source : sources()) {
             if (Files.readString(source).matches("(?s).*\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b.*")) {
                 findings.add(source + " has a note to do something later");

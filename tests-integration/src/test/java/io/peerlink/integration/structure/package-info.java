@@ -1,4 +1,4 @@
-/** The shape of the code base, as tests. */
+/** Tests of the code base's structure. */
 @NullMarked
 package io.peerlink.integration.structure;
 

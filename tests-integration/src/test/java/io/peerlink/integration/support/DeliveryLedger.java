@@ -16,17 +16,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The oracle of the promise: what senders were told, what receivers were given, in the order in which it happened. Senders
- * number their texts from 0 for each destination. Thread-safe.
+ * The test oracle for the delivery guarantee. It records acknowledgements, deliveries and receipts in order. Senders number their texts
+ * from 0 for each destination. Thread-safe.
  */
 public final class DeliveryLedger {
-    /** What a sender was told about one message. */
+    /** An acknowledged message. */
     record Acknowledged(String sender, String to, int number) {}
 
     /** A message at one receiver. */
     record Presentation(String receiver, MessageId id) {}
 
-    /** One presentation's facts; {@code place} orders it among all presentations and receipts. */
+    /** One delivery. {@code place} orders it among all deliveries and receipts. */
     private record Presented(String sender, String to, int number, long place) {}
 
     private record Received(String receiver, MessageId id, Presented facts) {}
@@ -41,7 +41,7 @@ public final class DeliveryLedger {
     private final List<Heard> receipts = new ArrayList<>();
     private long clock;
 
-    /** Says who gets the messages of a group, apart from the sender. */
+    /** Declares a group's members. Each one except the sender must receive its messages. */
     synchronized void group(String group, Set<String> everyMember) {
         members.put(group, Set.copyOf(everyMember));
     }
@@ -51,7 +51,7 @@ public final class DeliveryLedger {
         assertThat(before).as("two sends were given the id " + receipt.id()).isNull();
     }
 
-    /** To be called before the message is confirmed. */
+    /** Records a delivery. Call it before the message is confirmed. */
     void presented(String receiver, IncomingMessage message) {
         String to = message.group().orElse(receiver);
         presented(receiver, message.id(), new Acknowledged(message.from(), to, Integer.parseInt(message.text())));
@@ -82,7 +82,7 @@ public final class DeliveryLedger {
         return recipients;
     }
 
-    /** What is owed: one presentation for each acknowledged message and recipient. */
+    /** Returns the expected deliveries: one for each acknowledged message and recipient. */
     private Set<Presentation> owed() {
         Set<Presentation> owed = new HashSet<>();
         acknowledged.forEach(
@@ -90,14 +90,14 @@ public final class DeliveryLedger {
         return owed;
     }
 
-    /** Acknowledged and not presented yet. */
+    /** Returns the expected deliveries that have not happened yet. */
     synchronized Set<Presentation> missing() {
         Set<Presentation> missing = owed();
         presented.forEach(each -> missing.remove(new Presentation(each.receiver(), each.id())));
         return missing;
     }
 
-    /** Presented without having been acknowledged; to be empty once all sends have succeeded. */
+    /** Returns the deliveries of unacknowledged messages. It must be empty once all sends have succeeded. */
     private Set<Presentation> unaccounted() {
         Set<Presentation> unaccounted = new HashSet<>();
         presented.forEach(each -> unaccounted.add(new Presentation(each.receiver(), each.id())));
@@ -113,7 +113,7 @@ public final class DeliveryLedger {
                 .toList();
     }
 
-    /** Presentations after one of the same sender, to the same destination, with a higher number. */
+    /** Returns the deliveries that followed a higher number from the same sender to the same destination. */
     private List<Received> outOfOrder() {
         Map<List<String>, Integer> highest = new HashMap<>();
         return presented.stream()
@@ -125,7 +125,7 @@ public final class DeliveryLedger {
                 .toList();
     }
 
-    /** Presentations that break the one order of a conversation: a lower place later, or another message at one place. */
+    /** Returns the deliveries that violate a conversation's total order: a decreasing sequence, or two messages at one sequence. */
     private List<Received> againstAgreedOrder() {
         Map<List<String>, Long> highest = new HashMap<>();
         Map<MessageId, Acknowledged> agreed = new HashMap<>(acknowledged);
@@ -143,7 +143,7 @@ public final class DeliveryLedger {
                 .toList();
     }
 
-    /** Acknowledged messages and recipients for which the sender holds no DELIVERED. */
+    /** Returns the expected deliveries for which the sender has no DELIVERED receipt. */
     synchronized Set<Presentation> withoutReceipt() {
         Map<ReceiptKey, BitSet> covered = new HashMap<>();
         for (Heard heard : receipts) {
@@ -164,7 +164,7 @@ public final class DeliveryLedger {
         return without;
     }
 
-    /** Messages that a sender saw DELIVERED before their recipient was given them. */
+    /** Returns the messages whose DELIVERED receipt arrived before the delivery. */
     private Set<Presentation> untruthfulReceipts() {
         Map<Presentation, Long> places = new HashMap<>();
         presented.forEach(each -> places.putIfAbsent(
@@ -199,12 +199,12 @@ public final class DeliveryLedger {
                 new ReceiptKey(heard.sender(), receipt.peer(), receipt.conversation()), key -> new BitSet());
     }
 
-    /** Everything acknowledged has arrived and its sender knows. */
+    /** Returns true if every acknowledged message is delivered and has its receipt. */
     boolean isComplete() {
         return missing().isEmpty() && withoutReceipt().isEmpty();
     }
 
-    /** Checks every part of the promise; once all sends have ended and {@link #isComplete}. */
+    /** Checks all guarantees. Call it after all sends have ended and {@link #isComplete} is true. */
     synchronized void verify() {
         assertThat(acknowledged).as("acknowledged messages").isNotEmpty();
         assertThat(missing()).as("acknowledged and lost").isEmpty();

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The oracle itself: it must see every breach of the promise. */
+/** Checks that the oracle detects every kind of violation. */
 final class DeliveryLedgerTest {
     private final DeliveryLedger ledger = new DeliveryLedger();
 
@@ -35,12 +35,12 @@ final class DeliveryLedgerTest {
                         Receipt.Kind.DELIVERED, "b", "a~b", id(from).sequence(), id(upTo).sequence(), Instant.EPOCH));
     }
 
-    private void assertBreach(String words) {
+    private void assertViolation(String words) {
         assertThatThrownBy(ledger::verify).isInstanceOf(AssertionError.class).hasMessageContaining(words);
     }
 
     @Test
-    void aKeptPromiseIsAccepted() {
+    void validHistoryIsAccepted() {
         acknowledged(0);
         presented(0);
         presented(1);
@@ -52,59 +52,59 @@ final class DeliveryLedgerTest {
     }
 
     @Test
-    void aLostMessageIsSeen() {
+    void detectsALostMessage() {
         acknowledged(0);
-        assertBreach("acknowledged and lost");
+        assertViolation("acknowledged and lost");
     }
 
     @Test
-    void aDoubledMessageIsSeen() {
+    void detectsADuplicate() {
         acknowledged(0);
         presented(0);
         presented(0);
         receipt(0, 0);
-        assertBreach("presented twice");
+        assertViolation("presented twice");
     }
 
     @Test
-    void aMessageOutOfOrderIsSeen() {
+    void detectsReordering() {
         acknowledged(0);
         acknowledged(1);
         presented(1);
         presented(0);
         receipt(0, 1);
-        assertBreach("out of the sender's order");
+        assertViolation("out of the sender's order");
     }
 
     @Test
-    void aMissingReceiptIsSeen() {
+    void detectsAMissingReceipt() {
         acknowledged(0);
         acknowledged(1);
         presented(0);
         presented(1);
         receipt(0, 0);
-        assertBreach("the sender does not know");
+        assertViolation("the sender does not know");
     }
 
     @Test
-    void aReceiptBeforeItsPresentationIsSeen() {
+    void detectsAReceiptBeforeItsDelivery() {
         acknowledged(0);
         receipt(0, 0);
         presented(0);
-        assertBreach("DELIVERED before it was presented");
+        assertViolation("DELIVERED before it was presented");
     }
 
     @Test
-    void aMessageForNobodyHereIsSeen() {
+    void detectsAnUnexpectedDelivery() {
         acknowledged(0);
         presented(0);
         receipt(0, 0);
         ledger.presented("c", id(0), new Acknowledged("a", "b", 0));
-        assertBreach("somebody who should not get it");
+        assertViolation("somebody who should not get it");
     }
 
     @Test
-    void twoOrdersOfOneGroupAreSeen() {
+    void detectsConflictingGroupOrders() {
         ledger.group("g", Set.of("b", "c"));
         MessageId first = new MessageId("g", 1);
         MessageId second = new MessageId("g", 2);
@@ -113,6 +113,6 @@ final class DeliveryLedgerTest {
         ledger.presented("c", second, new Acknowledged("d", "g", 0));
         ledger.presented("c", first, new Acknowledged("b", "g", 0));
         ledger.presented("b", second, new Acknowledged("d", "g", 0));
-        assertBreach("out of the conversation's order");
+        assertViolation("out of the conversation's order");
     }
 }

@@ -4,16 +4,16 @@ import io.peerlink.integration.structure.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The assembled distribution: what users start. */
+/** Locates the assembled distribution. */
 public final class Distribution {
     private Distribution() {}
 
-    /** The source tree's root: the directory that holds all modules. */
+    /** Returns the root of the source tree. */
     public static Path checkout() {
         return Checkout.root();
     }
 
-    /** Its root; holds {@code bin/}, {@code lib/} and {@code conf/}. */
+    /** Returns the distribution directory, which holds {@code bin/}, {@code lib/} and {@code conf/}. */
     public static Path home() {
         Path home = checkout().resolve("bin/target/dist");
         if (!Files.isDirectory(home.resolve("lib"))) {
@@ -22,7 +22,7 @@ public final class Distribution {
         return home;
     }
 
-    /** A directory for what tests leave behind. */
+    /** Returns the directory for test output. */
     public static Path scratch() {
         return checkout().resolve("tests-integration/target/it");
     }

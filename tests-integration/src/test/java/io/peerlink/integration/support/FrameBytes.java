@@ -12,11 +12,11 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** Protobuf by hand: bytes that are frames in an odd way, or none. */
+/** Builds unusual and invalid protobuf encodings of frames. */
 public final class FrameBytes {
     private FrameBytes() {}
 
-    /** What protobuf writes, by hand. */
+    /** Returns the bytes that the writer produces. */
     public static byte[] written(Writer what) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
@@ -40,7 +40,7 @@ public final class FrameBytes {
         return bytes.toByteArray();
     }
 
-    /** What each is, and the bytes. */
+    /** Returns byte sequences that are not valid frames, each with a description. */
     static Stream<Arguments> none() {
         byte[] lead = {(byte) 0xe0, (byte) 0x80, (byte) 0x80};
         return Stream.of(

@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Frames of the public protocol, good and bad, made by hand. */
+/** Builds valid and invalid frames of the public protocol. */
 public final class Frames {
     private Frames() {}
 
@@ -31,12 +31,12 @@ public final class Frames {
                 .build();
     }
 
-    /** An honest Attach of {@code who} for the name it was challenged as. */
+    /** Returns a valid Attach for the challenge. */
     public static Attach.Builder attach(Identity who, Challenge challenge) {
         return attach(who, challenge, ByteString.EMPTY);
     }
 
-    /** As {@link #attach(Identity, Challenge)}, over TLS: bound to a certificate's SHA-256. */
+    /** Like {@link #attach(Identity, Challenge)}, bound to the SHA-256 of a TLS certificate. */
     public static Attach.Builder attach(Identity who, Challenge challenge, ByteString certificate) {
         ByteString key = ByteString.copyFrom(who.publicKey());
         byte[] signed = signedBytes(challenge, who.name(), key, certificate);

@@ -8,7 +8,7 @@ import io.peerlink.client.Receipt;
 import io.peerlink.client.admin.RouterInfo;
 import java.util.List;
 
-/** Two well-behaved peers that share a router with others' bad input, and an absent one for harmless sends. */
+/** Two well-behaved peers that share a router with misbehaving clients, and an offline peer as a target for harmless sends. */
 public final class HonestPair implements AutoCloseable {
     private final List<TestPeer> peers;
     private final List<TestCluster> clusters;
@@ -18,7 +18,7 @@ public final class HonestPair implements AutoCloseable {
         this.clusters = clusters;
     }
 
-    /** Before the cluster runs. */
+    /** Returns a placeholder for use before the cluster starts. */
     public static HonestPair none() {
         return new HonestPair(List.of(), List.of());
     }
@@ -28,7 +28,7 @@ public final class HonestPair implements AutoCloseable {
         return new HonestPair(List.of(cluster.peer("honest-alice"), cluster.peer("honest-bob")), List.of(cluster));
     }
 
-    /** They still talk, over the connections they have had from the start; every router answers and is where it was. */
+    /** Asserts that the pair still exchanges messages without having reconnected, and that every router responds with an unchanged role. */
     public void assertTalk() {
         assertHearEachOther();
         clusters.forEach(cluster -> cluster.routers().forEach(router -> {
@@ -37,7 +37,7 @@ public final class HonestPair implements AutoCloseable {
         }));
     }
 
-    /** The same without asking the routers, which takes connections that they may have none left for. */
+    /** Like {@link #assertTalk}, without the status queries, for routers that have no connections to spare. */
     void assertHearEachOther() {
         TestPeer alice = peers.get(0);
         TestPeer bob = peers.get(1);

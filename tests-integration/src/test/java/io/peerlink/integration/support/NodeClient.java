@@ -18,11 +18,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The client in {@code src/test/node}, which was written from the comments of the protocol alone. */
+/** Runs the client in {@code src/test/node}, which uses nothing but the protocol's schema and comments. */
 public final class NodeClient {
     private static final long INSTALL_SECONDS = 120;
     private static final long CLIENT_SECONDS = 60;
-    /** More than it grants at first. */
+    /** More than the client's initial credit. */
     private static final int ANSWERS = 250;
 
     private NodeClient() {}
@@ -34,7 +34,7 @@ public final class NodeClient {
                 .redirectOutput(directory.resolve(name + ".log").toFile());
     }
 
-    /** Whether it ended with 0 in time; false as well if there is no such program. */
+    /** Returns true if the command exits with 0 in time. Returns false if the program is missing. */
     private static boolean succeeds(ProcessBuilder command, long seconds) {
         try {
             Process process = command.start();
@@ -51,7 +51,7 @@ public final class NodeClient {
         }
     }
 
-    /** The client's files with its two libraries; skips the test where they cannot be had. */
+    /** Installs the client with its two libraries. Skips the test if they are unavailable. */
     private static Path installed() throws IOException {
         Path sources = Distribution.checkout().resolve("tests-integration/src/test/node");
         Path directory = Files.createDirectories(Distribution.scratch().resolve("node"));
@@ -69,9 +69,9 @@ public final class NodeClient {
     }
 
     /**
-     * Has it register, send, receive and confirm.
+     * Makes the client register, send, receive and confirm.
      *
-     * @param more its arguments behind those that it always needs
+     * @param more additional arguments for the client
      */
     public static void assertTalks(TestCluster cluster, String... more) throws IOException {
         Path directory = installed();
@@ -88,10 +88,10 @@ public final class NodeClient {
                     duke.sendAsync(OutgoingMessage.text(message.from(), "hello Node"));
                 }
             });
-            // By way of a follower, which relays the session.
+            // Connect through a follower, which relays the session.
             List<String> words = new ArrayList<>(List.of(
                     "node",
-                    // Of TLS to an address without a name.
+                    // Node warns about TLS to an IP address.
                     "--no-deprecation",
                     "client.js",
                     Distribution.checkout().resolve("client/src/main/proto").toString(),

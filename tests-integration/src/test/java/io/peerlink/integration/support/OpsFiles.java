@@ -16,12 +16,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What lies in {@code ops/}, and what that asks Prometheus for. */
+/** Locates the files in {@code ops/}, and extracts their Prometheus queries. */
 public final class OpsFiles {
     private static final Pattern RULE = Pattern.compile("(?m)^ +expr: (.+)$");
     private static final Pattern METRIC = Pattern.compile("\\b(?:peerlink|ratis|jvm|process|system)_[a-z0-9_]+");
-    /** Told by routers with TLS only. */
-    public static final String OF_TLS = "peerlink_certificate_expiry_seconds";
+    /** Only routers with TLS export this metric. */
+    public static final String TLS_METRIC = "peerlink_certificate_expiry_seconds";
 
     private static final Path OPS = Distribution.checkout().resolve("ops");
 
@@ -35,7 +35,7 @@ public final class OpsFiles {
         return OPS.resolve("systemd/peerlink@.service");
     }
 
-    /** Of the alert rules. */
+    /** Returns the expressions of the alert rules. */
     public static List<String> ruleExpressions() {
         List<String> found = new ArrayList<>();
         Matcher rules = RULE.matcher(read(alerts()));
@@ -46,7 +46,7 @@ public final class OpsFiles {
         return found;
     }
 
-    /** Of the dashboard's panels, with the job that it lets one choose. */
+    /** Returns the expressions of the dashboard's panels, with the job variable substituted. */
     public static List<String> dashboardExpressions(String job) {
         List<String> found = new ArrayList<>();
         JsonObject dashboard = JsonParser.parseString(read(OPS.resolve("grafana/peerlink.json")))
@@ -64,7 +64,7 @@ public final class OpsFiles {
         return found;
     }
 
-    /** Every metric that one of them names. */
+    /** Returns every metric that an expression names. */
     public static Set<String> metrics() {
         Set<String> names = new TreeSet<>();
         List<String> all = new ArrayList<>(ruleExpressions());

@@ -19,10 +19,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A call of a method by its name alone. */
+/** Calls a gRPC method by name, without a generated stub. */
 public final class RawCall {
-    /** What Ratis offers to its own clients and administrators. */
-    public static final List<String> OF_RATIS = List.of(
+    /** The methods of Ratis' client and admin services. */
+    public static final List<String> RATIS_METHODS = List.of(
             "ratis.grpc.RaftClientProtocolService/unordered",
             "ratis.grpc.RaftClientProtocolService/ordered",
             "ratis.grpc.AdminProtocolService/setConfiguration",
@@ -33,15 +33,15 @@ public final class RawCall {
     private RawCall() {}
 
     /**
-     * Ratis' own calls reach nobody: those without a certificate of the routers' authority have no connection, routers no permission.
+     * Asserts that Ratis' client calls are refused. A caller without a router certificate cannot connect, and one with it is denied.
      *
-     * @param shown the directory with what the routers show
+     * @param shown the directory with the routers' certificates
      */
     public static void assertRaftPortIsForRouters(String raft, Path shown) {
         ChannelCredentials nobody = trusting(shown).build();
         ChannelCredentials ofClients = keyed(shown, "router");
         ChannelCredentials router = keyed(shown, "raft");
-        for (String method : OF_RATIS) {
+        for (String method : RATIS_METHODS) {
             for (ChannelCredentials stranger : List.of(InsecureChannelCredentials.create(), nobody, ofClients)) {
                 assertThat(status(Grpc.newChannelBuilder(raft, stranger).build(), method))
                         .as(method)
@@ -74,7 +74,7 @@ public final class RawCall {
         }
     }
 
-    /** How it ends; closes the channel. */
+    /** Returns the call's status, and closes the channel. */
     public static Status.Code status(ManagedChannel channel, String method) {
         try {
             MethodDescriptor<Empty, Empty> descriptor = MethodDescriptor.<Empty, Empty>newBuilder()

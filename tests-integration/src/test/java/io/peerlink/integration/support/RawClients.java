@@ -8,8 +8,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Strangers on a cluster, beside an honest pair that must still talk after each test. To be registered behind the cluster,
- * {@code @Order(2)}. For the test's thread only.
+ * Opens raw sessions, beside a well-behaved pair that must still exchange messages after each test. Register it after the cluster, with
+ * {@code @Order(2)}. Not thread-safe.
  */
 public final class RawClients implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
     private static final AtomicInteger NAMES = new AtomicInteger();
@@ -32,15 +32,15 @@ public final class RawClients implements BeforeAllCallback, AfterEachCallback, A
 
     @Override
     public void afterEach(ExtensionContext context) {
-        assertHonestPairTalks();
+        assertHonestPairWorks();
     }
 
-    /** As after each test, for in between. */
-    public void assertHonestPairTalks() {
+    /** Runs the check that otherwise follows each test. */
+    public void assertHonestPairWorks() {
         honest.assertTalk();
     }
 
-    /** As between tests, but while no new connection is let in from here. */
+    /** Runs the check without opening a new connection. */
     public void assertHonestPairHearsEachOther() {
         honest.assertHearEachOther();
     }
@@ -50,20 +50,20 @@ public final class RawClients implements BeforeAllCallback, AfterEachCallback, A
         honest.close();
     }
 
-    /** A stream to the leader on which nothing was said yet. */
+    /** Opens a stream to the leader, and sends nothing. */
     public RawSession open() {
         return RawSession.open(cluster.leader().clientAddress());
     }
 
-    /** An attached stream of a peer that nobody else uses. */
+    /** Attaches a new peer. */
     public RawSession attached() {
         RawSession session = open();
-        session.attach(somebody());
+        session.attach(newIdentity());
         return session;
     }
 
-    /** Not registered yet. */
-    public static Identity somebody() {
+    /** Returns an identity with an unregistered name. */
+    public static Identity newIdentity() {
         return Identity.generate("odd-" + NAMES.incrementAndGet());
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A session stream on which a client writes bytes that need not be frames. */
+/** A session stream that sends arbitrary bytes as messages. */
 public final class RawFrames extends ClientCall.Listener<byte[]> implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 20;
     private static final MethodDescriptor<byte[], byte[]> SESSION = MethodDescriptor.<byte[], byte[]>newBuilder()
@@ -42,13 +42,13 @@ public final class RawFrames extends ClientCall.Listener<byte[]> implements Auto
         call.request(Integer.MAX_VALUE);
     }
 
-    /** A new stream on which nothing was said yet. */
+    /** Opens a stream, and sends nothing. */
     public static RawFrames open(String address) {
         return new RawFrames(
                 ManagedChannelBuilder.forTarget(address).usePlaintext().build(), CallOptions.DEFAULT);
     }
 
-    /** As {@link #open}; what is sent is compressed. */
+    /** Like {@link #open}, with compression. */
     public static RawFrames compressed(String address) {
         return new RawFrames(
                 ManagedChannelBuilder.forTarget(address).usePlaintext().build(),
@@ -75,7 +75,7 @@ public final class RawFrames extends ClientCall.Listener<byte[]> implements Auto
         }
     }
 
-    /** How the router ends the stream; waits for the end. */
+    /** Waits for the router to end the stream, and returns the status. */
     public Status.Code end() {
         return end.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join().getCode();
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** A connection that speaks HTTP/2 frame by frame (RFC 9113), also such as no client would send. For one thread. */
+/** An HTTP/2 connection (RFC 9113) that sends arbitrary frames, including invalid ones. Not thread-safe. */
 public final class RawHttp2 implements AutoCloseable {
     public static final int DATA = 0;
     public static final int HEADERS = 1;
@@ -39,18 +39,18 @@ public final class RawHttp2 implements AutoCloseable {
 
     public static final int REFUSED_STREAM = 7;
 
-    /** Less than the 40 s after which a router's own pings end a connection whose client answers none. */
+    /** Shorter than the 40 s after which the router closes a connection that does not answer its pings. */
     private static final int PATIENCE_MS = 20_000;
 
     private static final int FLOOD_FRAMES = 1_000;
 
     private final Socket socket = new Socket();
 
-    /** A frame that came. */
+    /** A received frame. */
     @SuppressWarnings("ArrayRecordComponent")
     public // Never compared.
     record Frame(int type, int flags, int stream, byte[] payload) {
-        /** What an RST_STREAM says. */
+        /** Returns the error code of an RST_STREAM frame. */
         public int errorCode() {
             return ByteBuffer.wrap(payload).getInt();
         }
@@ -63,12 +63,12 @@ public final class RawHttp2 implements AutoCloseable {
         socket.setSoTimeout(PATIENCE_MS);
     }
 
-    /** A connection on which nothing was said yet. */
+    /** Connects, and sends nothing. */
     public static RawHttp2 silent(String address) throws IOException {
         return new RawHttp2(address);
     }
 
-    /** A connection that began as a client does. */
+    /** Connects, and sends the client preface. */
     public static RawHttp2 open(String address) throws IOException {
         RawHttp2 connection = silent(address);
         connection
@@ -79,7 +79,7 @@ public final class RawHttp2 implements AutoCloseable {
         return connection;
     }
 
-    /** Sends a frame; what the router does about it shows in what is read. */
+    /** Sends a frame without waiting for a response. */
     public void send(int type, int flags, int stream, byte[] payload) throws IOException {
         ByteBuffer frame = ByteBuffer.allocate(9 + payload.length);
         putFrame(frame, type, flags, stream, payload);
@@ -102,10 +102,10 @@ public final class RawHttp2 implements AutoCloseable {
         return callHeaders(path, "raw", "application/grpc");
     }
 
-    /** As {@link #callHeaders(String)}; {@code further}: name, value, name, value, ... */
+    /** Like {@link #callHeaders(String)}. {@code further} holds alternating names and values. */
     public static byte[] callHeaders(String path, String authority, String contentType, String... further) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
-        // :method POST and :scheme http stand in the static table.
+        // :method POST and :scheme http are in the static table.
         block.write(0x83);
         block.write(0x86);
         field(block, ":path", path);
@@ -118,7 +118,7 @@ public final class RawHttp2 implements AutoCloseable {
         return block.toByteArray();
     }
 
-    /** So many bytes of further headers. */
+    /** Returns additional headers of this size. */
     public static byte[] padding(int bytes) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         for (int i = 0; block.size() < bytes; i++) {
@@ -146,7 +146,7 @@ public final class RawHttp2 implements AutoCloseable {
         }
     }
 
-    /** The next frame that fits. */
+    /** Returns the next matching frame. */
     public Frame await(Predicate<Frame> wanted) throws IOException {
         long start = System.nanoTime();
         Frame frame = next();
@@ -170,8 +170,8 @@ public final class RawHttp2 implements AutoCloseable {
         return new Frame(type, flags, stream, payload);
     }
 
-    /** The router closes the connection, whatever it says before. */
-    public void assertCutOff() {
+    /** Asserts that the router closes the connection, and ignores any frames before that. */
+    public void assertClosed() {
         try {
             await(any -> false);
         } catch (EOFException | SocketException e) {
@@ -182,8 +182,8 @@ public final class RawHttp2 implements AutoCloseable {
         assertThat(false).as("frames end").isTrue();
     }
 
-    /** The router closes the connection because of what was sent there, and not for want of calls, which is no error. */
-    public void assertThrownOut() {
+    /** Asserts that the router closes the connection with an error, as opposed to an idle timeout. */
+    public void assertClosedWithError() {
         List<Integer> reasons = new ArrayList<>();
         try {
             await(frame -> {
@@ -201,8 +201,8 @@ public final class RawHttp2 implements AutoCloseable {
         assertThat(false).as("frames end").isTrue();
     }
 
-    /** As {@link #sends}, with as few packets as it takes, and nothing is read meanwhile; the router must close the connection. */
-    public void assertThrownOutByFlood(int times, int type, int flags, int stream, byte[] payload) {
+    /** Like {@link #sends}, in as few packets as possible and without reading. Asserts that the router closes the connection. */
+    public void assertClosedByFlood(int times, int type, int flags, int stream, byte[] payload) {
         ByteBuffer some = ByteBuffer.allocate(FLOOD_FRAMES * (9 + payload.length));
         for (int i = 0; i < FLOOD_FRAMES; i++) {
             putFrame(some, type, flags, stream, payload);
@@ -215,11 +215,11 @@ public final class RawHttp2 implements AutoCloseable {
         } catch (IOException e) {
             return;
         }
-        // What fits into the sockets' buffers is written whatever becomes of the connection.
-        assertThrownOut();
+        // Writes that fit into the socket buffers succeed even if the router has closed the connection.
+        assertClosedWithError();
     }
 
-    /** As {@link #send}, many times; false once the router has closed the connection. */
+    /** Sends a frame repeatedly. Returns false once the router has closed the connection. */
     public boolean sends(int times, int type, int flags, int stream, byte[] payload) {
         try {
             for (int i = 0; i < times; i++) {

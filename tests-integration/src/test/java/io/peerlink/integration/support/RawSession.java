@@ -31,7 +31,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A session stream without any library: sends whatever frame it is told and shows what came back. */
+/** A session stream without the SDK. It sends arbitrary frames, and returns the router's frames. */
 public final class RawSession implements StreamObserver<RouterFrame>, AutoCloseable {
     private static final long PATIENCE_SECONDS = 20;
     private static final Metadata.Key<String> TOKEN =
@@ -47,13 +47,13 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
         out = RouterGrpc.newStub(channel).session(this);
     }
 
-    /** A new stream on which nothing was said yet. */
+    /** Opens a stream, and sends nothing. */
     public static RawSession open(String address) {
         return new RawSession(
                 ManagedChannelBuilder.forTarget(address).usePlaintext().build());
     }
 
-    /** As {@link #open(String)}, over TLS. */
+    /** Like {@link #open(String)}, over TLS. */
     public static RawSession open(String address, ChannelCredentials trust) {
         return new RawSession(Grpc.newChannelBuilder(address, trust).build());
     }
@@ -63,13 +63,13 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
         return this;
     }
 
-    /** Says that no more frames will come. */
+    /** Half-closes the stream. */
     public RawSession complete() {
         out.onCompleted();
         return this;
     }
 
-    /** Says Hello and returns the challenge. */
+    /** Sends Hello and returns the challenge. */
     public Challenge challenge(String name) {
         send(Frames.hello(name));
         RouterFrame frame = next();
@@ -77,12 +77,12 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
         return frame.getChallenge();
     }
 
-    /** Hello, Attach, Attached. */
+    /** Performs the whole handshake. */
     public Attached attach(Identity who) {
         return attach(who, ByteString.EMPTY);
     }
 
-    /** As {@link #attach(Identity)}, over TLS: bound to a certificate's SHA-256. */
+    /** Like {@link #attach(Identity)}, bound to the SHA-256 of a TLS certificate. */
     public Attached attach(Identity who, ByteString certificate) {
         send(Frames.frame(Frames.attach(who, challenge(who.name()), certificate)));
         RouterFrame frame = next();
@@ -120,7 +120,7 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
         assertThat(next().getPong().getNonce()).isEqualTo(4711);
     }
 
-    /** The outcomes of this many requests, run by run. */
+    /** Reads the outcome runs of this many requests. */
     public List<OutcomeRun> outcomes(int requests) {
         List<OutcomeRun> runs = new ArrayList<>();
         int count = 0;
@@ -154,12 +154,12 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
         }
     }
 
-    /** For unary calls on the same router with this token. */
+    /** Returns a stub for queries to the same router with this token. */
     public QueriesBlockingStub queries(String token) {
         return queries().withInterceptors(with(token));
     }
 
-    /** As {@link #queries(String)}. */
+    /** Like {@link #queries(String)}, for the Accounts service. */
     public AccountsBlockingStub accounts(String token) {
         return AccountsGrpc.newBlockingStub(channel).withInterceptors(with(token));
     }
@@ -170,7 +170,7 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
-    /** For unary calls on the same router without any token. */
+    /** Returns a stub for queries to the same router without a token. */
     public QueriesBlockingStub queries() {
         return QueriesGrpc.newBlockingStub(channel);
     }
@@ -194,7 +194,7 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
         ended.countDown();
     }
 
-    /** Closes the connection without a word. */
+    /** Closes the connection without ending the stream first. */
     public void cut() {
         channel.shutdownNow();
     }

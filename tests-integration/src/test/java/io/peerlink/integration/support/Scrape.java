@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What one router said on {@code /metrics}.
+ * One scrape of a router's {@code /metrics}.
  *
- * @param series values by name and labels, as they stand there
+ * @param series the values, keyed by name and labels exactly as exported
  */
 public record Scrape(Map<String, Double> series) {
     private static final Duration LIMIT = Duration.ofSeconds(10);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 public abstract class SdkFixture {
     public static final Duration WAIT = Duration.ofSeconds(30);
 
-    /** What the clients' error listeners received, without handler failures. */
+    /** The errors that the clients' listeners received, except handler failures. */
     public final List<PeerLinkException> errors = new CopyOnWriteArrayList<>();
 
     private final TestCluster cluster;

@@ -19,25 +19,25 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Which certificate is there: SHA-256, as the proof of a client binds it. */
+/** Computes a certificate's SHA-256, to which a client's attach proof is bound. */
 public final class ServerCertificate {
     private static final int LIMIT_MS = 10_000;
 
     private ServerCertificate() {}
 
-    /** What a port shows, whoever asks; fails if it shows nothing. */
+    /** Returns the hash of the certificate that a port presents. Fails if it presents none. */
     public static ByteString at(String address) {
         return at(address, "TLSv1.3");
     }
 
-    /** As {@link #at(String)}, to who speaks this version only. */
+    /** Like {@link #at(String)}, offering only this TLS version. */
     public static ByteString at(String address, String version) {
         int colon = address.lastIndexOf(':');
-        Curious curious = new Curious();
+        RecordingTrustManager curious = new RecordingTrustManager();
         try {
             String host = address.substring(0, colon);
             int port = Integer.parseInt(address.substring(colon + 1));
-            try (SSLSocket socket = (SSLSocket) believing(curious).createSocket(host, port)) {
+            try (SSLSocket socket = (SSLSocket) socketFactory(curious).createSocket(host, port)) {
                 socket.setSoTimeout(LIMIT_MS);
                 socket.setEnabledProtocols(new String[] {version});
                 socket.startHandshake();
@@ -52,18 +52,18 @@ public final class ServerCertificate {
         return hash(curious.seen.get());
     }
 
-    /** For handshakes with whatever is there. */
-    public static SSLSocketFactory believingAnybody() throws GeneralSecurityException {
-        return believing(new Curious());
+    /** Returns a socket factory that trusts every certificate. */
+    public static SSLSocketFactory trustingAll() throws GeneralSecurityException {
+        return socketFactory(new RecordingTrustManager());
     }
 
-    private static SSLSocketFactory believing(Curious curious) throws GeneralSecurityException {
+    private static SSLSocketFactory socketFactory(RecordingTrustManager curious) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {curious}, null);
         return context.getSocketFactory();
     }
 
-    /** What a PEM file holds first. */
+    /** Returns the hash of the first certificate in a PEM file. */
     public static ByteString in(Path file) {
         try (var in = Files.newInputStream(file)) {
             return hash(CertificateFactory.getInstance("X.509").generateCertificate(in));
@@ -84,8 +84,8 @@ public final class ServerCertificate {
         }
     }
 
-    /** Believes everybody and remembers what it saw. */
-    private static final class Curious extends X509ExtendedTrustManager {
+    /** Trusts every certificate, and records the last one. */
+    private static final class RecordingTrustManager extends X509ExtendedTrustManager {
         private final AtomicReference<@Nullable X509Certificate> seen = new AtomicReference<>();
 
         @Override

@@ -36,9 +36,9 @@ public final class ShellProcess implements AutoCloseable {
     }
 
     /**
-     * Starts it.
+     * Starts the process.
      *
-     * @param data {@code XDG_DATA_HOME}: where its keys lie
+     * @param data the {@code XDG_DATA_HOME} that holds its keys
      */
     public static ShellProcess start(List<String> servers, Path data, String... arguments) {
         ProcessBuilder builder = prepare(servers, data, arguments);
@@ -49,7 +49,7 @@ public final class ShellProcess implements AutoCloseable {
         }
     }
 
-    /** What {@link #start} starts. */
+    /** Returns the process builder that {@link #start} uses. */
     public static ProcessBuilder prepare(List<String> servers, Path data, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Distribution.home().resolve("bin/peerlink").toString());
@@ -58,7 +58,7 @@ public final class ShellProcess implements AutoCloseable {
         builder.environment().put("XDG_DATA_HOME", data.toString());
         builder.environment().put("PEERLINK_SERVERS", String.join(",", servers));
         builder.environment().put("PEERLINK_NO_BUILD", "1");
-        // As where no locale is set.
+        // Simulate a machine without a locale.
         builder.environment().put("LC_ALL", "C");
         builder.environment().remove("PEERLINK_ID");
         builder.environment().remove("PEERLINK_TOKEN");
@@ -87,7 +87,7 @@ public final class ShellProcess implements AutoCloseable {
         return this;
     }
 
-    /** Types a line and waits until at least these lines came in answer to it, in any order. */
+    /** Types a line, and waits until the new output contains these lines in any order. */
     public void type(String line, String... answers) {
         int before = output.size();
         type(line);
@@ -101,22 +101,22 @@ public final class ShellProcess implements AutoCloseable {
         await(this + " prints " + line).atMost(PATIENCE).until(() -> output.contains(line));
     }
 
-    /** Everything that it printed so far. */
+    /** Returns its standard output so far. */
     public List<String> output() {
         return List.copyOf(output);
     }
 
-    /** What it said on standard error so far. */
+    /** Returns its standard error so far. */
     public List<String> errors() {
         return List.copyOf(errors);
     }
 
-    /** The processes that it has started and that run. */
+    /** Returns its running child processes. */
     public List<ProcessHandle> children() {
         return process.children().toList();
     }
 
-    /** Sends a signal such as TERM or STOP, to it alone. */
+    /** Sends a signal such as TERM or STOP to this process only. */
     public void signal(String name) throws IOException, InterruptedException {
         assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid()))
                         .start()
@@ -131,12 +131,12 @@ public final class ShellProcess implements AutoCloseable {
                 .until(() -> errors.stream().anyMatch(line -> line.contains(text)));
     }
 
-    /** SIGKILL, to it alone. */
+    /** Sends SIGKILL to this process only. */
     public void kill() {
         process.destroyForcibly();
     }
 
-    /** Ends its input, waits for its end and returns the exit code. */
+    /** Closes its input, waits for it to exit, and returns the exit code. */
     public int end() {
         try {
             input.close();
@@ -157,7 +157,7 @@ public final class ShellProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        // Routers that it started would stay: it gets no time to end them.
+        // A killed process cannot stop the routers that it started.
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }

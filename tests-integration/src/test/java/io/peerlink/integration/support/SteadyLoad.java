@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Steady traffic of three senders to three receivers, direct and through a group of all six, until told to stop; then the
- * whole promise is checked. Usage: {@code try (Load load = Load.start(cluster, "a")) { …faults…; load.finish(); }}
+ * Steady traffic from three senders to three receivers, directly and through a group of all six. Start it, inject faults, and call {@link
+ * #finish} to check the delivery guarantees.
  */
 public final class SteadyLoad implements AutoCloseable {
     private static final long PACE_MS = 60;
@@ -75,7 +75,7 @@ public final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    /** Waits until this many more messages are acknowledged than now: the traffic flows. */
+    /** Waits until this many more messages are acknowledged. */
     public void awaitMore(int messages) {
         int goal = ledger.acknowledgedCount() + messages;
         await(messages + " more messages acknowledged")
@@ -83,7 +83,7 @@ public final class SteadyLoad implements AutoCloseable {
                 .until(() -> ledger.acknowledgedCount() >= goal);
     }
 
-    /** Ends the traffic, waits until it has settled, and checks all of the promise and that no application noticed. */
+    /** Stops the traffic and waits for it to settle. Then checks the delivery guarantees, and that no application saw an error. */
     public void finish() {
         stop();
         peers().forEach(TestPeer::awaitOutcomes);

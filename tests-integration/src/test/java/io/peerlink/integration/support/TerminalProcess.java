@@ -17,7 +17,7 @@ import org.jline.terminal.impl.jni.JniTerminalProvider;
 import org.jline.utils.ScreenTerminal;
 import org.jline.utils.ScreenTerminalOutputStream;
 
-/** {@code bin/peerlink} of the distribution on a terminal of its own, as a person has it: keys go in, what is seen comes out. */
+/** Runs {@code bin/peerlink} on a pseudo-terminal. Tests press keys and read the screen. */
 public final class TerminalProcess implements AutoCloseable {
     private static final Size SIZE = Size.of(160, 24);
 
@@ -33,7 +33,7 @@ public final class TerminalProcess implements AutoCloseable {
         drawing.start();
     }
 
-    /** Starts it; the parameters are those of {@link ShellProcess#start}. */
+    /** Starts the process. The parameters are those of {@link ShellProcess#start}. */
     public static TerminalProcess start(List<String> servers, Path data, String... arguments) {
         try {
             JniNativePty terminal = (JniNativePty) new JniTerminalProvider().open(null, SIZE);
@@ -42,7 +42,7 @@ public final class TerminalProcess implements AutoCloseable {
                     .redirectInput(device)
                     .redirectOutput(device)
                     .redirectErrorStream(true);
-            // What ScreenTerminal understands.
+            // The terminal type that ScreenTerminal emulates.
             builder.environment().put("TERM", "screen-256color");
             return new TerminalProcess(terminal, builder.start());
         } catch (IOException e) {
@@ -60,11 +60,11 @@ public final class TerminalProcess implements AutoCloseable {
                 drawn.flush();
             }
         } catch (IOException e) {
-            // So ends a terminal that is closed.
+            // The read fails when the terminal is closed.
         }
     }
 
-    /** What stands on the screen now, line by line. */
+    /** Returns the current lines of the screen. */
     public List<String> screen() {
         synchronized (screen) {
             return screen.toString().lines().map(String::stripTrailing).toList();
@@ -79,7 +79,7 @@ public final class TerminalProcess implements AutoCloseable {
         }
     }
 
-    /** Waits for its end. */
+    /** Waits for the process to exit. */
     public int exitCode() throws InterruptedException {
         assertThat(process.waitFor(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .as("it ends; on the screen stands %s", screen())

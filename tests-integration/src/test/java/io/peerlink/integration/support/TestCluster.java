@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Routers of the distribution as real processes on free ports in a directory of their own, for one test class:
+ * Runs the distribution's routers as real processes for one test class, on free ports and in their own directory:
  *
  * <pre>{@code
  * @RegisterExtension
@@ -46,9 +46,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }
  * }</pre>
  *
- * <p>It starts before the first test. Before each further one, paused routers go on, dead ones are started and a leader is
- * awaited. When a test fails, the ends of all router logs are printed and the directory stays. All processes are killed at
- * the end, also when the JVM is stopped. For the test's thread only.
+ * <p>The cluster starts before the first test. Before each later test, it resumes paused routers, restarts dead ones and waits for a
+ * leader. After a failure, it prints the end of each router's log and keeps the directory. It kills all processes at the end, and
+ * also when the JVM is stopped. Not thread-safe.
  */
 public final class TestCluster
         implements BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback, AfterAllCallback {
@@ -57,7 +57,7 @@ public final class TestCluster
     private static final List<String> HOSTS = List.of("127.0.0.1");
     private static final Duration VALID = Duration.ofDays(1);
     private static final int LOG_TAIL_LINES = 60;
-    /** No elections without a fault on a busy machine with two cores. */
+    /** Timeouts that avoid spurious elections on a busy two-core machine. */
     private static final String CALM_ELECTIONS = "raft { election-timeout-min = 1s, election-timeout-max = 2s }\n";
 
     private final int size;
@@ -68,7 +68,7 @@ public final class TestCluster
     private Map<String, String> environment = Map.of();
     private Optional<Identity> operator = Optional.empty();
     private boolean failed;
-    private boolean leftAsItIs;
+    private boolean manuallyStarted;
     private boolean tls;
     private boolean web;
     private @Nullable ClusterCertificates certificates;
@@ -78,7 +78,7 @@ public final class TestCluster
         this.config.append(config);
     }
 
-    /** Three routers with patient elections. */
+    /** Three routers with long election timeouts. */
     public static TestCluster ofThree() {
         return new TestCluster(3, CALM_ELECTIONS);
     }
@@ -88,19 +88,19 @@ public final class TestCluster
         return new TestCluster(1, "");
     }
 
-    /** More configuration: a line of HOCON under {@code peerlink}. */
+    /** Adds a line of HOCON under {@code peerlink}. */
     public TestCluster with(String line) {
         config.append(line).append('\n');
         return this;
     }
 
-    /** What the routers find in their environment. */
+    /** Sets the routers' environment variables. */
     public TestCluster in(Map<String, String> variables) {
         environment = Map.copyOf(variables);
         return this;
     }
 
-    /** All ports by TLS, with certificates of this cluster's own. */
+    /** Enables TLS on all ports, with certificates generated for this cluster. */
     public TestCluster withTls() {
         tls = true;
         return this;
@@ -112,15 +112,15 @@ public final class TestCluster
         return this;
     }
 
-    /** Lists an operator, who then asks routers how they are. */
+    /** Lists an operator, whose key signs the fixture's status queries. */
     public TestCluster operatedBy(Identity who) {
         operator = Optional.of(who);
         return with("access { " + OperatorEntry.of(who) + " }");
     }
 
-    /** Before each test nothing is started: for tests that choose what their routers start from. */
-    public TestCluster leftAsItIs() {
-        leftAsItIs = true;
+    /** Disables the automatic restart before each test, for tests that control their routers' data. */
+    public TestCluster manuallyStarted() {
+        manuallyStarted = true;
         return this;
     }
 
@@ -152,10 +152,10 @@ public final class TestCluster
         prepared.start();
     }
 
-    /** A whole cluster again, whatever the test before did to it. */
+    /** Restores a complete cluster after the previous test. */
     @Override
     public void beforeEach(ExtensionContext context) {
-        if (leftAsItIs) {
+        if (manuallyStarted) {
             return;
         }
         cluster().routers().stream().filter(this::isPaused).forEach(this::resume);
@@ -200,22 +200,22 @@ public final class TestCluster
         return Objects.requireNonNull(cluster, "register this with @RegisterExtension on a static field");
     }
 
-    /** Whom clients of this cluster trust. */
+    /** Returns the trust settings for clients of this cluster. */
     public RouterTrust trust() {
         return certificates == null ? RouterTrust.plainText() : RouterTrust.authority(authority());
     }
 
-    /** What clients by TLS are given. */
+    /** Returns the CA certificate for TLS clients. */
     public Path authority() {
         return certificates().authority();
     }
 
-    /** The directory with what the routers show. */
+    /** Returns the directory with the routers' certificates. */
     public Path shown() {
         return directory().resolve("tls").resolve(HOSTS.get(0));
     }
 
-    /** Gives the routers new certificates of the same authorities. */
+    /** Issues new router certificates from the same CAs. */
     public void renewCertificates() throws IOException, GeneralSecurityException {
         certificates().issue(HOSTS, VALID, true);
     }
@@ -238,7 +238,7 @@ public final class TestCluster
         return cluster().directory();
     }
 
-    /** The router that takes sessions; waits for one. */
+    /** Waits for a ready leader, and returns it. */
     public LocalRouter leader() {
         return cluster().awaitLeader(PATIENCE);
     }
@@ -251,7 +251,7 @@ public final class TestCluster
                 .orElseThrow();
     }
 
-    /** A running router that does not lead. */
+    /** Returns a running follower. */
     public LocalRouter follower() {
         LocalRouter leader = leader();
         return routers().stream()
@@ -265,13 +265,13 @@ public final class TestCluster
         router.kill();
     }
 
-    /** SIGKILL to all of them, as close together as can be. */
+    /** Sends SIGKILL to all routers at nearly the same time. */
     public void killAll() {
         cluster().routers().forEach(router -> signal(router, "KILL"));
         cluster().close();
     }
 
-    /** Starts all that do not run, and waits until they answer and one leads. */
+    /** Starts all stopped routers, and waits until all respond and one is the leader. */
     public void startAll() {
         cluster().start();
         awaitAllUp();
@@ -283,23 +283,23 @@ public final class TestCluster
         awaitUp(router);
     }
 
-    /** One more router, configured and not started. */
+    /** Configures an additional router without starting it. */
     public LocalRouter prepareRouter(String id) {
         return cluster().prepareRouter(id);
     }
 
-    /** One more router, configured and not started, at the addresses of one that is gone. */
+    /** Configures a replacement at the addresses of a stopped router, without starting it. */
     public LocalRouter prepareSuccessor(LocalRouter gone, String id) {
         return cluster().prepareSuccessor(gone, id);
     }
 
-    /** Counts a router out of what is started and waited for. */
+    /** Stops managing a router. */
     public void forget(LocalRouter router) {
         cluster().forget(router);
     }
 
-    /** SIGTERM, waits for the end, starts it again and waits until it answers. */
-    public void restartOrderly(LocalRouter router) {
+    /** Stops a router with SIGTERM, restarts it, and waits until it responds. */
+    public void restartGracefully(LocalRouter router) {
         router.stop();
         start(router);
     }
@@ -345,17 +345,17 @@ public final class TestCluster
                 .until(() -> cluster().canElect(router));
     }
 
-    /** What a router says of itself. */
+    /** Returns a router's status. */
     public RouterInfo info(LocalRouter router) {
         return cluster().info(router, false).orElseThrow();
     }
 
-    /** The state that a router holds, if it answers. */
+    /** Returns a router's state digest, or empty if it does not respond. */
     public Optional<RouterInfo.StateDigest> digest(LocalRouter router) {
         return cluster().info(router, true).flatMap(RouterInfo::digest);
     }
 
-    /** What a router says of itself, if it answers. */
+    /** Returns a router's status, or empty if it does not respond. */
     public Optional<RouterInfo> find(LocalRouter router) {
         return cluster().info(router, false);
     }
@@ -386,12 +386,12 @@ public final class TestCluster
         }
     }
 
-    /** A new attached peer with a ledger of its own. */
+    /** Attaches a new peer with its own ledger. */
     public TestPeer peer(String name) {
         return peer(name, new DeliveryLedger());
     }
 
-    /** A new attached peer; what it sends and receives goes into the ledger. */
+    /** Attaches a new peer that records its sends and deliveries in the ledger. */
     public TestPeer peer(String name, DeliveryLedger ledger) {
         return new TestPeer(name, servers(), trust(), ledger);
     }

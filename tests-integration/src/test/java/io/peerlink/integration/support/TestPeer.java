@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer under test: its SDK client, what it was given, and every trouble that its application noticed. It can leave and
- * come back. Sends from one thread at a time.
+ * A test peer: an SDK client that records its messages and every error that its application would see. It can disconnect and reconnect.
+ * Only one thread may send at a time.
  */
 public final class TestPeer implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -127,14 +127,14 @@ public final class TestPeer implements AutoCloseable {
         return send(to).join().id();
     }
 
-    /** Waits until every send has ended, well or not. */
+    /** Waits until every send has succeeded or failed. */
     void awaitOutcomes() {
         CompletableFuture.allOf(sends.toArray(new CompletableFuture<?>[0]))
                 .exceptionally(failure -> null)
                 .join();
     }
 
-    /** What was presented, in order. */
+    /** Returns the received messages, in order. */
     public List<MessageId> messages() {
         return messages.stream().map(IncomingMessage::id).toList();
     }
@@ -144,7 +144,7 @@ public final class TestPeer implements AutoCloseable {
                 .anyMatch(receipt -> receipt.kind() == kind && receipt.peer().equals(peer) && receipt.spans(id));
     }
 
-    /** What happened to the connection since the beginning. */
+    /** Returns all connection events so far. */
     List<ConnectionEvent> events() {
         return List.copyOf(events);
     }
@@ -156,18 +156,18 @@ public final class TestPeer implements AutoCloseable {
                 .count();
     }
 
-    /** What an application would have noticed: failed sends, error events, refusals. */
+    /** Returns the errors that an application would see: failed sends, error events and refusals. */
     public List<String> troubles() {
         return List.copyOf(troubles);
     }
 
-    /** Goes away after everything is settled, as when a laptop is closed. */
+    /** Drains the client and disconnects. */
     public void leave() {
         assertThat(client.drain(PATIENCE)).as("drained").isTrue();
         client.close();
     }
 
-    /** Comes back with the same key. */
+    /** Reconnects with the same key. */
     public void comeBack() {
         client = attach();
     }

@@ -15,9 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests the tester: each invariant finds a planted bug that breaks it. {@link TortureIT} shows that without one
- * nothing is. Bugs that only a fault with special rights provokes, and those like another one, are left to
- * {@code tests-integration/torture --plant NAME}.
+ * Tests the harness: each invariant must detect a planted bug that violates it. {@link TortureIT} shows that there are no false positives.
+ * Bugs that need a privileged fault, or that duplicate another one, run only with {@code tests-integration/torture --plant NAME}.
  */
 @Tag("torture")
 @Tag("long")
@@ -31,13 +30,13 @@ final class PlantIT {
                 .map(Plant::name);
     }
 
-    /** Two at a time: each waits for a good part of its time. */
+    /** Runs two at a time, because each spends much of its time waiting. */
     @ParameterizedTest
     @MethodSource("plants")
     @Execution(ExecutionMode.CONCURRENT)
-    void isFound(String name) {
+    void plantedBugIsDetected(String name) {
         Plant plant = Plant.named(Checkout.root().resolve("tests-integration"), name);
-        Trial trial = lookFor(plant);
+        Trial trial = runUntilDetected(plant);
         assertThat(trial.verdict().violates(plant.invariant()))
                 .as("%s finds %s: %s %s", plant.invariant(), plant.what(), trial.failure(), trial.verdict())
                 .isTrue();
@@ -45,8 +44,8 @@ final class PlantIT {
         trial.deleteFiles();
     }
 
-    /** A try may break nothing, or only what another invariant watches over. Then a longer one follows. */
-    private static Trial lookFor(Plant plant) {
+    /** A short run may violate nothing, or only another invariant. A longer run then follows. */
+    private static Trial runUntilDetected(Plant plant) {
         List<Duration> tries = plant.tries();
         Trial trial = Trial.of(RunPlan.planted(Checkout.root(), plant, tries.get(0), SEED));
         for (int i = 1; i < tries.size() && !trial.verdict().violates(plant.invariant()); i++) {

@@ -3,7 +3,7 @@ package io.peerlink.integration.torture;
 import io.peerlink.integration.torture.check.Verdict;
 import java.io.PrintStream;
 
-/** Says what a run came to. The last line is the verdict's, always of one form. */
+/** Prints a run's results. The last line is the verdict, in a fixed format. */
 final class Report {
     private final PrintStream out;
 

@@ -33,14 +33,14 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One run, up to the point where all that happened lies in files: start everything, let the nemesis rage, make everything whole,
- * let everything settle, note what the routers hold, stop. All processes die with it.
+ * One run, which produces the history files for the checker. It starts the processes, injects faults, heals them, waits for quiescence and
+ * records the routers' state. Closing it kills all its processes.
  */
 final class Run implements AutoCloseable {
-    /** Patient elections, because all of it shares few cores; frequent checkpoints, so that restarts begin from them. */
+    /** Long election timeouts, because all processes share few cores. Frequent checkpoints, so that restarts use them. */
     private static final String CONFIG = "raft { election-timeout-min = 1s, election-timeout-max = 2s,"
             + " checkpoint-entries = 500, keep-entries = 200 }\n"
-            // Network namespaces are beyond loopback.
+            // Routers in network namespaces do not listen on loopback.
             + "insecure = true\naccess { registration = open, " + OperatorEntry.of(Members.OPERATOR) + " }\n";
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
@@ -63,7 +63,7 @@ final class Run implements AutoCloseable {
     Run(RunPlan plan) {
         this.plan = plan;
         Path directory = plan.directory();
-        ground = Environment.lay(FaultCatalogue.needs(plan.faults()), plan.routers(), directory);
+        ground = Environment.setUp(FaultCatalogue.needs(plan.faults()), plan.routers(), directory);
         cluster = LocalCluster.prepare(plan.home(), ground.clusterDirectory(), places(plan, ground), CONFIG)
                 .operatedBy(Members.OPERATOR)
                 .withWeb();
@@ -104,10 +104,10 @@ final class Run implements AutoCloseable {
                 .toList();
     }
 
-    /** All of it. When it throws, what happened until then lies in the files. */
+    /** Performs the run. If it throws, the history files cover everything up to the failure. */
     void perform() {
         proxies.start();
-        stage.makeWhole();
+        stage.restoreCluster();
         try (JobProducer producer = plan.cast().hasQueue() ? new JobProducer(settings, history) : null) {
             play(Optional.ofNullable(producer));
         } finally {
@@ -117,27 +117,29 @@ final class Run implements AutoCloseable {
 
     private void play(Optional<JobProducer> producer) {
         clients.start();
-        clients.tell("go");
+        clients.send("go");
         producer.ifPresent(JobProducer::start);
         new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history)
-                .rage(plan.time(), this::checkSoFar);
+                .injectFaults(plan.time(), this::checkSoFar);
         stage.checkAlive();
         if (plan.plant().isEmpty()) {
             awaitTraffic();
         }
         producer.ifPresent(JobProducer::stop);
-        clients.tell("stop");
+        clients.send("stop");
         checkSoFar();
         settle();
         producer.ifPresent(this::drainQueue);
-        clients.tell("quiet");
-        clients.tell("stored");
+        clients.send("quiet");
+        clients.send("stored");
         noteDigests();
         stage.checkAlive();
     }
 
-    /** A run need not go on when what it is to find is found; a plant must be found by its own invariant. Such runs are short, and
-     * checked each time. */
+    /**
+     * Ends the run early if an invariant is already violated. A planted bug must violate its own invariant. Runs with one are short, so
+     * they are checked before every fault.
+     */
     private void checkSoFar() {
         if (plan.plant().isEmpty() && System.nanoTime() - checkedAt < CHECK_INTERVAL.toNanos()) {
             return;
@@ -152,7 +154,7 @@ final class Run implements AutoCloseable {
         }
     }
 
-    /** A promise was broken before the run was over. */
+    /** Thrown when an invariant is violated before the end of the run. */
     static final class Violated extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -168,15 +170,15 @@ final class Run implements AutoCloseable {
         }
     }
 
-    /** Two rounds in which all peers find their cursor at the head: in the second nothing was under way any more. */
+    /** Waits for two rounds in which every peer's cursor is at the head. The second round proves that nothing was still in flight. */
     private void settle() {
         long deadline = System.nanoTime() + QUIET_LIMIT.toNanos();
         int calmRounds = 0;
         while (calmRounds < 2) {
             if (System.nanoTime() > deadline) {
-                throw new Waiting.TooLate("all cursors are at the head", QUIET_LIMIT);
+                throw new Waiting.WaitTimeoutException("all cursors are at the head", QUIET_LIMIT);
             }
-            calmRounds = clients.tell("quiesce") == 0 ? calmRounds + 1 : 0;
+            calmRounds = clients.send("quiesce") == 0 ? calmRounds + 1 : 0;
         }
     }
 
@@ -195,14 +197,14 @@ final class Run implements AutoCloseable {
 
     /** The checker reports the jobs that have not ended or have no receipt when the time is up. */
     private void drainQueue(JobProducer producer) {
-        if (!Waiting.comesTrue(DRAIN_LIMIT, producer::isDrained)) {
+        if (!Waiting.isMetWithin(DRAIN_LIMIT, producer::isDrained)) {
             System.out.println("the queue did not drain within " + DRAIN_LIMIT.toSeconds() + " s");
         }
-        clients.tell("stop-work");
+        clients.send("stop-work");
         producer.recordStatuses();
     }
 
-    /** Asks all routers until they speak of the same log entry; ticks go on all the time. */
+    /** Polls the routers until all report a digest at the same log index. Ticks keep advancing the log. */
     private void noteDigests() {
         List<RouterInfo> answers = new ArrayList<>();
         Waiting.until("all routers tell their digest at one entry", DIGEST_LIMIT, () -> {
@@ -225,7 +227,7 @@ final class Run implements AutoCloseable {
         }
     }
 
-    /** Why a router ended by itself, its exit status tells. */
+    /** Records the exit status of each router that stopped by itself. */
     private void noteEnded() {
         for (LocalRouter router : cluster.routers()) {
             if (!router.isRunning()) {

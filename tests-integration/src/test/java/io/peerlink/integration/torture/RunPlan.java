@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be done in a run.
+ * The parameters of a run.
  *
- * @param home the distribution
- * @param directory for everything that the run writes
- * @param time how long the faults go on
- * @param seed decides what happens
- * @param routers how many
- * @param cast clients, peers, groups
- * @param paceMs pause of a peer between two requests
- * @param faults names
+ * @param home the distribution directory
+ * @param directory the run's output directory
+ * @param time how long faults are injected
+ * @param seed determines the actions and faults
+ * @param routers the number of routers
+ * @param cast the numbers of clients, peers and groups
+ * @param paceMs a peer's pause between two requests
+ * @param faults the names of the faults to inject
  * @param plant the bug to plant
  */
 record RunPlan(
@@ -35,7 +35,7 @@ record RunPlan(
         faults = List.copyOf(faults);
     }
 
-    /** A minute of everything that can happen. */
+    /** Returns a one-minute run with all faults. */
     static RunPlan unplanted(Path checkout, long seed) {
         return new RunPlan(
                 checkout.resolve("bin/target/dist"),
@@ -49,7 +49,7 @@ record RunPlan(
                 Optional.empty());
     }
 
-    /** A small run that is to find a planted bug. */
+    /** Returns a small run that should detect a planted bug. */
     static RunPlan planted(Path checkout, Plant bug, Duration time, long seed) {
         return new RunPlan(
                 checkout.resolve("bin/target/dist"),
@@ -67,7 +67,7 @@ record RunPlan(
         return checkout.resolve("tests-integration/target/torture");
     }
 
-    /** The same run again. */
+    /** Returns the command that repeats this run. */
     String replayCommand() {
         return "tests-integration/torture --seconds " + time.toSeconds() + " --seed " + seed + " --nodes " + routers
                 + " --clients " + cast.clients() + " --peers " + cast.peersPerClient() + " --groups " + cast.groups()

@@ -17,7 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Lets real clients talk over real routers while faults rage, then checks every promise. Exit code 0: all were kept. */
+/** Runs real clients and routers under injected faults, and then checks every invariant. Exits with 0 if all hold. */
 @Command(
         name = "torture",
         mixinStandardHelpOptions = true,

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("torture")
 final class TortureIT {
     private static final Duration TIME = Duration.ofSeconds(90);
-    /** Of a peer between two requests. With more load than two cores carry, a router takes half a minute to come back. */
+    /** A peer's pause between two requests. With more load than two cores sustain, a router needs half a minute to recover. */
     private static final int PACE_MS = 80;
-    /** What needs neither root nor tools: the same everywhere. The script runs the others too. */
+    /** The faults that need neither root nor extra tools, so the test is the same on every machine. The script also runs the others. */
     private static final List<String> FAULTS = List.of(
             "kill-leader",
             "kill-follower",
@@ -46,8 +46,8 @@ final class TortureIT {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     @Tag("long")
-    void aMixOfFaultsBreaksNoPromise() {
-        Trial trial = endured(TIME, Long.getLong("torture.seed", System.currentTimeMillis() % 1_000_000), FAULTS);
+    void mixOfFaultsViolatesNoInvariant() {
+        Trial trial = run(TIME, Long.getLong("torture.seed", System.currentTimeMillis() % 1_000_000), FAULTS);
         assertThat(trial.verdict().line())
                 .matches("acknowledged [0-9]+, lost 0, doubled 0, out of order 0, untruthful receipts 0, diverged 0,"
                         + " faults [0-9]+ in [0-9]+ kinds, longest gap [0-9]+ ms");
@@ -56,21 +56,21 @@ final class TortureIT {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void aShortRunOfCommonFaultsBreaksNoPromise() {
+    void shortRunOfCommonFaultsViolatesNoInvariant() {
         List<String> faults =
                 List.of("kill-leader", "kill-client", "pause-leader", "pause-client", "reset-connections");
-        endured(Duration.ofSeconds(25), 2, faults).deleteFiles();
+        run(Duration.ofSeconds(25), 2, faults).deleteFiles();
     }
 
     /** Every client waits for entries that a majority has stored without the leader knowing. The mix rarely causes this. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void aLeaderThatMissesAnswersGoesOn() {
-        Trial trial = endured(Duration.ofSeconds(15), 1, List.of("lost-answers"));
+    void leaderRecoversFromLostAppendResponses() {
+        Trial trial = run(Duration.ofSeconds(15), 1, List.of("lost-answers"));
         trial.deleteFiles();
     }
 
-    private static Trial endured(Duration time, long seed, List<String> faults) {
+    private static Trial run(Duration time, long seed, List<String> faults) {
         RunPlan minute = RunPlan.unplanted(Checkout.root(), seed);
         Trial trial = Trial.of(new RunPlan(
                 minute.home(),

@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A run and the verdict over it.
+ * A run and its verdict.
  *
- * @param plan what was to be done
- * @param verdict what the checker found in the histories
- * @param failure why the run did not get to its end, if it did not
+ * @param plan the run's parameters
+ * @param verdict the checker's result
+ * @param failure the reason why the run ended early, if it did
  */
 record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
-    /** Carries out a run and checks what it left. */
+    /** Performs a run and checks its histories. */
     static Trial of(RunPlan plan) {
         delete(plan.directory());
         Optional<String> failure = Optional.empty();
@@ -32,7 +32,7 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (Run.Violated e) {
-            // What is checked at the end of a run does not hold for one that was cut short.
+            // The end-of-run checks do not apply to a run that was stopped early.
             return new Trial(plan, e.verdict(), Optional.of("stopped, since a promise was broken"));
         } catch (RuntimeException e) {
             failure = Optional.of(e.toString());
@@ -40,7 +40,7 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
         return new Trial(plan, Checker.check(plan.directory()), failure);
     }
 
-    /** What happened too rarely: a run without it proves nothing. */
+    /** Lists the operations that were too rare for the run to prove anything. */
     List<String> missing() {
         List<String> missing = new ArrayList<>(verdict.missing());
         missing.addAll(verdict.traffic().missing(plan.routers() > 1));
@@ -53,12 +53,12 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
         return missing;
     }
 
-    /** It got to its end, and no promise was broken. */
+    /** Returns true if the run completed without a violation. */
     boolean isClean() {
         return failure.isEmpty() && verdict.violations().isEmpty();
     }
 
-    /** All promises were kept, in a run that was worth it. */
+    /** Returns true if the run is clean and had sufficient coverage. */
     boolean isGood() {
         return isClean() && missing().isEmpty();
     }

@@ -1,4 +1,4 @@
-/** The torture harness: real routers, real clients, real faults, and a checker that trusts none of them. */
+/** The torture harness: real routers and clients under injected faults, and an independent checker. */
 @NullMarked
 package io.peerlink.integration.torture;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What peers and operators can do over HTTP. {@link WebClient} checks each response against the OpenAPI description. */
+/** Tests the HTTP API for peers and operators. {@link WebClient} checks each response against the OpenAPI description. */
 @Tag("parallel")
 final class HttpApiIT {
     @RegisterExtension

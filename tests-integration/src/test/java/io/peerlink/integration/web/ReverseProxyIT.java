@@ -43,7 +43,7 @@ final class ReverseProxyIT {
 
     @RegisterExtension
     static final TestCluster CLUSTER =
-            TestCluster.ofOne().with("web.port = " + WEB_PORT).leftAsItIs();
+            TestCluster.ofOne().with("web.port = " + WEB_PORT).manuallyStarted();
 
     private final List<AutoCloseable> proxies = new ArrayList<>();
 

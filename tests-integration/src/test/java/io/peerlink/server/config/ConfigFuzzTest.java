@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Any file is a configuration or is refused with its problems, and what was read from it reads the same when written out. */
+/** Any file is either loaded or rejected with a list of problems. A loaded configuration survives being written out and read again. */
 final class ConfigFuzzTest {
-    /** So that no made-up host is looked up. */
+    /** Prevents DNS lookups of generated host names. */
     private static final Map<String, String> ENVIRONMENT = Map.of("PEERLINK_INSECURE", "true");
 
     private Path file = Path.of("");

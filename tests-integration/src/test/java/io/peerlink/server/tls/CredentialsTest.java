@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a router takes from the files that the command line makes, and what it leaves. */
+/** Tests which certificate and key files from the command line a router accepts. */
 final class CredentialsTest {
     private static final List<String> HOST = List.of("host.example.org", "10.0.0.1");
 
@@ -37,14 +37,14 @@ final class CredentialsTest {
         files = new PemFiles(host.resolve("router.pem"), host.resolve("router.key"), host.resolve("ca.pem"));
     }
 
-    /** Of the certificate that it would show now. */
+    /** Returns the serial number of the current certificate. */
     private static BigInteger serial(Credentials credentials) {
         String alias = credentials.identity().chooseEngineServerAlias("EC", null, null);
         return credentials.identity().getCertificateChain(alias)[0].getSerialNumber();
     }
 
     @Test
-    void takesNewFilesThatFit() throws IOException, GeneralSecurityException {
+    void reloadsMatchingFiles() throws IOException, GeneralSecurityException {
         Credentials credentials = Credentials.read(files, HOST.get(0));
         BigInteger first = serial(credentials);
         credentials.look();
@@ -57,7 +57,7 @@ final class CredentialsTest {
     }
 
     @Test
-    void staysWithTheOldOnesWhileTheFilesDoNotFit() throws IOException, GeneralSecurityException {
+    void keepsTheOldCertificateWhileTheFilesMismatch() throws IOException, GeneralSecurityException {
         Credentials credentials = Credentials.read(files, HOST.get(0));
         BigInteger first = serial(credentials);
         byte[] key = Files.readAllBytes(files.key());
@@ -78,7 +78,7 @@ final class CredentialsTest {
     }
 
     @Test
-    void aNewKeyThatEverybodyMayReadIsNotTaken() throws IOException, GeneralSecurityException {
+    void doesNotReloadAWorldReadableKey() throws IOException, GeneralSecurityException {
         Credentials credentials = Credentials.read(files, HOST.get(0));
         BigInteger first = serial(credentials);
         cluster.issue(HOST, Duration.ofDays(2), true);
@@ -94,7 +94,7 @@ final class CredentialsTest {
     }
 
     @Test
-    void aNewOneThatDoesNotNameTheRoutersHostIsNotTaken() throws IOException, GeneralSecurityException {
+    void doesNotReloadACertificateForAnotherHost() throws IOException, GeneralSecurityException {
         Credentials credentials = Credentials.read(files, "10.0.0.1");
         BigInteger first = serial(credentials);
         Path other = cluster.issue(List.of("other.example.org"), Duration.ofDays(1), false);
@@ -122,7 +122,7 @@ final class CredentialsTest {
         "::1, true",
         "::2, false"
     })
-    void aHostIsNamedAsClientsSeeIt(String host, boolean named) throws IOException, GeneralSecurityException {
+    void matchesHostNamesAsClientsDo(String host, boolean named) throws IOException, GeneralSecurityException {
         Path made = cluster.issue(
                 List.of("m1.example.org", "*.example.net", "n*.example.com", "10.0.0.1", "::1"),
                 Duration.ofDays(1),
@@ -134,7 +134,7 @@ final class CredentialsTest {
     }
 
     @Test
-    void refusesToBeginWithWhatDoesNotFit() throws IOException, GeneralSecurityException {
+    void refusesToStartWithMismatchedFiles() throws IOException, GeneralSecurityException {
         Path other = cluster.issue(List.of("other"), Duration.ofDays(1), false);
         assertThatThrownBy(() -> Credentials.read(
                         new PemFiles(files.certificate(), other.resolve("router.key"), files.authority()), HOST.get(0)))

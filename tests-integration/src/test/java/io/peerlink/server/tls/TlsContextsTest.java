@@ -25,13 +25,13 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A port as the edge's: handlers run on the event loops, handshakes do not. */
+/** Uses a port like the edge's, where handlers run on the event loops and handshakes do not. */
 final class TlsContextsTest {
     @TempDir
     private Path directory;
 
     @Test
-    void theCostlyStepsOfAHandshakeLeaveTheEventLoop() throws Exception {
+    void expensiveHandshakeStepsRunOffTheEventLoop() throws Exception {
         Path host = ClusterCertificates.create(directory.resolve("tls"))
                 .issue(List.of("127.0.0.1"), Duration.ofDays(1), false);
         Path file = Files.writeString(

@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A checkpoint's manifest, as it may have come over the network: it is refused, or names files in its directory, each once. */
+/** A checkpoint manifest from the network is either rejected, or names only distinct files inside its directory. */
 final class ManifestFuzzTest {
     private Path directory = Path.of("");
 
@@ -29,7 +29,7 @@ final class ManifestFuzzTest {
         CheckpointFiles.delete(directory);
     }
 
-    /** The first byte decides whether the checksum is put right, which no mutation finds by itself. */
+    /** The first byte selects whether to fix the checksum, which mutations would never get right. */
     @FuzzTest
     void isRefusedOrStaysInItsDirectory(byte[] input) throws IOException {
         byte[] content = input;

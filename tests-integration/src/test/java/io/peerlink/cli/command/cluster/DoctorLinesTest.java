@@ -6,10 +6,10 @@ import io.peerlink.server.doctor.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the router's program prints is what the command line reads, to make JSON of it. */
+/** The command line must parse the output of the router's doctor, to convert it to JSON. */
 final class DoctorLinesTest {
     @Test
-    void findingsAreReadAsTheyArePrinted() {
+    void parsesTheFindingsThatTheRouterPrints() {
         for (Finding finding : List.of(
                 new Finding(Finding.Level.OK, "java", "17, 2 processors", ""),
                 new Finding(Finding.Level.WARN, "certificates of routers", "they end", "make new ones"),

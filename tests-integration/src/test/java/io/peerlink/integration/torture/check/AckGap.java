@@ -4,7 +4,7 @@ import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Op;
 
-/** Measures the longest time in which sends were outstanding and none was acknowledged. No invariant, a number. */
+/** Measures the longest time in which sends were outstanding and none was acknowledged. This is a metric, not an invariant. */
 final class AckGap {
     private final LongIndex<long[]> outstanding = new LongIndex<>();
     private long total;

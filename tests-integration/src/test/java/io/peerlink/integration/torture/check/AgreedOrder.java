@@ -6,8 +6,8 @@ import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
 
 /**
- * I6: a place in a conversation holds one message, whoever is asked; everybody is shown rising places; and the places of
- * stored direct conversations have no gaps.
+ * I6: all peers see the same message at each sequence of a conversation, each receives increasing sequences, and stored direct
+ * conversations have no gaps.
  */
 final class AgreedOrder extends Invariant {
     private final LongIndex<long[]> stored = new LongIndex<>();

@@ -5,7 +5,7 @@ import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
 
-/** I20: what may not be done is refused and leaves no trace. */
+/** I20: a forbidden request is refused and has no effect. */
 final class Authorization extends Invariant {
     private static final int IMPERSONATIONS = 2;
 

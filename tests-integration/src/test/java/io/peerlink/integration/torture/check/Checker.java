@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/** Reads all histories of a directory in the order of time and holds them against every invariant. */
+/** Merges the history files of a directory by time, and checks them against every invariant. */
 public final class Checker {
     private final Ledger ledger = new Ledger();
     private final AckGap gap = new AckGap();
@@ -49,14 +49,14 @@ public final class Checker {
 
     private Checker() {}
 
-    /** The verdict over the histories in a directory. */
+    /** Checks the histories of a finished run. */
     public static Verdict check(Path directory) {
         return reading(directory, Long.MAX_VALUE).conclude();
     }
 
     /**
-     * What is wrong already in histories that are still being written: only what nothing that comes later can make right. What
-     * happened until now is complete, as far as anything until now can depend on it.
+     * Checks histories that are still being written, for violations that no later event can resolve. It considers only events up to now,
+     * whose causes are all recorded already.
      */
     public static Verdict checkSoFar(Path directory) {
         return reading(directory, System.nanoTime()).verdict();
@@ -73,7 +73,7 @@ public final class Checker {
         return checker;
     }
 
-    /** The verdict over what was noted in memory, in the order of time. */
+    /** Checks events in memory, which must be in time order. */
     public static Verdict check(Iterable<Event> events) {
         Checker checker = new Checker();
         events.forEach(checker::take);
@@ -113,7 +113,7 @@ public final class Checker {
         sources.stream().filter(source -> !source.isAtEnd()).forEach(queue::add);
         while (!queue.isEmpty()) {
             Source source = queue.remove();
-            // As long as no other file has an earlier event, this one goes on without the queue.
+            // Keep reading this file without the priority queue while no other file has an earlier event.
             long limit = queue.isEmpty() ? Long.MAX_VALUE : queue.element().next.nanos();
             do {
                 take(source.next);

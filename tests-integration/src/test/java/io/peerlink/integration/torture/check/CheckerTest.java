@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Made-up histories of two peers: a right one, and for each invariant one that breaks it. */
+/** Synthetic histories of two peers: a valid one, and one that violates each invariant. */
 final class CheckerTest {
     private static final int CONVERSATION = Names.direct(1, 2);
     private static final int GROUP = Names.inGroup(0);
@@ -67,7 +67,7 @@ final class CheckerTest {
                 .number(upTo));
     }
 
-    /** Sent, acknowledged, presented, receipted. */
+    /** Adds a message's send, acknowledgement, delivery and receipt. */
     private void message(long number) {
         invoke(number);
         ok(number, number);
@@ -103,7 +103,7 @@ final class CheckerTest {
     }
 
     @Test
-    void aRightHistoryIsRight() {
+    void validHistoryPasses() {
         message(1);
         message(2);
         Verdict verdict = verdict();
@@ -114,14 +114,14 @@ final class CheckerTest {
     }
 
     @Test
-    void anAcknowledgedMessageThatNobodySawIsLost() {
+    void detectsAnAcknowledgedMessageThatIsNeverDelivered() {
         invoke(1);
         ok(1, 1);
         assertViolated("I1");
     }
 
     @Test
-    void aRefusedMessageIsAPhantom() {
+    void detectsDeliveryOfARefusedMessage() {
         invoke(1);
         add(request(Kind.FAIL, Op.SEND, 1));
         present(1, 1);
@@ -129,14 +129,14 @@ final class CheckerTest {
     }
 
     @Test
-    void aMessageShownAgainIsDoubled() {
+    void detectsADuplicateDelivery() {
         message(1);
         present(1, 1);
         assertViolated("I3");
     }
 
     @Test
-    void aSendHasOnePlace() {
+    void detectsASendWithTwoSequences() {
         message(1);
         present(1, 2);
         assertViolated("I4");
@@ -201,7 +201,7 @@ final class CheckerTest {
     }
 
     @Test
-    void aSenderKeepsItsOrder() {
+    void detectsReorderingOfOneSender() {
         invoke(1);
         invoke(2);
         present(2, 1);
@@ -210,7 +210,7 @@ final class CheckerTest {
     }
 
     @Test
-    void aPlaceHoldsOneMessage() {
+    void detectsTwoMessagesAtOneSequence() {
         message(1);
         invoke(2);
         ok(2, 1);
@@ -218,7 +218,7 @@ final class CheckerTest {
     }
 
     @Test
-    void placesFollowRealTime() {
+    void detectsSequencesAgainstRealTimeOrder() {
         invoke(1);
         ok(1, 2);
         invoke(2);
@@ -244,7 +244,7 @@ final class CheckerTest {
     }
 
     @Test
-    void deliveredBeforeShownIsUntruthful() {
+    void detectsAReceiptBeforeTheDelivery() {
         invoke(1);
         ok(1, 1);
         receipt(Receipt.Kind.DELIVERED, 1, 1);
@@ -253,14 +253,14 @@ final class CheckerTest {
     }
 
     @Test
-    void deliveredTwiceGoesBack() {
+    void detectsARepeatedDeliveredReceipt() {
         message(1);
         receipt(Receipt.Kind.DELIVERED, 1, 1);
         assertViolated("I10");
     }
 
     @Test
-    void shownAndNotToldIsIncomplete() {
+    void detectsADeliveryWithoutAReceipt() {
         invoke(1);
         ok(1, 1);
         present(1, 1);
@@ -268,14 +268,14 @@ final class CheckerTest {
     }
 
     @Test
-    void aNameIsGivenAwayOnce() {
+    void detectsANameRegisteredTwice() {
         add(event(Kind.ATTACHED, 1).code(1).other(1).extra(1));
         add(event(Kind.ATTACHED, 1).code(1).other(1).extra(1));
         assertViolated("I12");
     }
 
     @Test
-    void anIncarnationIsOneSessionsAlone() {
+    void detectsAnIncarnationSharedByTwoSessions() {
         add(event(Kind.ATTACHED, 3).other(1).extra(1).hash(7));
         add(Event.of(Kind.ATTACHED, Op.NONE, 3, 3, 2).other(1).extra(1).hash(7));
         assertViolated("I13");
@@ -294,20 +294,20 @@ final class CheckerTest {
     }
 
     @Test
-    void routersHoldTheSame() {
+    void detectsDifferentDigests() {
         add(event(Kind.DIGEST, 0).other(1).number(9).hash(1));
         add(event(Kind.DIGEST, 0).other(2).number(9).hash(2));
         assertViolated("I15");
     }
 
     @Test
-    void noRouterStopsBecauseItHasDiverged() {
+    void detectsARouterThatHaltedOnDivergence() {
         add(event(Kind.ENDED, 0).other(1).code(73));
         assertViolated("I15");
     }
 
     @Test
-    void aCursorThatWasToldCoversWhatWasConfirmed() {
+    void detectsACursorBehindAReportedConfirmation() {
         message(1);
         message(2);
         attached(2, 1, 1, 1);
@@ -315,7 +315,7 @@ final class CheckerTest {
     }
 
     @Test
-    void silenceIsNoOutcome() {
+    void detectsARequestWithoutAnOutcome() {
         message(1);
         invoke(2);
         assertViolated("I18");
@@ -334,7 +334,7 @@ final class CheckerTest {
     }
 
     @Test
-    void whoIsAMemberIsNotToldOtherwise() {
+    void detectsNotAMemberErrorForAMember() {
         add(request(Kind.INVOKE, Op.JOIN, 1).in(GROUP));
         add(request(Kind.OK, Op.JOIN, 1).in(GROUP));
         refused(Op.LEAVE, GROUP, 0, ErrorCode.NOT_A_MEMBER);
@@ -342,20 +342,20 @@ final class CheckerTest {
     }
 
     @Test
-    void whatWasDeliveredMayBeMarkedRead() {
+    void detectsARefusedReadMarkOnADeliveredMessage() {
         message(1);
         refusedMark(1);
         assertViolated("I21");
     }
 
     @Test
-    void whatAnEarlierLifeWasShownMayNotBeConfirmedYet() {
+    void messageFromAnEarlierSessionMayStillBeUnconfirmed() {
         message(1);
         refusedMark(2);
         assertThat(verdict().violations()).isEmpty();
     }
 
-    /** By the peer that was shown the first message, in its first life. */
+    /** Adds a refused read mark by the peer that received the first message in its first life. */
     private void refusedMark(int life) {
         add(Event.of(Kind.INVOKE, Op.READ, 2, 2, life).in(CONVERSATION).place(1).number(9));
         add(Event.of(Kind.FAIL, Op.READ, 2, 2, life)
@@ -366,7 +366,7 @@ final class CheckerTest {
     }
 
     @Test
-    void whoLeavesAGroupMayComeTooLateToMarkItRead() {
+    void readMarkMayBeRefusedAfterLeavingTheGroup() {
         add(Event.of(Kind.INVOKE, Op.CREATE, 2, 2, 1).in(GROUP).number(1));
         add(Event.of(Kind.OK, Op.CREATE, 2, 2, 1).in(GROUP).number(1));
         add(request(Kind.INVOKE, Op.JOIN, 1).in(GROUP));
@@ -388,39 +388,39 @@ final class CheckerTest {
     }
 
     @Test
-    void whoIsThereHasAKnownName() {
+    void detectsUnknownNameErrorForARegisteredPeer() {
         attached(2, 1, 1, 0);
         refused(Op.SEND, CONVERSATION, 0, ErrorCode.UNKNOWN_NAME);
         assertViolated("I21");
     }
 
     @Test
-    void whoIsNotThereYetMayBeUnknown() {
+    void unknownNameIsValidBeforeRegistration() {
         refused(Op.SEND, CONVERSATION, 0, ErrorCode.UNKNOWN_NAME);
         assertThat(verdict().violates("I21")).isFalse();
     }
 
     @Test
-    void aGroupDoesNotExistBecauseOfItsOwnFirstTry() {
+    void detectsGroupExistsErrorCausedByItsOwnRetry() {
         refused(Op.CREATE, GROUP, 0, ErrorCode.GROUP_EXISTS);
         assertViolated("I21");
     }
 
     @Test
-    void aFaultOfARouterIsNoOutcome() {
+    void detectsAnInternalError() {
         add(request(Kind.INVOKE, Op.SEND, 1).hash(1));
         add(request(Kind.UNKNOWN, Op.SEND, 1).code(Codes.of(ErrorCode.INTERNAL)));
         assertViolated("I21");
     }
 
     @Test
-    void whereNothingWasMarkedReadNothingIsKnownOfIt() {
+    void runWithoutReadMarksLacksCoverage() {
         message(1);
         assertThat(verdict().missing()).contains("0 accepted read marks (of at least 20)");
     }
 
     @Test
-    void inTheMiddleOfARunNothingIsMissedThatMayStillCome() {
+    void interimCheckIgnoresEventsThatMayStillArrive() {
         invoke(1);
         ok(1, 1);
         invoke(2);
@@ -429,10 +429,10 @@ final class CheckerTest {
     }
 
     @Test
-    void inTheMiddleOfARunItSeesWhatIsWrongForGood() {
+    void interimCheckDetectsPermanentViolations() {
         message(1);
         present(1, 1);
-        // Another process may be further than what was looked at; the rest is for the next time.
+        // Events after the check's start time are left for the next check.
         events.add(event(Kind.DIGEST, 0).other(1).hash(1).at(Long.MAX_VALUE));
         events.add(event(Kind.DIGEST, 0).other(2).hash(2).at(Long.MAX_VALUE));
         write();

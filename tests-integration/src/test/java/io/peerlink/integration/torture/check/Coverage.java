@@ -8,10 +8,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts what the invariants speak of: where none of it was accepted or shown, nothing was checked. */
+/** Counts the operations that the invariants cover. An invariant proves nothing if its operation never succeeded. */
 final class Coverage {
-    /** Each with how often it must have happened; a run of 20 s has it many times as often. */
-    private enum Deed {
+    /** The operations, each with its minimum count. A run of 20 s far exceeds these. */
+    private enum Operation {
         DIRECT_SEND("accepted messages to peers", 50),
         GROUP_SEND("accepted messages to groups", 50),
         JOIN("accepted joins", 10),
@@ -22,41 +22,41 @@ final class Coverage {
         private final String what;
         private final int wanted;
 
-        Deed(String what, int wanted) {
+        Operation(String what, int wanted) {
             this.what = what;
             this.wanted = wanted;
         }
     }
 
-    private final Map<Deed, Long> counts = new EnumMap<>(Deed.class);
+    private final Map<Operation, Long> counts = new EnumMap<>(Operation.class);
 
     void on(Event event) {
         if (event.kind() == Kind.PRESENT) {
-            happened(Deed.PRESENTED);
+            happened(Operation.PRESENTED);
         } else if (event.kind() == Kind.OK) {
             switch (event.op()) {
-                case SEND -> happened(Names.isGroup(event.conversation()) ? Deed.GROUP_SEND : Deed.DIRECT_SEND);
-                case JOIN -> happened(Deed.JOIN);
-                case LEAVE -> happened(Deed.LEAVE);
-                case READ -> happened(Deed.READ);
+                case SEND -> happened(Names.isGroup(event.conversation()) ? Operation.GROUP_SEND : Operation.DIRECT_SEND);
+                case JOIN -> happened(Operation.JOIN);
+                case LEAVE -> happened(Operation.LEAVE);
+                case READ -> happened(Operation.READ);
                 default -> {}
             }
         }
     }
 
-    private void happened(Deed deed) {
+    private void happened(Operation deed) {
         counts.merge(deed, 1L, Long::sum);
     }
 
-    /** What happened too rarely to prove anything. */
+    /** Lists the operations that were too rare to prove anything. */
     List<String> missing() {
-        return Arrays.stream(Deed.values())
+        return Arrays.stream(Operation.values())
                 .filter(deed -> count(deed) < deed.wanted)
                 .map(deed -> count(deed) + " " + deed.what + " (of at least " + deed.wanted + ")")
                 .toList();
     }
 
-    private long count(Deed deed) {
+    private long count(Operation deed) {
         return counts.getOrDefault(deed, 0L);
     }
 }

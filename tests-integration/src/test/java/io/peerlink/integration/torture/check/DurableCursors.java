@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** I16: the cursor a peer is offered when it attaches covers everything whose confirmation was told to anybody before. */
+/** I16: the cursor that a peer gets on attach covers every confirmation that was previously reported to a sender. */
 final class DurableCursors extends Invariant {
-    /** One attach: when its search began, and the cursor it was offered. */
+    /** One attach: when the client began to connect, and the cursor that it got. */
     private record Offer(long searchedSince, long cursor) {}
 
-    /** Told to a sender: the peer had confirmed up to here. */
+    /** A receipt that proves that the peer had confirmed up to this inbox sequence. */
     private record Proof(long nanos, long inboxSequence) {}
 
     private final LongIndex<long[]> searching = new LongIndex<>();

@@ -4,7 +4,7 @@ import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 
-/** I3: nobody is shown a message twice, not even across a crash of the client, whose cursor is durable. */
+/** I3: no peer receives a message twice, even across a crash of a client with a durable cursor. */
 final class ExactlyOncePresentation extends Invariant {
     ExactlyOncePresentation() {
         super("I3 exactly-once presentation", Column.DOUBLED);

@@ -5,7 +5,7 @@ import io.peerlink.integration.torture.history.Kind;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Counts the faults that really happened. */
+/** Counts the faults whose effect was verified. */
 final class FaultCount {
     private final Set<Integer> kinds = new TreeSet<>();
     private long count;

@@ -2,7 +2,7 @@ package io.peerlink.integration.torture.check;
 
 import io.peerlink.integration.torture.history.Event;
 
-/** I4: a send has one place, whoever tells and however often it was sent again. */
+/** I4: a send gets exactly one sequence, however often it is retried. */
 final class IdempotentSend extends Invariant {
     IdempotentSend() {
         super("I4 idempotent send", Column.DOUBLED);

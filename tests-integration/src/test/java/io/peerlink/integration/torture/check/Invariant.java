@@ -4,18 +4,18 @@ import io.peerlink.integration.torture.history.Event;
 import java.util.function.Supplier;
 
 /**
- * One thing that must hold. It sees each event before the ledger does, and the complete ledger at the end. Everything here is
- * linear or n log n in the number of events.
+ * A property that must hold. It sees each event before the ledger does, and the complete ledger at the end. Every invariant runs in O(n log
+ * n) for n events.
  */
 abstract class Invariant {
-    /** What the last line of a run counts a violation as. */
+    /** The column of the verdict line in which a violation is counted. */
     enum Column {
         LOST,
         DOUBLED,
         OUT_OF_ORDER,
         UNTRUTHFUL,
         DIVERGED,
-        /** Counted in no column: its own line tells. */
+        /** Not counted in a column. The violation has its own line. */
         OTHER
     }
 
@@ -29,7 +29,7 @@ abstract class Invariant {
         this.column = column;
     }
 
-    /** {@code I5 FIFO}, for example. */
+    /** Returns the invariant's name, such as {@code I5 FIFO}. */
     final String name() {
         return name;
     }

@@ -15,17 +15,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * I21: a refusal has its reason in what happened. All reasons there are in these runs are listed here. Who is told that it is a member or is
- * none is {@link Membership}'s business.
+ * I21: every refusal is justified by earlier events. This class lists all reasons that can occur in a run. {@link Membership} checks the
+ * refusals that concern membership.
  */
 final class JustifiedRefusals extends Invariant {
     private static final int DISK_FULL = FaultCatalogue.names().indexOf("disk-full");
 
-    /** The client library's own: no leader for too long, closed before it was sent, too many without an outcome. */
+    /** Errors that the SDK raises without sending: no leader in time, a closed client, or a full window. */
     private static final Set<ErrorCode> NEVER_SENT =
             EnumSet.of(ErrorCode.UNAVAILABLE, ErrorCode.CLIENT_CLOSED, ErrorCode.WINDOW_FULL);
 
-    /** What each kind of attack must be told. */
+    /** The expected error for each kind of attack. */
     private static final List<ErrorCode> TO_ATTACKS = List.of(
             ErrorCode.NAME_TAKEN,
             ErrorCode.WRONG_KEY,
@@ -33,9 +33,9 @@ final class JustifiedRefusals extends Invariant {
             ErrorCode.NOT_A_MEMBER,
             ErrorCode.UNKNOWN_CONVERSATION);
 
-    /** Since when a peer or a group is known to be there. */
+    /** The time since which each peer or group is known to exist. */
     private final LongIndex<Long> known = new LongIndex<>();
-    /** Who may have created a group: one entry for each request that was not refused. */
+    /** The peers that may have created each group, with one entry for each request that was not refused. */
     private final Map<Integer, List<Integer>> founders = new TreeMap<>();
 
     private boolean diskFilled;
@@ -89,7 +89,7 @@ final class JustifiedRefusals extends Invariant {
                 (code == ErrorCode.NOT_A_MEMBER && group)
                         || (code == ErrorCode.STORAGE_LOW && diskFilled)
                         || isUnknownName(code, event, before);
-            // Its own first try is no reason to refuse the second.
+            // A peer's own first attempt does not justify refusing its retry.
             case CREATE -> code == ErrorCode.GROUP_EXISTS && founders(event).size() > 1;
             case JOIN -> code == ErrorCode.ALREADY_A_MEMBER || isUnknownName(code, event, before);
             case LEAVE ->
@@ -103,14 +103,14 @@ final class JustifiedRefusals extends Invariant {
         };
     }
 
-    /** Whether nobody could know, when this was asked for, that the name is taken. */
+    /** Returns true if the name was not yet known to exist when the request was made. */
     private boolean isUnknownName(ErrorCode code, Event event, Ledger before) {
         int conversation = event.conversation();
         Long since = known.get(Names.isGroup(conversation) ? conversation : Names.otherOf(conversation, event.peer()));
         return code == ErrorCode.UNKNOWN_NAME && (since == null || since >= before.askedAt(event));
     }
 
-    /** What was shown and not yet confirmed when the peer left the group, or when it expired, is not delivered any more. */
+    /** A message that was received but unconfirmed when the peer left the group, or when it expired, never becomes delivered. */
     private static boolean mayBeUndelivered(Event mark, Ledger before) {
         Sent message = before.at(mark.conversation(), mark.place());
         return message != null

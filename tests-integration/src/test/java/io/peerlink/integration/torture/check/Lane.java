@@ -2,25 +2,25 @@ package io.peerlink.integration.torture.check;
 
 import java.util.Arrays;
 
-/** What one receiver was shown of one conversation. */
+/** The messages of one conversation that one receiver got. */
 final class Lane {
     private static final int PLACE_MAX = 1 << 27;
 
     final int receiver;
     final int conversation;
-    /** The place presented last. */
+    /** The sequence of the last message received. */
     long last;
 
     private long[] presentedAt = new long[64];
     private long[] inboxSequences = new long[64];
     private int highest;
 
-    /** Read marks asked for: times, and the highest place asked for until then. */
+    /** The times of the requested read marks, and the highest sequence requested up to each time. */
     private long[] markedAt = new long[4];
 
     private long[] markedUpTo = new long[4];
     private int marks;
-    /** Up to where a read mark was accepted. */
+    /** The highest sequence of an accepted read mark. */
     long readAccepted;
 
     Lane(int receiver, int conversation) {
@@ -45,7 +45,7 @@ final class Lane {
         last = place;
     }
 
-    /** When it was first presented; 0 if never. */
+    /** Returns when the message was first received, or 0 if it never was. */
     long presentedAt(long place) {
         return place < 1 || place >= presentedAt.length ? 0 : presentedAt[(int) place];
     }
@@ -68,7 +68,7 @@ final class Lane {
         marks++;
     }
 
-    /** Up to where the receiver had asked to mark it read before this time. */
+    /** Returns the highest read mark that the receiver had requested before this time. */
     long markedBefore(long nanos) {
         int found = Arrays.binarySearch(markedAt, 0, marks, nanos);
         int count = found < 0 ? -found - 1 : found;

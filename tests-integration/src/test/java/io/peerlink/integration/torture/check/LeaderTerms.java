@@ -4,7 +4,7 @@ import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 
-/** I14: one leader in a term, and no session sees terms fall. */
+/** I14: each term has one leader, and no session sees the term decrease. */
 final class LeaderTerms extends Invariant {
     private final LongIndex<Event> leaders = new LongIndex<>();
     private final LongIndex<long[]> seen = new LongIndex<>();

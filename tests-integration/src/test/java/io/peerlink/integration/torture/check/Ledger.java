@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the histories say, put together by message, receiver and sender. Fed with all events in the order of time. */
+/** Indexes the histories by message, receiver and sender. It receives all events in time order. */
 final class Ledger {
     private final Map<Long, JobRecords> jobs = new TreeMap<>();
     private final LongIndex<Sent> sends = new LongIndex<>();
     private final LongIndex<Sent> places = new LongIndex<>();
-    /** When requests that are no sends were made. */
+    /** The start times of requests other than sends. */
     private final LongIndex<Long> otherRequests = new LongIndex<>();
 
-    /** When a life of a peer was first shown a message. */
+    /** The time at which each life of a peer received its first message. */
     private final LongIndex<Long> firstShown = new LongIndex<>();
 
     private final LongIndex<Lane> lanes = new LongIndex<>();
@@ -29,7 +29,7 @@ final class Ledger {
     private long events;
     private boolean historyRead;
 
-    /** A request's name. Numbers and lives of a run are far below the limits of this packing. */
+    /** Packs a request's identity into a key. A run's numbers and lives stay far below the limits of this packing. */
     static long key(int peer, int life, long number) {
         return ((long) peer << 48) ^ ((long) life << 34) ^ number;
     }
@@ -66,7 +66,7 @@ final class Ledger {
         }
     }
 
-    /** What an earlier life was shown may not be confirmed yet when the next one marks it, and then it stays unread. */
+    /** Returns true if the marked message was received in an earlier life. It may still be unconfirmed, and then stays unread. */
     boolean isOfEarlierLife(Event mark) {
         Long shown = firstShown.get(key(mark.peer(), mark.life(), 0));
         return shown == null || askedAt(mark) < shown;
@@ -132,7 +132,7 @@ final class Ledger {
         }
     }
 
-    /** The send that a presented or stored message says to be. */
+    /** Returns the send that a received or stored message identifies in its body. */
     @Nullable Sent sent(Event event) {
         return event.other() < 0 ? null : sends.get(key(event.other(), event.code(), event.number()));
     }
@@ -142,14 +142,14 @@ final class Ledger {
         return sends.get(key(event.peer(), event.life(), event.number()));
     }
 
-    /** When the request was made that an outcome belongs to. */
+    /** Returns the start time of an outcome's request. */
     long askedAt(Event outcome) {
         Sent message = request(outcome);
         Long asked = otherRequests.get(key(outcome.peer(), outcome.life(), outcome.number()));
         return message != null ? message.invoked : asked != null ? asked : Sent.NEVER;
     }
 
-    /** The message first seen at this place. */
+    /** Returns the message first seen at this sequence. */
     @Nullable Sent at(int conversation, long place) {
         return places.get(pair(conversation, (int) place));
     }
@@ -163,8 +163,8 @@ final class Ledger {
         return receiptLanes.computeIfAbsent(key, () -> new ReceiptLane(sender, recipient, conversation));
     }
 
-    /** Whether the sender was told that it expired for this recipient. */
-    boolean isToldExpired(Sent message, int recipient) {
+    /** Returns true if the sender got an EXPIRED receipt for this recipient. */
+    boolean isReportedExpired(Sent message, int recipient) {
         ReceiptLane lane = receiptLane(message.sender, recipient, message.conversation);
         return lane.receipts.stream()
                 .anyMatch(receipt -> receipt.kind() == Receipt.Kind.EXPIRED
@@ -197,7 +197,7 @@ final class Ledger {
         return events;
     }
 
-    /** No more events will come: sorts what is looked up from now on. */
+    /** Sorts the indexes after the last event. */
     void complete() {
         for (Sent message : sends.all()) {
             if (message.place > 0) {
@@ -209,13 +209,13 @@ final class Ledger {
         ownMessages.all().forEach(own -> own.sort(Comparator.comparingLong(message -> message.place)));
     }
 
-    /** What one sender has in one conversation, by place. */
+    /** Returns one sender's messages in a conversation, ordered by sequence. */
     List<Sent> own(int sender, int conversation) {
         List<Sent> own = ownMessages.get(pair(sender, conversation));
         return own == null ? List.of() : own;
     }
 
-    /** Index of the first of these at or behind a place. */
+    /** Returns the index of the first message at or after a sequence. */
     static int firstFrom(List<Sent> own, long place) {
         int low = 0;
         int high = own.size();

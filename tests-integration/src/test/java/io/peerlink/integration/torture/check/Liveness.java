@@ -6,7 +6,7 @@ import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
 import java.util.BitSet;
 
-/** I18: after the faults everything settles, and no send ends in silence unless its process died. */
+/** I18: after the faults, the system settles, and every send has an outcome unless its process died. */
 final class Liveness extends Invariant {
     private final BitSet seen = new BitSet();
     private final BitSet quiet = new BitSet();

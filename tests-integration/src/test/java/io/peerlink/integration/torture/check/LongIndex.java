@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Things by a long key, in the order of their coming: millions of them without a box for each. Not thread-safe. */
+/** An insertion-ordered map with primitive long keys, which avoids boxing millions of them. Not thread-safe. */
 final class LongIndex<T> {
     private static final int EMPTY = -1;
 
@@ -38,7 +38,6 @@ final class LongIndex<T> {
         return place == EMPTY ? null : things.get(place);
     }
 
-    /** The thing there is, or a new one. */
     T computeIfAbsent(long key, Supplier<T> make) {
         T known = get(key);
         if (known != null) {
@@ -49,7 +48,7 @@ final class LongIndex<T> {
         return made;
     }
 
-    /** Adds a thing whose key is new. */
+    /** Adds a value whose key is not present. */
     void put(long key, T thing) {
         if (things.size() * 2 >= keys.length) {
             grow();

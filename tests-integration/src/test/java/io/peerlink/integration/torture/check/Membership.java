@@ -7,7 +7,7 @@ import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
 
-/** I8: group messages go to members only, members may send, others may not; who is told otherwise was told wrongly. */
+/** I8: only members receive a group's messages, only members can send to it, and every refusal about membership is correct. */
 final class Membership extends Invariant {
     Membership() {
         super("I8 membership", Column.OTHER);
@@ -20,13 +20,12 @@ final class Membership extends Invariant {
         }
         Memberships memberships = before.memberships();
         long asked = before.askedAt(event);
-        // The refused join itself counts as possible until the ledger sees the refusal, so another one is looked for
-        // before that.
+        // The refused join itself counts as possible until the ledger sees the refusal, so search for another join before it.
         if (event.code() == Codes.of(ErrorCode.ALREADY_A_MEMBER)
                 && !memberships.mayHaveBeenMember(event.conversation(), event.peer(), asked, asked)) {
             violated(() -> Names.peer(event.peer()) + " is in no group that it left: " + event);
         }
-        // Who asks to leave is a member without any doubt only until then.
+        // A peer that asks to leave is certainly a member only until that request.
         long until = event.op() == Op.LEAVE ? asked - 1 : event.nanos();
         if (event.code() == Codes.of(ErrorCode.NOT_A_MEMBER)
                 && memberships.wasMember(event.conversation(), event.peer(), asked, until)) {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Who was, may have been and cannot have been in which group when, from what the peers asked for and were told. */
+/** Derives from requests and outcomes when each peer was certainly, possibly or certainly not a member of each group. */
 final class Memberships {
-    /** One stay; what never happened has time {@link Sent#NEVER}. */
+    /** One period of membership. An event that never happened has the time {@link Sent#NEVER}. */
     private static final class Stay {
         private final long joinAsked;
         private long joined = Sent.NEVER;
@@ -21,12 +21,12 @@ final class Memberships {
             this.joinAsked = joinAsked;
         }
 
-        /** A member all the time from one moment to the other, without any doubt. */
+        /** Returns true if the peer was certainly a member throughout the interval. */
         private boolean covers(long from, long to) {
             return joined < from && leaveAsked > to;
         }
 
-        /** Possibly a member at some moment between the two. */
+        /** Returns true if the peer may have been a member at some time in the interval. */
         private boolean touches(long from, long to) {
             return joinAsked < to && left > from;
         }
@@ -75,7 +75,7 @@ final class Memberships {
         }
         List<Stay> ended = leaving.get(key);
         if (ended != null) {
-            // One whose join has no outcome may still begin: it stays possible for ever.
+            // A join without an outcome may still take effect, so its membership stays possible indefinitely.
             ended.stream().filter(stay -> stay.joined != Sent.NEVER).forEach(stay -> stay.left = event.nanos());
         }
     }
@@ -103,7 +103,7 @@ final class Memberships {
         return known(group, peer).stream().anyMatch(stay -> stay.touches(from, to));
     }
 
-    /** Whether the peer may have left the group between the two. */
+    /** Returns true if the peer may have left the group in the interval. */
     boolean mayHaveLeft(int group, int peer, long from, long to) {
         return known(group, peer).stream().anyMatch(stay -> stay.leaveAsked < to && stay.left > from);
     }
@@ -113,7 +113,7 @@ final class Memberships {
         return known(group, peer).stream().anyMatch(stay -> stay.leaveAsked < nanos);
     }
 
-    /** Whether a message is owed to the peer, come what may: for a group, a member from before the send to the end. */
+    /** Returns true if the peer must receive the message. For a group, it must be a member from before the send to the end of the run. */
     boolean isOwed(Sent message, int peer) {
         if (!Names.isGroup(message.conversation)) {
             return Names.otherOf(message.conversation, message.sender) == peer;
@@ -121,7 +121,7 @@ final class Memberships {
         return peer != message.sender && wasMember(message.conversation, peer, message.invoked, Sent.NEVER - 1);
     }
 
-    /** Whether the peer is a recipient without any doubt. */
+    /** Returns true if the peer is certainly a recipient. */
     boolean isOwedOrGiven(Sent message, Lane lane) {
         return lane.presentedAt(message.place) != 0 || isOwed(message, lane.receiver);
     }
@@ -135,7 +135,7 @@ final class Memberships {
                 && mayHaveBeenMember(message.conversation, peer, message.invoked, message.accepted);
     }
 
-    /** All who ever asked to be in the group, or the two of a conversation. */
+    /** Returns every peer that ever asked to join the group, or the two peers of a direct conversation. */
     Iterable<Integer> candidates(int conversation, int sender) {
         return Names.isGroup(conversation)
                 ? groups.getOrDefault(conversation, Map.of()).keySet()

@@ -5,8 +5,8 @@ import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 
 /**
- * I1: what was acknowledged, or given to anybody, is given to everybody it is owed to, or its sender is told that it expired; and it
- * is in the stored history.
+ * I1: a message that was acknowledged or received is in the stored history. Every recipient gets it, unless its sender gets an EXPIRED
+ * receipt.
  */
 final class NoAckedLoss extends Invariant {
     private boolean settled;
@@ -26,7 +26,7 @@ final class NoAckedLoss extends Invariant {
             if (message.place == 0) {
                 continue;
             }
-            // Before everything has settled, something may still be on its way; liveness tells of that.
+            // Before quiescence, a message may still be in flight. The liveness invariant reports a run that does not settle.
             if (settled) {
                 checkPresented(ledger, message);
             }
@@ -40,7 +40,7 @@ final class NoAckedLoss extends Invariant {
         for (int peer : ledger.memberships().candidates(message.conversation, message.sender)) {
             if (ledger.lane(peer, message.conversation).presentedAt(message.place) == 0
                     && ledger.memberships().isOwed(message, peer)
-                    && (message.mayExpireFrom == Sent.NEVER || !ledger.isToldExpired(message, peer))) {
+                    && (message.mayExpireFrom == Sent.NEVER || !ledger.isReportedExpired(message, peer))) {
                 violated(() -> message + " was never given to " + Names.peer(peer));
             }
         }

@@ -4,7 +4,7 @@ import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 
-/** I2: what is given to anybody was sent, exactly so, to that conversation, and was not refused. */
+/** I2: every received message was sent with the same body to that conversation, and was not refused. */
 final class NoPhantom extends Invariant {
     NoPhantom() {
         super("I2 no phantom", Column.OTHER);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** I7: a message that was acknowledged before another was sent stands before it. */
+/** I7: a message that was acknowledged before another was sent has a lower sequence. */
 final class RealTimeOrder extends Invariant {
     RealTimeOrder() {
         super("I7 real-time order", Column.OUT_OF_ORDER);

@@ -5,7 +5,7 @@ import io.peerlink.integration.torture.history.Codes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The receipts that one sender got about one recipient in one conversation, in the order in which they came. */
+/** The receipts that one sender got about one recipient in one conversation, in order of arrival. */
 final class ReceiptLane {
     final int sender;
     final int recipient;

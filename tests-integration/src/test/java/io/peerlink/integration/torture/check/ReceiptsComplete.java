@@ -7,7 +7,7 @@ import io.peerlink.integration.torture.history.Names;
 import java.util.BitSet;
 import java.util.List;
 
-/** I11: once everything has settled, every sender knows of everything that was shown, and of everything marked read. */
+/** I11: after quiescence, every sender has a receipt for each message that was received or marked read. */
 final class ReceiptsComplete extends Invariant {
     private boolean settled;
 
@@ -20,8 +20,8 @@ final class ReceiptsComplete extends Invariant {
         settled |= event.kind() == Kind.QUIET;
     }
 
-    /** What a sender was told about its messages at one recipient. */
-    private static final class Told {
+    /** The receipts that a sender got from one recipient. */
+    private static final class Reported {
         private final BitSet delivered = new BitSet();
         private final BitSet read = new BitSet();
     }
@@ -31,9 +31,9 @@ final class ReceiptsComplete extends Invariant {
         if (!settled) {
             return;
         }
-        LongIndex<Told> told = new LongIndex<>();
+        LongIndex<Reported> told = new LongIndex<>();
         for (ReceiptLane lane : ledger.receiptLanes()) {
-            Told here = told.computeIfAbsent(key(lane.sender, lane.recipient, lane.conversation), Told::new);
+            Reported here = told.computeIfAbsent(key(lane.sender, lane.recipient, lane.conversation), Reported::new);
             List<Sent> own = ledger.own(lane.sender, lane.conversation);
             lane.receipts.forEach(receipt -> note(here, own, receipt));
         }
@@ -46,7 +46,7 @@ final class ReceiptsComplete extends Invariant {
         return Ledger.pair((sender << 16) | (recipient & 0xffff), conversation);
     }
 
-    private static void note(Told here, List<Sent> own, Heard receipt) {
+    private static void note(Reported here, List<Sent> own, Heard receipt) {
         int from = Ledger.firstFrom(own, receipt.from());
         int to = Math.max(from, Ledger.firstFrom(own, receipt.upTo() + 1));
         switch (receipt.kind()) {
@@ -59,15 +59,15 @@ final class ReceiptsComplete extends Invariant {
         }
     }
 
-    private void check(Ledger ledger, Lane lane, LongIndex<Told> told) {
-        Told nothing = new Told();
+    private void check(Ledger ledger, Lane lane, LongIndex<Reported> told) {
+        Reported nothing = new Reported();
         for (long place = 1; place <= lane.highest(); place++) {
             Sent message = lane.presentedAt(place) == 0 ? null : ledger.at(lane.conversation, place);
             if (message == null) {
                 continue;
             }
-            Told found = told.get(key(message.sender, lane.receiver, lane.conversation));
-            Told here = found == null ? nothing : found;
+            Reported found = told.get(key(message.sender, lane.receiver, lane.conversation));
+            Reported here = found == null ? nothing : found;
             int index = Ledger.firstFrom(ledger.own(message.sender, lane.conversation), place);
             if (!here.delivered.get(index)) {
                 violated(() ->

@@ -6,8 +6,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * I10: for a recipient the states of a message run SENT, DELIVERED, READ. Within a session no DELIVERED comes for what was told
- * delivered before, and no READ before its DELIVERED. (A client that was killed may hear the last receipts again.)
+ * I10: a message's state for a recipient advances from SENT to DELIVERED to READ. Within a session, DELIVERED is never repeated and READ
+ * never precedes it. A client that was killed may receive its last receipts again.
  */
 final class ReceiptsNeverRegress extends Invariant {
     ReceiptsNeverRegress() {

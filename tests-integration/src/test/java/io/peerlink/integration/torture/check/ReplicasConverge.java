@@ -4,12 +4,9 @@ import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import org.jspecify.annotations.Nullable;
 
-/**
- * I15: all routers hold the same state, byte for byte, once traffic has ended; and none has stopped because it noticed itself
- * that it does not.
- */
+/** I15: after the traffic ends, all routers have byte-identical state, and none has halted on detecting a divergence. */
 final class ReplicasConverge extends Invariant {
-    /** The status with which a router halts that has noticed it, as docs/operating.md lists them. */
+    /** The exit status of a router that detects a divergence; see docs/operating.md. */
     private static final int EXIT_DIVERGED = 73;
 
     private @Nullable Event first;

@@ -4,9 +4,9 @@ import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import java.util.List;
 
-/** I5: one sender's messages keep the order of its calls, in each conversation and for each receiver. */
+/** I5: a sender's messages keep the order of its calls, in each conversation and for each receiver. */
 final class SenderOrder extends Invariant {
-    /** The request presented last of one sender's one life in one receiver's lane. */
+    /** The last request that one receiver got from one life of a sender. */
     private static final class Last {
         private long number;
     }
@@ -24,7 +24,7 @@ final class SenderOrder extends Invariant {
         }
         Last last = lanes.computeIfAbsent(Ledger.pair(event.peer(), event.conversation()), LongIndex::new)
                 .computeIfAbsent(Ledger.pair(event.other(), event.code()), Last::new);
-        // The same again is a doubled one, not a disordered one.
+        // An equal number is a duplicate, which another invariant reports.
         if (event.number() < last.number) {
             violated(() -> "request " + event.number() + " was shown after " + last.number + ": " + event);
         }

@@ -4,9 +4,9 @@ import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 
-/** One send, from its call to the last that is known of it. */
+/** Everything that is known about one send. */
 final class Sent {
-    /** A time that never came. */
+    /** The time of an event that never happened. */
     static final long NEVER = Long.MAX_VALUE;
 
     final int client;
@@ -16,14 +16,14 @@ final class Sent {
     final int conversation;
     final long hash;
     final long invoked;
-    /** Not before this may it expire. */
+    /** The earliest time at which it may expire. */
     final long mayExpireFrom;
 
-    /** When its outcome was told; {@link #NEVER} unless it was accepted. */
+    /** When it was acknowledged; {@link #NEVER} if it was not. */
     long accepted = NEVER;
 
     Kind outcome = Kind.NOTHING;
-    /** Where it stands in its conversation, by whoever told first; 0 if nobody did. */
+    /** Its sequence in the conversation, as first reported; 0 if unknown. */
     long place;
 
     long toldRecipients;

@@ -5,9 +5,9 @@ import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 
 /**
- * I13: an incarnation is one session's alone, also after that is over, and a session that went on under a new one never comes
- * back to an older. What is sent under an older one then is {@link SenderOrder}'s, what is shown is
- * {@link ExactlyOncePresentation}'s. Several sessions of a peer may live at once: a new one fences no other off.
+ * I13: an incarnation belongs to one session, even after that session ends. A session never returns to an older incarnation. {@link
+ * SenderOrder} and {@link ExactlyOncePresentation} check the messages of older incarnations. A peer may have several sessions at once, and
+ * a new one does not fence the others.
  */
 final class SessionFences extends Invariant {
     private final LongIndex<Event> owners = new LongIndex<>();

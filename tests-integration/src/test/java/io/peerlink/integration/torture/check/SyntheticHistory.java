@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A history of a perfect run that never took place, as large as wanted: to measure the checker, and to test it with one wrong event. */
+/** Generates a valid history of any size, to benchmark the checker and to test it with one invalid event. */
 public final class SyntheticHistory {
     private static final int PEERS = 32;
     private static final int EVENTS_PER_MESSAGE = 5;
@@ -25,7 +25,7 @@ public final class SyntheticHistory {
 
     private SyntheticHistory() {}
 
-    /** Makes a history of so many million events, checks it, prints how long that took and whether it found nothing. */
+    /** Generates and checks a history of this many million events, and prints the time taken. Returns true if no violation was found. */
     public static boolean bench(Path directory, int millions) throws IOException {
         Files.createDirectories(directory);
         List<Path> files = new ArrayList<>();
@@ -68,7 +68,7 @@ public final class SyntheticHistory {
                 .at(clock);
     }
 
-    /** Each peer talks to its neighbour: sent, acknowledged, presented, confirmed, receipted. */
+    /** Writes the send, acknowledgement, delivery, confirmation and receipt of one message to the next peer. */
     private void message(List<HistoryWriter> writers, int sender, long number) {
         int receiver = (sender + 1) % PEERS;
         int conversation = Names.direct(sender, receiver);

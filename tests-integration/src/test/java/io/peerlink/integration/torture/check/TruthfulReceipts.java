@@ -7,8 +7,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * I9: DELIVERED only after the recipient had the message, READ only after it had asked to mark it, LEFT only after it had asked
- * to leave, EXPIRED only of what was sent with a short life, and not before its end.
+ * I9: DELIVERED follows the delivery, READ follows the read mark, and LEFT follows the request to leave. EXPIRED concerns only messages
+ * with a short TTL, and does not precede its end.
  */
 final class TruthfulReceipts extends Invariant {
     TruthfulReceipts() {
@@ -71,7 +71,7 @@ final class TruthfulReceipts extends Invariant {
 
     private void checkShown(Ledger ledger, Sent message, Lane shown, Heard receipt) {
         long at = shown.presentedAt(message.place);
-        // A range may span what was not for this peer; who is no recipient has nothing delivered.
+        // A range may span messages that were not for this peer. Those need no delivery.
         if ((at == 0 || at > receipt.nanos()) && ledger.memberships().isOwedOrGiven(message, shown)) {
             violated(() -> message + " is told " + receipt.kind() + " by " + Names.peer(shown.receiver)
                     + ", who had not been shown it: " + receipt);

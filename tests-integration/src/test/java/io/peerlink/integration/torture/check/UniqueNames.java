@@ -5,7 +5,7 @@ import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 import io.peerlink.integration.torture.history.Op;
 
-/** I12: a name is given away once, and a group is created once. */
+/** I12: a name is registered once, and a group is created once. */
 final class UniqueNames extends Invariant {
     private final LongIndex<Event> registered = new LongIndex<>();
     private final LongIndex<Event> created = new LongIndex<>();

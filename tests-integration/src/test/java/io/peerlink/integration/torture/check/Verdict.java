@@ -3,16 +3,16 @@ package io.peerlink.integration.torture.check;
 import java.util.List;
 
 /**
- * What the checker found.
+ * The checker's result.
  *
- * @param events how many records were read
- * @param acknowledged sends that were accepted
- * @param faults faults that really happened
- * @param missing what happened too rarely for the run to prove anything
+ * @param events the number of records read
+ * @param acknowledged the number of accepted sends
+ * @param faults the number of verified faults
+ * @param missing the operations that were too rare for the run to prove anything
  * @param traffic the operations of each protocol
  * @param jobs the queue's counts
  * @param violations one for each invariant that does not hold
- * @param line the last line of a run
+ * @param line the summary that the run prints last
  */
 public record Verdict(
         long events,
@@ -23,13 +23,12 @@ public record Verdict(
         JobCounts jobs,
         List<Violation> violations,
         String line) {
-    /** Copies the lists. */
     public Verdict {
         missing = List.copyOf(missing);
         violations = List.copyOf(violations);
     }
 
-    /** Whether an invariant does not hold, by its number: {@code I3}. */
+    /** Returns true if the invariant with this number, such as {@code I3}, is violated. */
     public boolean violates(String invariant) {
         return violations.stream().anyMatch(violation -> violation.invariant().startsWith(invariant + " "));
     }

@@ -1,4 +1,4 @@
-/** The checker: reads the histories of a run, and nothing else, and decides whether every promise was kept. */
+/** The checker, which decides from a run's histories alone whether every invariant holds. */
 @NullMarked
 package io.peerlink.integration.torture.check;
 

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tries what must be refused, all run long: to be somebody else, to write to a group it is not in, to read what others
- * wrote. Every attempt is on record; one that succeeds is a violation.
+ * Keeps making forbidden requests: it impersonates peers, writes to groups that it has not joined, and reads others' conversations. Every
+ * attempt is recorded, and a success is a violation.
  */
 final class Attacker implements Runnable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -53,7 +53,7 @@ final class Attacker implements Runnable {
                 .requestTimeout(PATIENCE)
                 .connectionListener(event -> {})
                 .build()) {
-            // By turns, so that a short run has every kind.
+            // Rotate through the kinds, so that a short run covers all of them.
             for (int turn = 0; !stopping; turn++) {
                 attack(mallory, turn % KINDS);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
@@ -85,7 +85,7 @@ final class Attacker implements Runnable {
         }
     }
 
-    /** Another key under a name that is taken. */
+    /** Uses a registered name with another key. */
     private void impersonate(int victim, boolean register) {
         CompletableFuture<Boolean> attempt = new CompletableFuture<>();
         Event invoked = invoke(register ? 0 : 1, Names.direct(victim, victim));

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes one peer's requests and their outcomes, and numbers them. Thread-safe. */
+/** Numbers and records one peer's requests and their outcomes. Thread-safe. */
 public final class Chronicle {
     private static final int BODY_SPREAD = 300;
 
@@ -27,7 +27,7 @@ public final class Chronicle {
     private final AtomicLong numbers = new AtomicLong();
     private @Nullable Event lastRoute;
 
-    /** {@code history} puts in the time. */
+    /** {@code history} timestamps and stores each event. */
     public Chronicle(Consumer<Event> history, int client, int peer) {
         this.history = history;
         this.client = client;
@@ -48,7 +48,6 @@ public final class Chronicle {
         return Event.of(kind, op, client, peer, life);
     }
 
-    /** Puts it on record. */
     public void write(Event event) {
         history.accept(event);
     }
@@ -78,7 +77,7 @@ public final class Chronicle {
     @SuppressWarnings("ArrayRecordComponent") // never compared or modified
     record Send(Event invoked, byte[] body) {}
 
-    /** Writes that a request is about to be made. */
+    /** Records that a request is about to be made. */
     public Event invoke(Op op, int life, int conversation, long place) {
         Event invoked =
                 event(Kind.INVOKE, op, life).in(conversation).place(place).number(nextNumber());
@@ -86,7 +85,7 @@ public final class Chronicle {
         return invoked;
     }
 
-    /** Writes how a request ended. {@code place} tells the sequence of an accepted one. */
+    /** Returns a callback that records a request's outcome. {@code place} adds the sequence of an accepted request. */
     public <T> BiConsumer<@Nullable T, @Nullable Throwable> outcome(Event invoked, Placed<T> place) {
         return (value, failure) -> {
             if (value != null) {
@@ -99,20 +98,19 @@ public final class Chronicle {
         };
     }
 
-    /** Puts what an accepted request got into its record. */
+    /** Adds an accepted request's result to its record. */
     public interface Placed<T> {
-        /** The record with what {@code value} tells. */
         Event of(T value, Event ok);
     }
 
-    /** What an accepted send got: its place, and how many it is for. */
+    /** Adds an accepted send's sequence and recipient count to its record. */
     public static Event placed(SendReceipt sent, Event ok) {
         return ok.in(Names.conversation(sent.id().conversation()))
                 .place(sent.id().sequence())
                 .extra(sent.recipients());
     }
 
-    /** A request that is waited for: its outcome is written, and whether it was accepted is told. */
+    /** Waits for a request, records its outcome, and returns true if it was accepted. */
     <T> boolean settle(Event invoked, CompletableFuture<T> future) {
         try {
             future.whenComplete(this.<T>outcome(invoked, (value, ok) -> ok)).join();
@@ -139,13 +137,13 @@ public final class Chronicle {
                 invoked.extra());
     }
 
-    /** Why it failed. */
+    /** Returns the error code of a failure. */
     public static ErrorCode codeOf(@Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof PeerLinkException refusal ? refusal.code() : ErrorCode.UNKNOWN;
     }
 
-    /** Whether nothing can have happened, by the library's own promise. */
+    /** Returns true if the SDK guarantees that a request with this error had no effect. */
     private static boolean isDefinite(ErrorCode code) {
         return switch (code) {
             case OUTCOME_UNKNOWN, INTERRUPTED, INTERNAL, UNKNOWN -> false;

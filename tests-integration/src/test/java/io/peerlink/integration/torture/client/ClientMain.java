@@ -20,8 +20,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * A client process. It obeys lines on its standard input and answers each with {@code ok WORD NUMBER}; when the input ends,
- * so does it, so that none is left behind when the run dies.
+ * A client process. It reads commands from standard input, and answers each with {@code ok WORD NUMBER}. It exits at the end of its input,
+ * so it cannot outlive the harness.
  */
 @Command(name = "torture-client")
 public final class ClientMain implements Runnable {
@@ -94,7 +94,7 @@ public final class ClientMain implements Runnable {
             attacker = Optional.of(new Attacker(settings, new Chronicle(history::append, number, Names.ATTACKER)));
         }
         answer("ready", past.isReborn() ? 1 : 0);
-        obey();
+        runCommand();
     }
 
     private Performance performance(
@@ -105,28 +105,28 @@ public final class ClientMain implements Runnable {
             HttpApi api = new HttpApi(settings, roles, chronicle);
             return new Performance(new HttpPlayer(settings, api, chronicle, past, slowDown), settings, lastLife);
         }
-        Life.Being being = new Life.Being(
+        Life.PeerState peerState = new Life.PeerState(
                 Identity.loadOrCreate(directory, Names.peer(peer)),
                 chronicle,
                 new DurableCursor(directory.resolve(Names.peer(peer) + ".cursor"), past.lastPresented(peer)),
                 slowDown,
                 roles);
-        return new Performance(new SdkPlayer(peer, settings, being, lastLife), settings, lastLife);
+        return new Performance(new SdkPlayer(peer, settings, peerState, lastLife), settings, lastLife);
     }
 
-    private void obey() {
+    private void runCommand() {
         try (BufferedReader commands =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII))) {
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
                 String[] words = line.split(" ", 2);
-                answer(words[0], obey(words[0], words.length > 1 ? Long.parseLong(words[1]) : 0));
+                answer(words[0], runCommand(words[0], words.length > 1 ? Long.parseLong(words[1]) : 0));
             }
         } catch (IOException e) {
             System.err.println("no more commands: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        // Sessions of a process that ends are the routers' business.
+        // No need to close the sessions: the routers clean up after an exited client.
         Runtime.getRuntime().halt(0);
     }
 
@@ -135,7 +135,7 @@ public final class ClientMain implements Runnable {
         System.out.flush();
     }
 
-    private long obey(String word, long value) throws InterruptedException {
+    private long runCommand(String word, long value) throws InterruptedException {
         switch (word) {
             case "go" -> {
                 performances.forEach(Performance::start);
@@ -170,7 +170,7 @@ public final class ClientMain implements Runnable {
         return 0;
     }
 
-    /** Returns how many peers threw their connection away and have a new one. */
+    /** Makes all peers reconnect, and returns how many have done so. */
     private long storm() {
         performances.forEach(Performance::reconnect);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STORM_LIMIT_SECONDS);

@@ -4,16 +4,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a client process is told.
+ * The settings of a client process.
  *
- * @param client its number
- * @param directory where all processes of the run write; holds keys and cursors too
- * @param servers where routers listen
+ * @param client the process's number
+ * @param directory the run's output directory, which also holds keys and cursors
+ * @param servers the routers' client addresses
  * @param webServers the web addresses of the same routers, in the same order
- * @param seed of the run
+ * @param seed the run's seed
  * @param runId stamped into every body
- * @param cast how many take part
- * @param paceMs pause of a peer between two requests
+ * @param cast the numbers of participants
+ * @param paceMs a peer's pause between two requests
  */
 public record ClientSettings(
         int client,
@@ -25,11 +25,9 @@ public record ClientSettings(
         Cast cast,
         int paceMs) {
     /**
-     * How many take part.
+     * The numbers of participants.
      *
-     * @param clients processes
-     * @param peersPerClient peers in each
-     * @param groups groups
+     * @param clients the number of client processes
      * @param hasQueue whether the run has a queue, with a worker in each process
      */
     public record Cast(int clients, int peersPerClient, int groups, boolean hasQueue) {

@@ -3,7 +3,7 @@ package io.peerlink.integration.torture.client;
 import io.peerlink.client.CursorStore;
 import java.nio.file.Path;
 
-/** The SDK's cursor file, and beside it what the history says was presented: whichever is further. Thread-safe. */
+/** A cursor store that returns the later of the SDK's cursor file and the last delivery in the history. Thread-safe. */
 final class DurableCursor implements CursorStore {
     private final CursorStore file;
     private long presented;
@@ -23,7 +23,7 @@ final class DurableCursor implements CursorStore {
         file.save(clusterId, peer, inboxSequence);
     }
 
-    /** A message was presented and that is on record. */
+    /** Notes a delivery that the history has recorded. */
     synchronized void presented(long inboxSequence) {
         presented = Math.max(presented, inboxSequence);
     }

@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** One session of a peer, from attach to close: what it is shown and told goes into the history. */
+/** One session of a peer, from attach to close. It records its messages and receipts in the history. */
 final class Life implements AutoCloseable {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(60);
-    /** Shorter than the default, so that what cannot be settled is known to be unknown before the run ends. */
+    /** Shorter than the default, so that an unsettled request gets OUTCOME_UNKNOWN before the run ends. */
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(30);
 
     private static final int CREDIT = 200;
@@ -33,7 +33,7 @@ final class Life implements AutoCloseable {
     private final PeerLinkClient client;
     private boolean over;
 
-    /** How long a slow consumer takes for a message; shared by all peers of the process. */
+    /** The handler delay of a slow consumer, shared by all peers of the process. */
     static final class SlowDown {
         private volatile long nanos;
 
@@ -48,28 +48,28 @@ final class Life implements AutoCloseable {
         }
     }
 
-    /** What does not change from life to life. */
-    record Being(Identity identity, Chronicle chronicle, DurableCursor cursor, SlowDown slowDown, RouterRoles roles) {}
+    /** The state that a peer keeps across its sessions. */
+    record PeerState(Identity identity, Chronicle chronicle, DurableCursor cursor, SlowDown slowDown, RouterRoles roles) {}
 
-    Life(Being being, ClientSettings settings, int number) {
-        this.witness = new Witness(being.chronicle(), settings.runId(), number);
-        this.cursor = being.cursor();
-        this.slowDown = being.slowDown();
+    Life(PeerState peerState, ClientSettings settings, int number) {
+        this.witness = new Witness(peerState.chronicle(), settings.runId(), number);
+        this.cursor = peerState.cursor();
+        this.slowDown = peerState.slowDown();
         List<String> servers = new ArrayList<>(settings.servers());
         Platform platform = Platform.system(RouterTrust.plainText(), false);
-        if (Protocol.ofPeer(being.chronicle().peer()) == Protocol.WEBSOCKET) {
+        if (Protocol.ofPeer(peerState.chronicle().peer()) == Protocol.WEBSOCKET) {
             // Each session starts at another router. The SDK tends to end up at the leader, so odd sessions avoid it.
-            Collections.rotate(servers, being.chronicle().peer() + number);
+            Collections.rotate(servers, peerState.chronicle().peer() + number);
             platform = WebSocketChannel.platform(
                     platform,
                     settings,
-                    address -> number % 2 == 0 || being.roles().isFollowerIfAny(address),
-                    address -> being.chronicle()
-                            .route(Protocol.WEBSOCKET, being.roles().isFollower(address)));
+                    address -> number % 2 == 0 || peerState.roles().isFollowerIfAny(address),
+                    address -> peerState.chronicle()
+                            .route(Protocol.WEBSOCKET, peerState.roles().isFollower(address)));
         }
         client = PeerLinkClient.builder()
                 .servers(servers)
-                .identity(being.identity())
+                .identity(peerState.identity())
                 .connectTimeout(CONNECT_LIMIT)
                 .requestTimeout(REQUEST_LIMIT)
                 .credit(CREDIT)
@@ -79,7 +79,7 @@ final class Life implements AutoCloseable {
                 .agent("torture")
                 .build(platform);
         client.onReceipt(witness::onReceipt);
-        // Both ways to confirm, by turns: the order of confirming and of storing the cursor differs.
+        // Alternate the ack modes, which confirm and store the cursor in different orders.
         AckMode mode = number % 2 == 0 ? AckMode.MANUAL : AckMode.AUTO;
         client.subscribe(new SubscribeOptions(mode, false), this::onMessage);
     }
@@ -100,7 +100,7 @@ final class Life implements AutoCloseable {
         slowDown.suffer();
         synchronized (this) {
             if (over) {
-                // Its peer may be in its next life already, which is shown this message again.
+                // The peer's next session may already be receiving this message again.
                 throw new IllegalStateException("closed meanwhile");
             }
             witness.presented(message);
@@ -110,7 +110,7 @@ final class Life implements AutoCloseable {
         witness.confirm(message);
     }
 
-    /** Ends the session; nothing is presented in it afterwards. */
+    /** Ends the session. It delivers no message afterwards. */
     @Override
     public void close() {
         synchronized (this) {

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What one player does all run long: a seeded mix of everything, on a thread of its own. Each player stays in its home group
- * from the start to the end; it joins and leaves others.
+ * Runs a seeded mix of actions for one player on its own thread. The player stays in its home group for the whole run, and joins and leaves
+ * others.
  */
 final class Performance implements Runnable {
     private static final int ABSENCE_MS_MAX = 1_000;
@@ -31,12 +31,12 @@ final class Performance implements Runnable {
         this.thread = new Thread(this, "player-" + player.number());
     }
 
-    /** The group that it founds or joins first. */
+    /** Returns the group that the player creates or joins first. */
     private int home() {
         return player.number() % settings.cast().groups();
     }
 
-    /** Attaches, and makes sure that the home group exists and has it. */
+    /** Attaches, and creates or joins the home group. */
     void enter(boolean reborn) {
         player.arrive();
         if (reborn) {
@@ -54,12 +54,12 @@ final class Performance implements Runnable {
         thread.start();
     }
 
-    /** The connection is to be thrown away and made anew, at once. */
+    /** Requests an immediate reconnect. */
     void reconnect() {
         storm.set(true);
     }
 
-    /** Whether it has obeyed {@link #reconnect}. */
+    /** Returns true once the requested reconnect has happened. */
     boolean isReconnected() {
         return !storm.get() || !thread.isAlive();
     }
@@ -95,7 +95,7 @@ final class Performance implements Runnable {
                     act(random.nextInt(1_000));
                 }
             } catch (PeerLinkException e) {
-                // No leader for a minute: the run will notice by itself. Try on until told to stop.
+                // There was no leader for a minute. The harness detects that itself, so keep trying until stopped.
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FLEET_MS));
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(settings.paceMs()));
@@ -120,7 +120,7 @@ final class Performance implements Runnable {
         }
     }
 
-    /** Mostly one of its own; sometimes any, which is refused if it is not in it. */
+    /** Usually sends to one of the player's groups. Sometimes it picks any group, which refuses a non-member. */
     private void sendToSomeGroup() {
         int group = random.nextInt(settings.cast().groups());
         if (random.nextInt(10) > 0) {
@@ -135,7 +135,7 @@ final class Performance implements Runnable {
         player.sendToGroup(group);
     }
 
-    /** With a single group there is no other: then the home group, which is refused or left alone. */
+    /** Returns another group than the home group, unless the run has only one. */
     private int otherGroup() {
         int groups = settings.cast().groups();
         return groups == 1 ? home() : (home() + 1 + random.nextInt(groups - 1)) % groups;

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a client process knows of its earlier lives. An application that presents a message and remembers it in one
- * transaction is shown nothing twice, also across SIGKILL; here the record of the presentation is that transaction.
+ * Recovers a client process's state from its earlier histories. An application that handles a message and stores its cursor in one
+ * transaction sees no duplicates, even after SIGKILL. Here the delivery record is that transaction.
  */
 final class Recollection {
     private final Map<Integer, Integer> lives = new HashMap<>();
@@ -42,7 +42,7 @@ final class Recollection {
         });
     }
 
-    /** Where this life of the process writes. */
+    /** Returns the history file for this start of the process. */
     Path nextFile() {
         return nextFile;
     }

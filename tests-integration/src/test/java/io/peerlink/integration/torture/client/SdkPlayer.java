@@ -26,16 +26,16 @@ final class SdkPlayer implements Player {
 
     private final int number;
     private final ClientSettings settings;
-    private final Life.Being being;
+    private final Life.PeerState peerState;
     private final Semaphore outstanding = new Semaphore(OUTSTANDING_MAX);
     private final Set<Integer> groups = new TreeSet<>();
     private int lastLife;
     private @Nullable Life life;
 
-    SdkPlayer(int number, ClientSettings settings, Life.Being being, int lastLife) {
+    SdkPlayer(int number, ClientSettings settings, Life.PeerState peerState, int lastLife) {
         this.number = number;
         this.settings = settings;
-        this.being = being;
+        this.peerState = peerState;
         this.lastLife = lastLife;
     }
 
@@ -50,18 +50,18 @@ final class SdkPlayer implements Player {
     }
 
     private Chronicle chronicle() {
-        return being.chronicle();
+        return peerState.chronicle();
     }
 
-    /** Begins the next life; returns when attached or after a minute without any leader. */
+    /** Starts the next session. Returns when it is attached, or after a minute without a leader. */
     @Override
     public void arrive() {
-        Life next = new Life(being, settings, ++lastLife);
+        Life next = new Life(peerState, settings, ++lastLife);
         life = next;
         next.client().connect();
     }
 
-    /** Learns from the cluster which groups it is in: its earlier process took that knowledge with it. */
+    /** Queries the peer's groups, because a restarted process does not know them. */
     @Override
     public void recallGroups() {
         for (String group : client().groups().join()) {
@@ -69,7 +69,7 @@ final class SdkPlayer implements Player {
         }
     }
 
-    /** Closes the session, after everything is settled or in the middle of it. */
+    /** Closes the session, with or without waiting for outstanding requests. */
     @Override
     public void depart(boolean settled) {
         Life leaving = life;
@@ -116,7 +116,7 @@ final class SdkPlayer implements Player {
         return chronicle().invoke(op, lastLife, conversation, place);
     }
 
-    /** Creates a group, or learns that it is there. */
+    /** Creates a group, or finds that it exists. */
     @Override
     public void create(int group) {
         Event invoked = invoke(Op.CREATE, Names.inGroup(group), 0);
@@ -163,7 +163,7 @@ final class SdkPlayer implements Player {
         client().markRead(last).whenComplete(chronicle().outcome(invoked, (mark, ok) -> ok));
     }
 
-    /** Whether a new session finds everything confirmed that is in the inbox; then lets the rest come in. */
+    /** Opens a new session, and returns true if it finds the whole inbox confirmed. Otherwise the session receives the rest. */
     @Override
     public boolean isQuiet() {
         depart(true);

@@ -15,9 +15,9 @@ import io.peerlink.integration.torture.history.Op;
 import io.peerlink.integration.torture.history.Stamp;
 
 /**
- * Writes what the client library shows and tells in one life of a peer. Thread-safe.
+ * Records the SDK's callbacks during one session of a peer. Thread-safe.
  *
- * <p>Errors are not written: handlers fail only because their life is over, and routers fail all the time here.
+ * <p>It ignores errors. Handlers fail only because their session has ended, and router failures are expected.
  */
 public final class Witness implements ErrorListener {
     private static final Stamp NONE_OF_OURS = new Stamp(Names.UNKNOWN, 0, 0, 0);
@@ -26,14 +26,14 @@ public final class Witness implements ErrorListener {
     private final long runId;
     private final int life;
 
-    /** Of one life; {@code runId} is what bodies of this run are stamped with. */
+    /** {@code runId} is the value that this run stamps into its bodies. */
     public Witness(Chronicle chronicle, long runId, int life) {
         this.chronicle = chronicle;
         this.runId = runId;
         this.life = life;
     }
 
-    /** The search for a leader began, or a session did. */
+    /** Records the start of a connection attempt or of a session. */
     public void onEvent(ConnectionEvent event) {
         if (event instanceof ConnectionEvent.Connecting) {
             chronicle.write(event(Kind.CONNECTING));
@@ -49,7 +49,6 @@ public final class Witness implements ErrorListener {
         }
     }
 
-    /** A receipt came. */
     public void onReceipt(Receipt receipt) {
         chronicle.write(event(Kind.RECEIPT)
                 .code(Codes.of(receipt.kind()))
@@ -59,7 +58,7 @@ public final class Witness implements ErrorListener {
                 .number(receipt.upToSequence()));
     }
 
-    /** The application has the message now. */
+    /** Records that the application received the message. */
     public void presented(IncomingMessage message) {
         presented(message.id(), message.from(), message.body(), message.inboxSequence());
     }
@@ -74,13 +73,13 @@ public final class Witness implements ErrorListener {
                 .extra(inboxSequence));
     }
 
-    /** The application confirms it; written first, since what follows may be faster than the call's return. */
+    /** Records and sends a confirmation. The record comes first, because the receipt can arrive before the call returns. */
     public void confirm(IncomingMessage message) {
         chronicle.write(event(Kind.ACK).number(message.inboxSequence()));
         message.ack();
     }
 
-    /** A message was found in a conversation's stored history. */
+    /** Records a message from a conversation's stored history. */
     public void stored(HistoryMessage message) {
         stored(message.id(), message.body());
     }
@@ -92,7 +91,7 @@ public final class Witness implements ErrorListener {
                 .place(id.sequence()));
     }
 
-    /** Everything of this peer is settled, and its cursor is at the head. */
+    /** Records that all the peer's requests are settled and its cursor is at the head. */
     public void quiet() {
         chronicle.write(event(Kind.QUIET));
     }

@@ -1,4 +1,4 @@
-/** A client process of a torture run: many peers that send, receive, join, leave, read, go away and attack, and write down what happens. */
+/** The client process of a torture run. Its peers send, receive, join, leave, disconnect and attack, and record every event. */
 @NullMarked
 package io.peerlink.integration.torture.client;
 

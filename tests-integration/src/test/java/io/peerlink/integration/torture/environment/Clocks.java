@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Wall clocks of routers that can be put forward and back: a rule in each router adds what its file says. libfaketime does this
- * without rules, but a JVM under it burns a core while idle.
+ * Shifts the routers' wall clocks: a Byteman rule in each router adds the offset from a file. A JVM under libfaketime would use a whole
+ * core while idle.
  */
 public final class Clocks {
     private static final String VARIABLE = "TORTURE_CLOCK";
@@ -21,14 +21,14 @@ public final class Clocks {
         this.directory = directory;
     }
 
-    /** What a router's environment must say. */
+    /** Returns the environment variables that select a router's offset file. */
     Map<String, String> environment(int number) {
         Path file = directory.resolve("clock-" + number);
         write(file, Duration.ZERO);
         return Map.of(VARIABLE, file.toString());
     }
 
-    /** From now on the clock of the router with this environment is so much ahead of this machine's, or behind it. */
+    /** Sets the clock offset of the router with this environment. It may be negative. */
     public static void set(Map<String, String> environment, Duration ahead) {
         String file = environment.get(VARIABLE);
         if (file == null) {
@@ -37,7 +37,7 @@ public final class Clocks {
         write(Path.of(file), ahead);
     }
 
-    /** At once as a whole: the router reads it all the time. */
+    /** Replaces the file atomically, because the router reads it constantly. */
     private static void write(Path file, Duration ahead) {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {

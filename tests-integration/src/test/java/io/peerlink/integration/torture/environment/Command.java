@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A tool of this machine, run and awaited. */
+/** Runs a system tool and waits for it. */
 public final class Command {
     private static final String LIMIT_SECONDS = "60";
 
@@ -22,7 +22,7 @@ public final class Command {
         this.output = output;
     }
 
-    /** What it printed. Throws if it failed. */
+    /** Returns the tool's output, or throws if it fails. */
     public static String run(String... words) {
         Command done = execute(words);
         if (done.status != 0) {
@@ -32,7 +32,7 @@ public final class Command {
         return done.output;
     }
 
-    /** Whether it ended with 0. */
+    /** Returns true if the tool exits with 0. */
     public static boolean succeeds(String... words) {
         return execute(words).status == 0;
     }
@@ -54,7 +54,7 @@ public final class Command {
         }
     }
 
-    /** Why these tools cannot be used by root here; empty if they can. */
+    /** Returns the reason why these tools cannot run as root here, or empty if they can. */
     public static Optional<String> obstacle(String... tools) {
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of("needs root");

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A file system of the run's own, mounted below the directory for temporary files, in the name of this process. */
+/** A file system for one run, mounted under the temporary directory. Its name contains this process's id. */
 public final class Disk implements AutoCloseable {
     private static final String IMAGE_SIZE = "4G";
-    /** EXT4_IOC_SHUTDOWN without writing the journal: everything that was not synced is gone, as when the power fails. */
+    /** Calls EXT4_IOC_SHUTDOWN without flushing the journal. All unsynced data is lost, as in a power failure. */
     private static final String CUT =
             "my $flag = pack('I', 2); open(F, '<', $ARGV[0]) or die $!; ioctl(F, 0x8004587D, $flag) or die $!;";
 
@@ -33,7 +33,7 @@ public final class Disk implements AutoCloseable {
         return Path.of(System.getProperty("java.io.tmpdir"), Leftovers.name(suffix));
     }
 
-    /** Why no disk can be made here, or empty. */
+    /** Returns the reason why this machine cannot create a disk, or empty if it can. */
     static Optional<String> obstacle() {
         return Command.obstacle("mount", "umount", "losetup", "mkfs.ext4", "perl", "truncate");
     }
@@ -46,7 +46,7 @@ public final class Disk implements AutoCloseable {
         return new Disk(place("disk"), List.of("-o", "loop", file.toString()));
     }
 
-    /** A small one in memory, to be filled. */
+    /** Creates a small in-memory file system that a fault can fill. */
     static Disk small(long bytes) {
         removeLeftovers();
         return new Disk(place("full"), List.of("-t", "tmpfs", "-o", "size=" + bytes, "tmpfs"));
@@ -76,7 +76,7 @@ public final class Disk implements AutoCloseable {
         Command.run(words.toArray(String[]::new));
     }
 
-    /** Drops what was not synced; nothing can be read or written until {@link #restorePower}. */
+    /** Discards unsynced data. Reads and writes fail until {@link #restorePower}. */
     public void cutPower(Path anyFileOnIt) {
         Command.run("perl", "-e", CUT, anyFileOnIt.toString());
     }
@@ -102,7 +102,7 @@ public final class Disk implements AutoCloseable {
 
     @Override
     public void close() {
-        // Lazily: a process that was just killed may hold it for another moment.
+        // Unmount lazily, because a process that was just killed may still have files open.
         Command.succeeds("umount", "-l", directory.toString());
         Command.succeeds("rmdir", directory.toString());
     }

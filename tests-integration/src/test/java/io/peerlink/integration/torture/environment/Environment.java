@@ -15,13 +15,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the routers and clients of a run stand on. Plain processes on loopback in the run's directory, unless a fault of the run
- * needs more and this machine can give it. What cannot be made is an obstacle for the faults that need it, not for the run.
+ * The infrastructure of a run. By default, processes use loopback and the run's directory. Namespaces, disks, proxies and clocks are added
+ * if a fault needs them and this machine supports them. A missing facility disables only the faults that need it.
  */
 public final class Environment implements AutoCloseable {
-    /** Where a router listens without a network of its own, or behind a proxy in any case. */
+    /** The address that a router binds without a namespace, and always behind a proxy. */
     public static final String BOUND_HOST = RouterPlacement.LOOPBACK.host();
-    /** Where the proxy of a router listens without a network. */
+    /** The address that a router's proxy binds without a namespace. */
     private static final String KNOWN_HOST = "127.0.0.2";
     /** The environment variable for {@code bind-host}. */
     private static final String BIND_HOST = "PEERLINK_BIND_HOST";
@@ -29,7 +29,7 @@ public final class Environment implements AutoCloseable {
     private final Map<Need, String> missing = new EnumMap<>(Need.class);
     private final int routers;
     private final Path runDirectory;
-    /** Routers listen where only their proxies look for them. */
+    /** True if the routers are reachable only through their proxies. */
     private boolean proxied;
 
     private @Nullable Clocks clocks;
@@ -37,13 +37,13 @@ public final class Environment implements AutoCloseable {
     private @Nullable Disk disk;
     private @Nullable Disk small;
 
-    /** What a fault may need. */
+    /** The facilities that a fault may need. */
     public enum Need {
         /** Routers and clients in network namespaces. */
         NETWORK,
-        /** All routers' data on a file system of its own. */
+        /** A separate file system for all routers' data. */
         DISK,
-        /** A proxy where each router is known, for clients and for the other routers. */
+        /** A proxy at each router's advertised addresses, for clients and for the other routers. */
         PROXY,
         /** Routers whose wall clocks can be set. */
         CLOCKS
@@ -54,8 +54,8 @@ public final class Environment implements AutoCloseable {
         this.runDirectory = runDirectory;
     }
 
-    /** Makes what is needed and possible. */
-    public static Environment lay(Set<Need> needs, int routers, Path runDirectory) {
+    /** Sets up the needed facilities that this machine supports. */
+    public static Environment setUp(Set<Need> needs, int routers, Path runDirectory) {
         Environment ground = new Environment(routers, runDirectory);
         for (Need need : needs) {
             try {
@@ -86,7 +86,7 @@ public final class Environment implements AutoCloseable {
         }
     }
 
-    /** Proxies listen on one address of loopback, routers on another, at the same ports. */
+    /** Checks for a second loopback address. A proxy and its router use the same ports on different addresses. */
     private static Optional<String> loopbackObstacle() {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getByName(KNOWN_HOST))) {
             return probe.isBound() ? Optional.empty() : Optional.of(KNOWN_HOST + " takes no listener");
@@ -95,7 +95,7 @@ public final class Environment implements AutoCloseable {
         }
     }
 
-    /** Why it is not there, or empty. */
+    /** Returns the reason why a facility is unavailable, or empty if it is available. */
     public Optional<String> obstacle(Need need) {
         boolean there = switch (need) {
             case NETWORK -> network != null;
@@ -106,7 +106,7 @@ public final class Environment implements AutoCloseable {
         return there ? Optional.empty() : Optional.of(missing.getOrDefault(need, "not asked for"));
     }
 
-    /** The network; only without an obstacle. */
+    /** Returns the network, which must be available. */
     public Network network() {
         if (network == null) {
             throw new IllegalStateException("no network was made");
@@ -114,7 +114,7 @@ public final class Environment implements AutoCloseable {
         return network;
     }
 
-    /** The disk that all routers' data lie on; only without an obstacle. */
+    /** Returns the disk with all routers' data, which must be available. */
     public Disk disk() {
         if (disk == null) {
             throw new IllegalStateException("no disk was made");
@@ -122,14 +122,14 @@ public final class Environment implements AutoCloseable {
         return disk;
     }
 
-    /** A small disk in memory; the one before it must be closed. */
+    /** Creates a small in-memory disk. The previous one must be closed. */
     public Disk smallDisk(long bytes) {
         Disk made = Disk.small(bytes);
         small = made;
         return made;
     }
 
-    /** Where a router runs, counted from 0. Behind a proxy it is known at that place, and listens elsewhere. */
+    /** Returns the placement of a router, numbered from 0. A router behind a proxy advertises that host, and binds another. */
     public RouterPlacement place(int number, Map<String, String> environment) {
         Map<String, String> whole = new HashMap<>(environment);
         if (proxied) {
@@ -147,7 +147,7 @@ public final class Environment implements AutoCloseable {
                 : new RouterPlacement(network.routerHost(number), network.enterRouter(number), environment);
     }
 
-    /** Where one more router can run, like one that runs, but without a proxy; one at a time. */
+    /** Returns a placement for one additional router, like an existing one but without a proxy. Only one can be in use at a time. */
     public RouterPlacement sparePlace(RouterPlacement like) {
         Map<String, String> environment = new HashMap<>(like.environment());
         environment.remove(BIND_HOST);
@@ -159,17 +159,17 @@ public final class Environment implements AutoCloseable {
         return clocks == null ? List.of() : List.of(Rules.script("clock.btm"));
     }
 
-    /** Words before a client's command. */
+    /** Returns the command prefix that runs a client in its namespace. */
     public List<String> clientPrefix() {
         return network == null ? List.of() : network.enterClients();
     }
 
-    /** Where configuration, data and logs of the routers lie. */
+    /** Returns the directory with the routers' configuration, data and logs. */
     public Path clusterDirectory() {
         return disk == null ? runDirectory.resolve("cluster") : disk.directory().resolve("cluster");
     }
 
-    /** Removes everything; when no process of the run is alive any more. What explains a failure is kept. */
+    /** Removes the facilities, and keeps the logs. Call it after all processes of the run have exited. */
     @Override
     public void close() {
         if (small != null) {

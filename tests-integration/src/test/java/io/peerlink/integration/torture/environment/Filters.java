@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Programs in classic BPF, as {@code tc} reads them: the number of instructions, then each as code, jumps and value. */
+/** Builds classic BPF programs in the syntax of {@code tc}: the instruction count, and then each instruction's code, jumps and value. */
 final class Filters {
-    /** Where an Ethernet frame's IPv4 packet holds its addresses. */
+    /** The offsets of the IPv4 addresses in an Ethernet frame. */
     static final int SOURCE = 26;
 
     static final int DESTINATION = 30;
@@ -15,7 +15,7 @@ final class Filters {
     private static final String IPV4 = "2048";
     /** SKF_AD_RANDOM: a random word. */
     private static final String LOAD_RANDOM = "32 0 0 4294963256";
-    /** TC_ACT_UNSPEC: go on. */
+    /** TC_ACT_UNSPEC: continue processing. */
     private static final String PASS = "6 0 0 4294967295";
     /** TC_ACT_SHOT. */
     private static final String DROP = "6 0 0 2";
@@ -41,7 +41,7 @@ final class Filters {
         return text(program);
     }
 
-    /** Drops so many of a hundred packets. */
+    /** Drops this percentage of packets. */
     static String dropSome(int percent) {
         return text(List.of(LOAD_RANDOM, "53 1 0 " + WORDS * percent / 100, DROP, PASS));
     }

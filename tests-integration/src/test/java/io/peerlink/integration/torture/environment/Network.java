@@ -9,9 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A bridge and network namespaces behind it: one for each router, a spare one for a router to be added, one for all clients.
- * Packets are dropped by classic BPF filters at an interface's hook ({@code tc ... clsact}), which every kernel with veth tends
- * to have; nftables and netem are not needed. The hook counts what it drops.
+ * A bridge with network namespaces: one for each router, a spare for an added router, and one for all clients. Classic BPF filters on a
+ * {@code tc} clsact hook drop and count packets. Most kernels with veth support this, without nftables or netem.
  */
 public final class Network implements AutoCloseable {
     private static final String INTERFACE = "eth0";
@@ -30,7 +29,7 @@ public final class Network implements AutoCloseable {
         this.routers = routers;
     }
 
-    /** Why no network can be made here, or empty. */
+    /** Returns the reason why this machine cannot create a network, or empty if it can. */
     static Optional<String> obstacle() {
         return Command.obstacle("ip", "tc", "nsenter")
                 .or(() -> Command.succeeds("ip", "netns", "list")
@@ -38,7 +37,7 @@ public final class Network implements AutoCloseable {
                         : Optional.of("there are no network namespaces"));
     }
 
-    /** For so many routers and a spare one. */
+    /** Creates a network for this many routers and a spare. */
     static Network make(int routers) {
         removeLeftovers();
         Network network = new Network(freeSubnet(), routers);
@@ -67,7 +66,7 @@ public final class Network implements AutoCloseable {
         words(Command.run("ip", "netns", "list"))
                 .filter(Leftovers::isOfDeadRun)
                 .forEach(name -> Command.succeeds("ip", "netns", "del", name));
-        // Also takes the outer ends of pairs whose namespace lingers.
+        // Also remove the host ends of veth pairs whose namespace still lingers.
         words(Command.run("ip", "-o", "link").replace('@', ' ').replace(':', ' '))
                 .filter(Leftovers::isOfDeadRun)
                 .forEach(name -> Command.succeeds("ip", "link", "del", name));
@@ -107,12 +106,14 @@ public final class Network implements AutoCloseable {
         return Leftovers.name("n" + number);
     }
 
-    /** Not {@code ip netns exec}: it copies all mounts, and a disk that is still mounted somewhere cannot lose its power. */
+    /**
+     * Avoids {@code ip netns exec}, which copies all mounts. A simulated power cut cannot remount a disk that is still mounted elsewhere.
+     */
     private static List<String> enter(int number) {
         return List.of("nsenter", "--net=/run/netns/" + namespace(number));
     }
 
-    /** Words that make a command run where this router is; counted from 0, the spare one last. */
+    /** Returns the command prefix for a router's namespace. Routers are numbered from 0, and the spare is last. */
     List<String> enterRouter(int place) {
         return enter(place + 1);
     }
@@ -129,17 +130,17 @@ public final class Network implements AutoCloseable {
         return subnet + CLIENTS;
     }
 
-    /** Drops what comes in from some hosts. */
-    public void deafen(String host, Collection<String> from) {
+    /** Drops incoming packets from these hosts. */
+    public void dropIncoming(String host, Collection<String> from) {
         filter(host, "ingress", Filters.dropAddresses(Filters.SOURCE, from));
     }
 
-    /** Drops what goes out to some hosts. */
+    /** Drops outgoing packets to these hosts. */
     public void mute(String host, Collection<String> to) {
         filter(host, "egress", Filters.dropAddresses(Filters.DESTINATION, to));
     }
 
-    /** Drops some of all packets that come in. */
+    /** Drops a percentage of all incoming packets. */
     public void lose(String host, int percent) {
         filter(host, "ingress", Filters.dropSome(percent));
     }
@@ -164,7 +165,7 @@ public final class Network implements AutoCloseable {
         return namespace(Integer.parseInt(host.substring(host.lastIndexOf('.') + 1)));
     }
 
-    /** Sends at most so many kilobits a second; what waits longer than half a second is dropped. */
+    /** Limits the outgoing rate in kbit/s. Packets that would wait more than half a second are dropped. */
     public void slowDown(String host, int kilobits) {
         Command.run(
                 "tc",
@@ -184,33 +185,33 @@ public final class Network implements AutoCloseable {
                 "500ms");
     }
 
-    /** How many packets had to wait since it was slowed down. */
+    /** Returns the number of packets that the rate limit has delayed. */
     public long delayed(String host) {
         Matcher counter = OVERLIMITS.matcher(
                 Command.run("tc", "-s", "-n", namespaceOf(host), "qdisc", "show", "dev", INTERFACE, "root"));
         return counter.find() ? Long.parseLong(counter.group(1)) : 0;
     }
 
-    /** As fast as before. */
+    /** Removes the rate limit. */
     public void speedUp(String host) {
         Command.run("tc", "-n", namespaceOf(host), "qdisc", "del", "dev", INTERFACE, "root");
     }
 
-    /** Lets everything through again; what was dropped stays counted. */
+    /** Removes the filters. The drop counts are kept. */
     public void open(String host) {
         for (String direction : List.of("ingress", "egress")) {
             Command.run("tc", "-n", namespaceOf(host), "filter", "del", "dev", INTERFACE, direction);
         }
     }
 
-    /** How many packets were dropped at this host since the network was made. */
+    /** Returns the total number of packets dropped at this host. */
     public long dropped(String host) {
         Matcher counter = DROPPED.matcher(
                 Command.run("tc", "-s", "-n", namespaceOf(host), "qdisc", "show", "dev", INTERFACE, "clsact"));
         return counter.find() ? Long.parseLong(counter.group(1)) : 0;
     }
 
-    /** Removes everything; to be called when nothing runs in it any more. */
+    /** Removes the network. Call it after all its processes have exited. */
     @Override
     public void close() {
         for (int number : numbers()) {

@@ -8,11 +8,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Routers' configurations and logs: they lie beside the data, but are not what a fault of the disk is about. */
+/** Preserves the routers' configurations and logs, which share a disk with the data but must survive its faults. */
 public final class RouterFiles {
     private RouterFiles() {}
 
-    /** Copies them; does nothing if there is nothing. */
+    /** Copies the configurations and logs, if the directory exists. */
     public static void copy(Path from, Path to) {
         if (!Files.isDirectory(from)) {
             return;
@@ -27,7 +27,7 @@ public final class RouterFiles {
         }
     }
 
-    /** Deletes a directory with all that is in it. */
+    /** Deletes a directory recursively. */
     public static void delete(Path directory) {
         try (Stream<Path> tree = Files.walk(directory)) {
             for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {

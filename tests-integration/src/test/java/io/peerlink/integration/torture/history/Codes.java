@@ -4,7 +4,7 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.Receipt;
 import java.util.List;
 
-/** Numbers for what the client library tells by name. Good for the files of one build. */
+/** Maps the SDK's enums to numbers. The numbers are valid only for the histories of one build. */
 public final class Codes {
     private static final List<ErrorCode> ERRORS = List.of(ErrorCode.values());
     private static final List<Receipt.Kind> RECEIPTS = List.of(Receipt.Kind.values());

@@ -3,21 +3,20 @@ package io.peerlink.integration.torture.history;
 import java.nio.ByteBuffer;
 
 /**
- * One record. Which fields mean what is told at {@link Kind}.
+ * One history record. {@link Kind} defines the meaning of the fields for each kind.
  *
- * @param nanos {@link System#nanoTime}: CLOCK_MONOTONIC, so times of all processes of one machine compare exactly
- * @param kind what it says
- * @param op for requests: what was asked
- * @param code refusal, receipt kind or fault
- * @param client which client process
- * @param peer whose event
- * @param life counts the sessions of this peer that its client opened
+ * @param nanos a {@link System#nanoTime} value; it is CLOCK_MONOTONIC, so it is comparable across the processes of one machine
+ * @param op the operation, for requests
+ * @param code an error code, a receipt kind or a fault
+ * @param client the client process
+ * @param peer the peer that recorded the event
+ * @param life the number of the peer's session
  * @param other another peer or a router
  * @param conversation see {@link Names}
  * @param place a sequence in the conversation
- * @param number a request's number, an upper end of a range, or an inbox sequence
- * @param hash of a message's body, or of a state
- * @param extra another number
+ * @param number a request number, the end of a range, or an inbox sequence
+ * @param hash the hash of a body or of a state
+ * @param extra an additional value
  */
 public record Event(
         long nanos,
@@ -33,14 +32,14 @@ public record Event(
         long number,
         long hash,
         long extra) {
-    /** Bytes of a record. */
+    /** The size of a record. */
     public static final int BYTES = 64;
 
     private static final int HEADER_AT = 8;
     private static final Kind[] KINDS = Kind.values();
     private static final Op[] OPS = Op.values();
 
-    /** An event of a peer at a time that the writer puts in. */
+    /** Creates an event without a time. The writer adds the time. */
     public static Event of(Kind kind, Op op, int client, int peer, int life) {
         return new Event(0, kind, op, 0, client, peer, life, 0, 0, 0, 0, 0, 0);
     }
@@ -77,7 +76,7 @@ public record Event(
         return new Event(nanos, kind, op, code, client, peer, life, other, conversation, place, number, hash, value);
     }
 
-    /** Everything but the header, without which the record does not count. */
+    /** Writes all fields except the header. The record is invalid until it has a header. */
     void writeBody(ByteBuffer to, int at) {
         to.putLong(at, nanos);
         to.putInt(at + 16, peer).putInt(at + 20, life);
@@ -86,7 +85,7 @@ public record Event(
         to.putLong(at + 48, hash).putLong(at + 56, extra);
     }
 
-    /** Makes the record count. */
+    /** Writes the header, which makes the record valid. */
     void writeHeader(ByteBuffer to, int at) {
         to.putLong(
                 at + HEADER_AT,
@@ -96,7 +95,7 @@ public record Event(
                         | (client & 0xffffffffL));
     }
 
-    /** The record at this place; {@link Kind#NOTHING} if there is none. */
+    /** Reads the record at this offset. Its kind is {@link Kind#NOTHING} if there is none. */
     static Event read(ByteBuffer from, int at) {
         long header = from.getLong(at + HEADER_AT);
         return new Event(

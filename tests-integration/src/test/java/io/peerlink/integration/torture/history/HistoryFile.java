@@ -28,7 +28,7 @@ public final class HistoryFile implements AutoCloseable {
         }
     }
 
-    /** Gives all events of a file to {@code reader}. */
+    /** Passes all events of a file to {@code reader}. */
     public static void read(Path file, Consumer<Event> reader) {
         try (HistoryFile history = new HistoryFile(file)) {
             for (Event event = history.next(); event.kind() != Kind.NOTHING; event = history.next()) {

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Appends events to a file of one process. The file is mapped into memory: a record that was appended is the kernel's and
- * survives SIGKILL without any flush. A record's header is written last, so half a record is no record. Times rise within
- * a file, because the time is taken under the lock that gives the place. Thread-safe.
+ * Appends events to one process's memory-mapped file. An appended record is in the page cache, so it survives SIGKILL without a flush. The
+ * header is written last, so a partial record is ignored. Timestamps increase within a file, because they are taken under the append lock.
+ * Thread-safe.
  */
 public final class HistoryWriter implements AutoCloseable {
     private static final int WINDOW_BYTES = 65_536 * Event.BYTES;
@@ -21,7 +21,7 @@ public final class HistoryWriter implements AutoCloseable {
     private long windowStart;
     private int position;
 
-    /** Creates the file; an existing one is somebody else's. */
+    /** Creates the file, which must not exist. */
     public HistoryWriter(Path file) {
         try {
             channel = FileChannel.open(
@@ -32,12 +32,12 @@ public final class HistoryWriter implements AutoCloseable {
         }
     }
 
-    /** Appends with the time of now, which it returns. */
+    /** Appends the event with the current time, and returns that time. */
     public long append(Event event) {
         return append(event, true);
     }
 
-    /** Appends with the event's own time: for made-up histories. */
+    /** Appends the event with its own time, for synthetic histories. */
     public void appendAsIs(Event event) {
         append(event, false);
     }

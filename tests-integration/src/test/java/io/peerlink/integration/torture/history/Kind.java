@@ -1,48 +1,48 @@
 package io.peerlink.integration.torture.history;
 
-/** What a record says. Append only: the number is in the files, and 0 means that nothing was written. */
+/** The type of a record. Only append constants, because the files store ordinals. 0 marks an unwritten record. */
 public enum Kind {
     /** End of a file. */
     NOTHING,
     /**
-     * A request is about to be made: {@code number} names it within (peer, life). A send that may expire within the run has in
-     * {@code extra} the nanoseconds until then.
+     * A request is about to be made. {@code number} identifies it within (peer, life). For a send that may expire during the run, {@code
+     * extra} is its TTL in nanoseconds.
      */
     INVOKE,
-    /** It was accepted; for a send {@code place} is its sequence in the conversation. */
+    /** The request was accepted. For a send, {@code place} is its sequence in the conversation. */
     OK,
-    /** It was definitely refused; {@code code} says why. */
+    /** The request was definitely refused, with the error {@code code}. */
     FAIL,
-    /** It may or may not have happened. */
+    /** The request's outcome is unknown. */
     UNKNOWN,
-    /** A message was given to the application: {@code other/extra/number} is its sender's name for it. */
+    /** The application received a message. {@code other/extra/number} identifies the send. */
     PRESENT,
     /** The application is about to confirm inbox sequence {@code number}. */
     ACK,
-    /** A receipt came: {@code code} its kind, {@code other} the recipient, {@code place..number} the messages. */
+    /** A receipt arrived: {@code code} is its kind, {@code other} the recipient, and {@code place..number} the range. */
     RECEIPT,
     /**
-     * A session began: {@code code} 1 if it registered the name, {@code other} the router, {@code extra} the term, {@code hash}
-     * the incarnation.
+     * A session attached: {@code code} is 1 if it registered the name, {@code other} is the router, {@code extra} the term, and {@code
+     * hash} the incarnation.
      */
     ATTACHED,
-    /** The search for a leader began. */
+    /** The client began to connect. */
     CONNECTING,
     /** A message found in a conversation's stored history after the run. */
     STORED,
-    /** Everything of this peer is settled and its cursor is at the head. */
+    /** All the peer's requests are settled, and its cursor is at the head. */
     QUIET,
     /** A router's state after the run: {@code other} the router, {@code hash} the digest, {@code number} its index. */
     DIGEST,
-    /** A fault was injected: {@code code} its place in the catalogue. */
+    /** A fault was injected: {@code code} is its index in the catalogue. */
     FAULT,
-    /** The fault really happened. */
+    /** The fault's effect was observed. */
     VERIFIED,
-    /** It was healed. */
+    /** The fault was healed. */
     HEAL,
-    /** A client process was killed: what it had outstanding will never have an outcome. */
+    /** A client process was killed, so its outstanding requests never get an outcome. */
     CLIENT_GONE,
-    /** A router did not run any more at the end of the run: {@code other} the router, {@code code} its exit status. */
+    /** A router had exited by the end of the run: {@code other} is the router, and {@code code} its exit status. */
     ENDED,
     /**
      * A router served the peer on its web port: {@code code} is the {@link Protocol}, and {@code extra} is 1 if the router is a
@@ -64,7 +64,7 @@ public enum Kind {
     /** A job's final state {@code code} after {@code number} attempts, reached at {@code hash}; its TTL ends at {@code extra}. */
     JOB_STATUS;
 
-    @SuppressWarnings("EnumOrdinal") // what the number is for is said above
+    @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {
         return ordinal();
     }

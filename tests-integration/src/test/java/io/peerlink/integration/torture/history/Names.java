@@ -1,15 +1,15 @@
 package io.peerlink.integration.torture.history;
 
 /**
- * Peers and groups have numbers in the histories and names in the cluster: {@code p7}, {@code g2}. A conversation is one
- * int: two peers' numbers, or a group's with a bit that tells.
+ * Converts between the numbers in the histories and the names in the cluster, such as {@code p7} and {@code g2}. A conversation is one int:
+ * either two peer numbers, or a group number with a flag bit.
  */
 public final class Names {
     /** More peers than any run has. */
     public static final int PEERS_MAX = 1 << 15;
-    /** The number of who attacks under a name of its own: its messages must never be seen. */
+    /** The attacker's own peer number. No peer may receive its messages. */
     public static final int ATTACKER = PEERS_MAX - 1;
-    /** What is none of ours. */
+    /** The number of a name that does not belong to the run. */
     public static final int UNKNOWN = -1;
 
     private static final int GROUP_BIT = 1 << 30;
@@ -69,13 +69,13 @@ public final class Names {
         return conversation / PEERS_MAX == peer || conversation % PEERS_MAX == peer;
     }
 
-    /** The other one of a direct conversation; oneself if one talks to oneself. */
+    /** Returns the other peer of a direct conversation, or the same peer for a conversation with itself. */
     public static int otherOf(int conversation, int peer) {
         int low = conversation / PEERS_MAX;
         return low == peer ? conversation % PEERS_MAX : low;
     }
 
-    /** The number of a conversation by the cluster's name for it; {@link #UNKNOWN} if it is none of ours. */
+    /** Returns the number for a conversation id, or {@link #UNKNOWN} if it does not belong to the run. */
     public static int conversation(String name) {
         int tilde = name.indexOf('~');
         if (tilde < 0) {

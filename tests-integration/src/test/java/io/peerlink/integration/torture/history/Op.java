@@ -1,6 +1,6 @@
 package io.peerlink.integration.torture.history;
 
-/** What a request asks for. Append only: the number is in the files. */
+/** The operation of a request. Only append constants, because the files store ordinals. */
 public enum Op {
     /** No request. */
     NONE,
@@ -9,10 +9,10 @@ public enum Op {
     JOIN,
     LEAVE,
     READ,
-    /** Something that must be refused. */
+    /** A request that must be refused. */
     ATTACK;
 
-    @SuppressWarnings("EnumOrdinal") // what the number is for is said above
+    @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {
         return ordinal();
     }

@@ -4,10 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/**
- * What a body says of itself, so that a phantom or a mixed-up body shows without asking anybody: who sent it, as which of
- * its requests, where to.
- */
+/** The sender, request number and destination that a body contains. They let the checker detect phantom and misrouted messages. */
 public record Stamp(int sender, int life, long number, int conversation) {
     /** Bytes of the smallest body. */
     public static final int BYTES_MIN = 40;
@@ -15,7 +12,7 @@ public record Stamp(int sender, int life, long number, int conversation) {
     private static final int CRC_AT = 36;
     private static final int FILL_AT = 40;
 
-    /** The body of a message. */
+    /** Encodes the stamp as a message body. */
     public byte[] body(long runId, int bytes) {
         ByteBuffer body = ByteBuffer.allocate(Math.max(BYTES_MIN, bytes));
         body.putLong(runId)
@@ -32,7 +29,7 @@ public record Stamp(int sender, int life, long number, int conversation) {
         return body.array();
     }
 
-    /** What this body says; empty if it is none of this run or not whole. */
+    /** Decodes a body. Returns empty if it is corrupt or belongs to another run. */
     public static Optional<Stamp> of(byte[] bytes, long runId) {
         if (bytes.length < BYTES_MIN) {
             return Optional.empty();
@@ -44,7 +41,7 @@ public record Stamp(int sender, int life, long number, int conversation) {
         return run == runId && whole ? Optional.of(stamp) : Optional.empty();
     }
 
-    /** A number that differs for different bodies. */
+    /** Returns a hash of a body. */
     public static long hash(byte[] body) {
         CRC32C crc = new CRC32C();
         crc.update(body);

@@ -1,4 +1,4 @@
-/** What happened, as fixed-size binary records that survive the death of the process that wrote them. */
+/** Histories: files of fixed-size binary records that survive a crash of their writer. */
 @NullMarked
 package io.peerlink.integration.torture.history;
 

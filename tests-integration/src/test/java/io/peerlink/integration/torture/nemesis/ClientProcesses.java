@@ -13,17 +13,17 @@ import java.util.Random;
 
 /** All client processes of a run. */
 public final class ClientProcesses implements AutoCloseable {
-    private final List<ToldProcess> processes = new ArrayList<>();
+    private final List<ControlledProcess> processes = new ArrayList<>();
     private final ClientSettings.Cast cast;
     private final HistoryWriter history;
 
     /**
-     * Prepares them; starts nothing.
+     * Prepares the processes without starting them.
      *
-     * @param settings what all are told, with the number of the first
-     * @param prefix words before each command; must exec, so that the process id stays
-     * @param jvmOptions for each process
-     * @param history where it is noted when one is killed
+     * @param settings the settings of the first process
+     * @param prefix the command prefix, which must exec to keep the process id
+     * @param jvmOptions the options for each process
+     * @param history records when a process is killed
      */
     public ClientProcesses(
             ClientSettings settings, List<String> prefix, List<String> jvmOptions, HistoryWriter history) {
@@ -31,7 +31,7 @@ public final class ClientProcesses implements AutoCloseable {
         this.history = history;
         for (int number = 0; number < cast.clients(); number++) {
             Path log = settings.directory().resolve("client-" + number + ".log");
-            processes.add(new ToldProcess("client", number, prefix, words(settings, number, jvmOptions), log));
+            processes.add(new ControlledProcess("client", number, prefix, words(settings, number, jvmOptions), log));
         }
     }
 
@@ -59,41 +59,41 @@ public final class ClientProcesses implements AutoCloseable {
         return cast;
     }
 
-    public List<ToldProcess> all() {
+    public List<ControlledProcess> all() {
         return processes;
     }
 
-    ToldProcess some(Random random) {
+    ControlledProcess some(Random random) {
         return processes.get(random.nextInt(processes.size()));
     }
 
     /** Picks a process, and waits briefly until its worker is in the middle of a job. */
-    ToldProcess someWithJob(Random random) {
-        ToldProcess chosen = some(random);
-        chosen.tell("hold-job", 0);
+    ControlledProcess someWithJob(Random random) {
+        ControlledProcess chosen = some(random);
+        chosen.send("hold-job", 0);
         return chosen;
     }
 
     /** Starts all and waits until all their peers are attached. */
     public void start() {
-        processes.forEach(ToldProcess::start);
-        processes.forEach(ToldProcess::awaitReady);
+        processes.forEach(ControlledProcess::start);
+        processes.forEach(ControlledProcess::awaitReady);
     }
 
-    /** Tells all the same and returns the sum of their answers. */
-    public long tell(String word) {
+    /** Sends a command to every process, and returns the sum of the responses. */
+    public long send(String word) {
         return processes.parallelStream()
-                .mapToLong(process -> process.tell(word, 0))
+                .mapToLong(process -> process.send(word, 0))
                 .sum();
     }
 
-    void kill(ToldProcess process) {
+    void kill(ControlledProcess process) {
         process.kill();
         history.append(Event.of(Kind.CLIENT_GONE, Op.NONE, process.number(), 0, 0));
     }
 
     @Override
     public void close() {
-        processes.forEach(ToldProcess::kill);
+        processes.forEach(ControlledProcess::kill);
     }
 }

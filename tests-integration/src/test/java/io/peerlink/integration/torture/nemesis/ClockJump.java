@@ -10,13 +10,12 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's wall clock jumps by minutes or weeks, forward or back; then another router leads, whose clock is right; then the
- * clock jumps back. Also by more than any retention or life of a message: nothing may expire or be trimmed by it, as the others'
- * clocks are right.
+ * Shifts the leader's wall clock forward or back by minutes or weeks, changes the leader, and resets the clock. The shift can exceed every
+ * TTL and retention period. Nothing may expire or be trimmed early, because the other clocks are correct.
  */
 final class ClockJump implements Fault {
     private static final int MINUTES_PER_MONTH = 31 * 24 * 60;
-    /** For the time that the answer takes. */
+    /** Allows for the latency of the status query. */
     private static final Duration TOLERANCE = Duration.ofSeconds(30);
 
     private @Nullable LogMark before;
@@ -35,7 +34,7 @@ final class ClockJump implements Fault {
     @Override
     public void inject(Stage stage, Random random) {
         LocalRouter chosen = stage.leader();
-        // Half of them beyond the life of all messages, the others of all sizes.
+        // Half of the shifts exceed every message's TTL. The others have any size.
         long minutes = random.nextBoolean()
                 ? MINUTES_PER_MONTH + random.nextInt(MINUTES_PER_MONTH)
                 : (long) Math.pow(MINUTES_PER_MONTH, random.nextDouble());
@@ -44,7 +43,7 @@ final class ClockJump implements Fault {
         Clocks.set(chosen.place().environment(), jump);
     }
 
-    /** The leader has the wrong time, and says so when asked for it. */
+    /** Checks that the leader reports the shifted time. */
     @Override
     public boolean verify(Stage stage) {
         LogMark mark = before;
@@ -72,7 +71,7 @@ final class ClockJump implements Fault {
             return;
         }
         if (stage.followerObstacle().isEmpty()) {
-            Members.insist(stage.cluster().servers(), admin -> admin.transferLeadership(Optional.empty()));
+            Members.retryUntilDone(stage.cluster().servers(), admin -> admin.transferLeadership(Optional.empty()));
         }
         Clocks.set(mark.router().place().environment(), Duration.ZERO);
     }

@@ -3,7 +3,7 @@ package io.peerlink.integration.torture.nemesis;
 import java.time.Duration;
 import java.util.Random;
 
-/** All peers of all clients throw their connection away and make a new one at the same time. */
+/** All peers of all clients reconnect at the same time. */
 final class ConnectionStorm implements Fault {
     private long reconnected;
 
@@ -15,7 +15,7 @@ final class ConnectionStorm implements Fault {
     @Override
     public void inject(Stage stage, Random random) {
         reconnected = stage.clients().all().parallelStream()
-                .mapToLong(client -> client.tell("storm", 0))
+                .mapToLong(client -> client.send("storm", 0))
                 .sum();
     }
 

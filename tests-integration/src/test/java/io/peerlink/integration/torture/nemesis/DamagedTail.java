@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower is killed in the middle of a write: half an entry stands at the end of its open log segment, then zeros. It was
- * never acknowledged, so the router must cut it off, say so, and go on.
+ * Simulates a follower that is killed during a write: its open log segment ends with half an entry and zeros. The entry was never
+ * acknowledged, so the router must truncate it, log that, and continue.
  */
 final class DamagedTail implements Fault {
     private static final int HEADER_BYTES = 8;
     private static final int CHECKSUM_BYTES = 4;
-    /** A segment may have been closed in the moment of the kill, and the next one not been opened. */
+    /** The kill can happen after one segment is closed and before the next is opened. */
     private static final int TRIES = 5;
 
     private @Nullable LogMark before;
@@ -50,7 +50,7 @@ final class DamagedTail implements Fault {
                 if (done) {
                     return;
                 }
-                stage.makeWhole();
+                stage.restoreCluster();
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot damage the log of " + chosen.id(), e);
@@ -65,7 +65,7 @@ final class DamagedTail implements Fault {
         }
     }
 
-    /** Writes the first half of a copy of the last entry behind it; false if there is none. */
+    /** Appends the first half of a copy of the last entry. Returns false if the segment is empty. */
     private static boolean appendHalfAnEntry(Path segment) throws IOException {
         byte[] bytes = Files.readAllBytes(segment);
         int last = 0;
@@ -79,7 +79,7 @@ final class DamagedTail implements Fault {
         if (last == 0) {
             return false;
         }
-        // What stands there already is the real remnant of an unfinished write.
+        // Non-zero bytes after the last entry are a real torn write.
         boolean brokenAlready = end < bytes.length && bytes[end] != 0;
         if (!brokenAlready) {
             try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
@@ -89,7 +89,7 @@ final class DamagedTail implements Fault {
         return true;
     }
 
-    /** Where the entry ends that starts here, by its length (a varint); 0 if there is none. */
+    /** Returns the end offset of the entry that starts here, from its varint length, or 0 if there is none. */
     private static int entryEnd(byte[] bytes, int start) {
         int length = 0;
         for (int i = 0; i < CHECKSUM_BYTES && start + i < bytes.length; i++) {

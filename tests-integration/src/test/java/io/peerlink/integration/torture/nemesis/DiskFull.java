@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A router's data lie on a disk that fills up to the last byte, and later has room again. A leader refuses messages before that;
- * whoever cannot write halts and is started again.
+ * Fills a router's disk completely, and later frees the space. A leader refuses messages before the disk is full. A router that cannot
+ * write halts, and is restarted.
  */
 final class DiskFull implements Fault {
     /** CANNOT_APPLY, LOG_CLOSED, LOG_NOT_WRITTEN. */
@@ -47,7 +47,7 @@ final class DiskFull implements Fault {
         victim = chosen;
         small = disk;
         move(chosen, chosen.data(), disk.directory().resolve(chosen.id()));
-        stage.makeWhole();
+        stage.restoreCluster();
         fill(ballast(disk));
     }
 
@@ -59,10 +59,10 @@ final class DiskFull implements Fault {
         }
     }
 
-    /** Copies the data of a router that does not run, and lets its configuration name the new place. */
+    /** Copies a stopped router's data, and points its configuration to the copy. */
     private static void move(LocalRouter router, Path from, Path to) {
         Command.run("cp", "-a", from.toString(), to.toString());
-        // What a router had synced must be so at its new place too, or a later loss of power would find it missing.
+        // Sync the copy. Otherwise a later power cut would lose data that the router had synced.
         Command.run("sync", "-f", to.toString());
         try {
             String config = Files.readString(router.config());
@@ -79,7 +79,7 @@ final class DiskFull implements Fault {
     private static void fill(Path ballast) {
         byte[] piece = new byte[PIECE];
         try (OutputStream out = Files.newOutputStream(ballast)) {
-            // The disk is smaller than this, so its end comes first.
+            // The disk fills up before the loop ends.
             for (long written = 0; written < Integer.MAX_VALUE; written += PIECE) {
                 out.write(piece);
             }
@@ -93,7 +93,7 @@ final class DiskFull implements Fault {
         return small != null && small.room() == 0;
     }
 
-    /** Long enough for a checkpoint, which needs room. */
+    /** Long enough for the router to attempt a checkpoint, which needs space. */
     @Override
     public Duration hold(Random random) {
         return Duration.ofMillis(2_000 + random.nextInt(8_000));
@@ -113,9 +113,9 @@ final class DiskFull implements Fault {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot free " + disk.directory(), e);
         }
-        // What failed on the full disk may end it only now.
+        // A write that failed on the full disk may halt the router only now.
         Waiting.until(hit.id() + " follows again", Stage.RECOVERY_LIMIT, () -> follows(stage, hit));
-        stage.makeWhole();
+        stage.restoreCluster();
         hit.kill();
         Command.run("rm", "-rf", hit.data().toString());
         move(hit, disk.directory().resolve(hit.id()), hit.data());
@@ -124,7 +124,7 @@ final class DiskFull implements Fault {
         small = null;
     }
 
-    /** Whether it knows a leader; starts it if it halted. */
+    /** Returns true if the router knows a leader. Restarts it if it has halted. */
     private static boolean follows(Stage stage, LocalRouter router) {
         if (!router.isRunning()) {
             if (!HALTED.contains(router.exitStatus())) {

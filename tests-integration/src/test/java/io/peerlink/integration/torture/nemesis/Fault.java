@@ -6,33 +6,32 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * One kind of trouble. The nemesis calls {@link #inject}, awaits {@link #verify}, lets {@link #hold} pass, and calls
- * {@link #heal}; then the cluster must serve again. One fault at a time, all calls on one thread; what was hit may be kept in
- * fields between inject and heal.
+ * One kind of fault. The nemesis calls {@link #inject}, polls {@link #verify}, waits for {@link #hold} and calls {@link #heal}. The cluster
+ * must then be available again. Faults run one at a time on one thread, so an implementation may keep its victim in a field.
  */
 public interface Fault {
-    /** As given to {@code --faults}. */
+    /** Returns the name used in {@code --faults}. */
     String name();
 
-    /** What must be made before routers start. */
+    /** Returns the facility that must be set up before the routers start. */
     default Optional<Need> needs() {
         return Optional.empty();
     }
 
-    /** Why it cannot happen here (no rights, no tool, too few routers); empty if it can. */
+    /** Returns the reason why the fault is unavailable, such as missing privileges, a missing tool or too few routers. */
     default Optional<String> obstacle(Stage stage) {
         return needs().flatMap(stage.ground()::obstacle);
     }
 
-    /** Makes it happen. The victim is a matter of {@code random}. */
+    /** Injects the fault. {@code random} selects the victim. */
     void inject(Stage stage, Random random);
 
-    /** Whether it really happened, by looking at its effect. Asked repeatedly after inject, until true or too late. */
+    /** Returns true if the fault's effect is observable. The nemesis polls it after the injection, up to a timeout. */
     boolean verify(Stage stage);
 
-    /** How long it lasts. */
+    /** Returns the fault's duration. */
     Duration hold(Random random);
 
-    /** Ends it. */
+    /** Ends the fault. */
     void heal(Stage stage);
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** All faults there are, in an order that stays: the place of a fault is its number in the histories. Append only. */
+/** The list of all faults. Only append to it, because the histories store each fault's index. */
 public final class FaultCatalogue {
     private static final List<Fault> ALL = List.of(
             new KillRouters(Victims.LEADER),
@@ -67,7 +67,7 @@ public final class FaultCatalogue {
         return found;
     }
 
-    /** All that these faults need to be made before routers start. */
+    /** Returns the facilities that these faults need. */
     public static Set<Need> needs(List<String> names) {
         return named(names).stream().flatMap(fault -> fault.needs().stream()).collect(Collectors.toSet());
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** strace takes hold of a router that runs, and its fsyncs take long or fail. */
+/** Attaches strace to a running router, to delay its fsync calls or make them fail. */
 final class FsyncFault implements Fault {
     /** LOG_NOT_WRITTEN if the log was hit, CANNOT_APPLY if a checkpoint was. */
     private static final List<Integer> HALTED = List.of(72, 70);
@@ -26,7 +26,6 @@ final class FsyncFault implements Fault {
         this.effect = effect;
     }
 
-    /** What happens to an fsync. */
     enum Effect {
         SLOW("(DELAYED)") {
             @Override
@@ -118,8 +117,7 @@ final class FsyncFault implements Fault {
             tracer.onExit().join();
         }
         if (victim != null && effect == Effect.FAILED) {
-            // What failed to reach the disk may still be in the page cache, so the process must not go on as if all
-            // were well.
+            // Restart the router. Data whose sync failed may still be in the page cache, so the process cannot safely continue.
             victim.kill();
             victim.start();
         }

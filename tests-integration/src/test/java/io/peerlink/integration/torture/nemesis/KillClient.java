@@ -5,11 +5,11 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SIGKILL to a client process in the middle of everything: between presenting and confirming, between sending and hearing.
- * It returns with its keys and its durable cursors.
+ * Kills a client process at an arbitrary point, for example before a confirmation or an outcome. It restarts with its keys and durable
+ * cursors.
  */
 final class KillClient implements Fault {
-    private @Nullable ToldProcess victim;
+    private @Nullable ControlledProcess victim;
     private long pid;
 
     @Override
@@ -19,7 +19,7 @@ final class KillClient implements Fault {
 
     @Override
     public void inject(Stage stage, Random random) {
-        ToldProcess chosen = stage.clients().someWithJob(random);
+        ControlledProcess chosen = stage.clients().someWithJob(random);
         victim = chosen;
         pid = chosen.pid();
         stage.clients().kill(chosen);
@@ -40,7 +40,7 @@ final class KillClient implements Fault {
         if (victim != null) {
             victim.start();
             victim.awaitReady();
-            victim.tell("go", 0);
+            victim.send("go", 0);
         }
     }
 }

@@ -52,7 +52,7 @@ final class KillRouters implements Fault {
         killed.forEach(LocalRouter::start);
     }
 
-    /** Who is hit. */
+    /** Selects the routers to kill. */
     enum Victims {
         LEADER {
             @Override

@@ -8,9 +8,9 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 
-/** A place in a router's log, to see what it says from then on. */
+/** An offset in a router's log file, for searching the output that follows. */
 record LogMark(LocalRouter router, long bytes) {
-    /** Where its log ends now. */
+    /** Marks the current end of the log file. */
     static LogMark now(LocalRouter router) {
         try {
             return new LogMark(router, Files.size(router.log()));
@@ -19,7 +19,7 @@ record LogMark(LocalRouter router, long bytes) {
         }
     }
 
-    /** Whether the router has said this since. */
+    /** Returns true if the router has logged this text since the mark. */
     boolean isFollowedBy(String text) {
         try (FileChannel log = FileChannel.open(router.log())) {
             ByteBuffer fresh = ByteBuffer.allocate((int) (log.size() - bytes));

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Changes of who is in the cluster, made as an operator makes them: again until they are done. */
+/** Makes membership changes as an operator would, and retries them until they succeed. */
 public final class Members {
-    /** In whose name they are made: the routers' configuration lists it. */
+    /** The operator that signs the changes. The routers' configuration lists it. */
     public static final Identity OPERATOR = Identity.generate("nemesis");
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(20);
 
     private Members() {}
 
-    /** An id that the cluster never had: ids are not used twice. */
+    /** Returns an id that the cluster has never used, because ids cannot be reused. */
     static String freshId(Stage stage) {
         int number = 1;
         while (Files.exists(stage.cluster().directory().resolve("n" + number + ".conf"))) {
@@ -34,7 +34,7 @@ public final class Members {
         return new RouterAddress(router.id(), router.clientAddress(), router.raftAddress());
     }
 
-    /** Starts it empty, to be added, and waits until it answers. */
+    /** Starts a router with {@code --join}, and waits until it responds. */
     static void join(Stage stage, LocalRouter newcomer) {
         newcomer.join();
         Waiting.until(
@@ -43,8 +43,8 @@ public final class Members {
                 () -> stage.cluster().info(newcomer, false).isPresent());
     }
 
-    /** Whether it has applied all that the leader knows to be safe. */
-    static boolean isInStep(Stage stage, LocalRouter router) {
+    /** Returns true if the router has applied everything that the leader has committed. */
+    static boolean hasCaughtUp(Stage stage, LocalRouter router) {
         return stage.cluster()
                 .leader()
                 .flatMap(leader -> stage.cluster().info(leader, false))
@@ -54,16 +54,16 @@ public final class Members {
                 .isPresent();
     }
 
-    /** Asks until it is done; while routers are killed, an answer may get lost, and a request may be refused for now. */
-    static void insist(List<String> servers, Consumer<ClusterAdmin> change) {
+    /** Retries a change until it succeeds. While routers are being killed, a response can be lost or a request temporarily refused. */
+    static void retryUntilDone(List<String> servers, Consumer<ClusterAdmin> change) {
         ClusterAdmin admin = new ClusterAdmin(servers, CALL_LIMIT, RouterTrust.plainText(), Optional.of(OPERATOR));
         Outcome outcome = new Outcome();
-        if (!Waiting.comesTrue(Stage.RECOVERY_LIMIT, () -> outcome.of(() -> change.accept(admin)))) {
+        if (!Waiting.isMetWithin(Stage.RECOVERY_LIMIT, () -> outcome.of(() -> change.accept(admin)))) {
             throw new IllegalStateException("the members do not change: " + outcome.refusal);
         }
     }
 
-    /** Of the last attempt. */
+    /** The result of the last attempt. */
     private static final class Outcome {
         private Optional<PeerLinkException> refusal = Optional.empty();
 

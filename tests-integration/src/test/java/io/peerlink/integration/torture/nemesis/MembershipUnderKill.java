@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A router is added while another one is killed, the leader or a follower, and removed again in the same way. */
+/** Adds a router and removes it again, and kills the leader or a follower during each change. */
 final class MembershipUnderKill implements Fault {
     private @Nullable LocalRouter newcomer;
     private Random random = new Random(0);
@@ -46,7 +46,7 @@ final class MembershipUnderKill implements Fault {
                 ? leader
                 : candidates.get(random.nextInt(candidates.size()));
         List<String> servers = stage.cluster().servers();
-        CompletableFuture<Void> done = CompletableFuture.runAsync(() -> Members.insist(servers, change));
+        CompletableFuture<Void> done = CompletableFuture.runAsync(() -> Members.retryUntilDone(servers, change));
         Waiting.pass(Duration.ofMillis(random.nextInt(400)));
         victim.kill();
         Waiting.pass(Duration.ofMillis(random.nextInt(2_000)));
@@ -80,7 +80,7 @@ final class MembershipUnderKill implements Fault {
         newcomer = null;
     }
 
-    /** Unknown is what it shall be: an earlier attempt succeeded, and its answer got lost. */
+    /** Treats UNKNOWN_ROUTER as success: an earlier attempt removed the router, but its response was lost. */
     private static void remove(ClusterAdmin admin, String id) {
         try {
             admin.remove(id);

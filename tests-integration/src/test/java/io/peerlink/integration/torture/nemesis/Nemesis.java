@@ -10,7 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Injects one fault after another until the time is over. Each kind comes once before any comes twice. */
+/** Injects faults one at a time until the run ends. Every kind occurs once before any is repeated. */
 public final class Nemesis {
     private static final Duration VERIFY_LIMIT = Duration.ofSeconds(40);
     private static final int CALM_MS_MIN = 300;
@@ -21,7 +21,7 @@ public final class Nemesis {
     private final Random random;
     private final HistoryWriter history;
 
-    /** Leaves out what cannot happen here, and says so. */
+    /** Skips the faults that are unavailable here, and prints the reason. */
     public Nemesis(Stage stage, List<Fault> wanted, long seed, HistoryWriter history) {
         this.stage = stage;
         this.random = new Random(seed);
@@ -35,8 +35,11 @@ public final class Nemesis {
         }
     }
 
-    /** Returns when the time is over and everything is whole again. {@code inBetween} runs before each fault and may stop it all. */
-    public void rage(Duration time, Runnable inBetween) {
+    /**
+     * Injects faults for the given time, and returns after healing the last. {@code inBetween} runs before each fault, and may throw to end
+     * the run.
+     */
+    public void injectFaults(Duration time, Runnable inBetween) {
         long end = System.nanoTime() + time.toNanos();
         List<Fault> deck = new ArrayList<>();
         while (System.nanoTime() < end) {
@@ -49,25 +52,25 @@ public final class Nemesis {
                 deck.addAll(faults);
                 Collections.shuffle(deck, random);
             }
-            strike(deck.remove(deck.size() - 1));
+            runFault(deck.remove(deck.size() - 1));
         }
     }
 
-    private void strike(Fault fault) {
+    private void runFault(Fault fault) {
         stage.checkAlive();
         int number = FaultCatalogue.number(fault);
         write(Kind.FAULT, number);
         long start = System.nanoTime();
         fault.inject(stage, random);
-        if (!Waiting.comesTrue(VERIFY_LIMIT, () -> fault.verify(stage))) {
+        if (!Waiting.isMetWithin(VERIFY_LIMIT, () -> fault.verify(stage))) {
             fault.heal(stage);
-            throw new Waiting.TooLate("fault " + fault.name() + " shows its effect", VERIFY_LIMIT);
+            throw new Waiting.WaitTimeoutException("fault " + fault.name() + " shows its effect", VERIFY_LIMIT);
         }
         write(Kind.VERIFIED, number);
         Waiting.pass(fault.hold(random));
         fault.heal(stage);
         write(Kind.HEAL, number);
-        stage.makeWhole();
+        stage.restoreCluster();
         System.out.printf("fault %s: %d ms%n", fault.name(), (System.nanoTime() - start) / 1_000_000);
     }
 

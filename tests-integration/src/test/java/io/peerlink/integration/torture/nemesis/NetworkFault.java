@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 
-/** Packets between routers, or between routers and clients, get lost. */
+/** Drops packets between routers, or between routers and clients. */
 final class NetworkFault implements Fault {
     private static final int FLAPS = 8;
 
@@ -22,7 +22,7 @@ final class NetworkFault implements Fault {
         this.trouble = trouble;
     }
 
-    /** Where it happens. */
+    /** The hosts that a fault can affect. */
     private record Scene(Network network, Random random, String leader, List<String> others) {
         List<String> all() {
             List<String> all = new ArrayList<>(others);
@@ -39,14 +39,14 @@ final class NetworkFault implements Fault {
         }
 
         void cut(String host, List<String> from) {
-            network.deafen(host, from);
+            network.dropIncoming(host, from);
             network.mute(host, from);
         }
     }
 
-    /** What happens; each says at which hosts. */
+    /** The kinds of network fault. Each returns the hosts that it affects. */
     enum Trouble {
-        /** The leader and the other routers hear nothing of each other; clients reach all. */
+        /** The leader is partitioned from the other routers. Clients reach all routers. */
         PARTITION_LEADER {
             @Override
             List<String> begin(Scene scene) {
@@ -54,20 +54,20 @@ final class NetworkFault implements Fault {
                 return List.of(scene.leader());
             }
         },
-        /** A router hears the others and is not heard, or the other way round. */
+        /** One router can receive from the others but not send to them, or the reverse. */
         PARTITION_ONE_WAY {
             @Override
             List<String> begin(Scene scene) {
                 String host = scene.any();
                 if (scene.random().nextBoolean()) {
-                    scene.network().deafen(host, scene.allBut(host));
+                    scene.network().dropIncoming(host, scene.allBut(host));
                 } else {
                     scene.network().mute(host, scene.allBut(host));
                 }
                 return List.of(host);
             }
         },
-        /** The leader keeps its followers, and no client reaches it. */
+        /** The leader reaches its followers, but clients cannot reach it. */
         LEADER_CUT_FROM_CLIENTS {
             @Override
             List<String> begin(Scene scene) {
@@ -75,7 +75,7 @@ final class NetworkFault implements Fault {
                 return List.of(scene.leader());
             }
         },
-        /** A router is cut off from the others again and again. */
+        /** One router is repeatedly partitioned from the others. */
         FLAPPING {
             @Override
             List<String> begin(Scene scene) {
@@ -94,7 +94,7 @@ final class NetworkFault implements Fault {
                 Waiting.pass(Duration.ofMillis(50 + scene.random().nextInt(1_000)));
             }
         },
-        /** Every router misses some of all packets. */
+        /** Every router loses a percentage of its packets. */
         PACKET_LOSS {
             @Override
             List<String> begin(Scene scene) {
@@ -148,7 +148,7 @@ final class NetworkFault implements Fault {
         return dropped(stage) > droppedBefore;
     }
 
-    /** From less than an election to long enough for clients to look elsewhere. */
+    /** Ranges from less than an election timeout to long enough for clients to change routers. */
     @Override
     public Duration hold(Random random) {
         return Duration.ofMillis(500 + random.nextInt(7_000));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** SIGSTOP and later SIGCONT: a router that is alive and silent, with all its connections open. */
+/** Pauses a router with SIGSTOP and resumes it later. Its connections stay open, but it does not respond. */
 final class PauseRouter implements Fault {
     private final KillRouters.Victims victims;
     private List<Long> pids = List.of();
@@ -36,7 +36,7 @@ final class PauseRouter implements Fault {
         return pids.stream().allMatch(Signals::isStopped);
     }
 
-    /** From shorter than an election to longer than any client's patience. */
+    /** Ranges from less than an election timeout to longer than any client's ack timeout. */
     @Override
     public Duration hold(Random random) {
         return Duration.ofMillis(500 + random.nextInt(6_000));

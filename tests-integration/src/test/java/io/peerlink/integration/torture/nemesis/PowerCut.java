@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 
-/** The power of all routers fails at once: the processes are gone, and with them everything that was not synced to disk. */
+/** Simulates a power failure of all routers at once. The processes die, and all unsynced data is lost. */
 final class PowerCut implements Fault {
     private Path papers = Path.of("");
     private boolean dark;

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The proxies of a run, one where each router is known; none if the run needs none. A router added later has none. */
+/** The proxies of a run, one at each router's advertised addresses, if a fault needs them. A router that is added later has none. */
 public final class Proxies implements AutoCloseable {
-    private final List<ToldProcess> processes = new ArrayList<>();
+    private final List<ControlledProcess> processes = new ArrayList<>();
 
-    /** Who talks over the connections. */
+    /** The kind of connection. */
     enum Line {
         /** Clients to routers. */
         CLIENT("client", "web"),
@@ -28,7 +28,7 @@ public final class Proxies implements AutoCloseable {
         }
     }
 
-    /** Prepares them; starts nothing. */
+    /** Prepares the proxies without starting them. */
     public Proxies(Environment ground, LocalCluster cluster, Path log, long seed) {
         if (ground.obstacle(Need.PROXY).isPresent()) {
             return;
@@ -42,7 +42,7 @@ public final class Proxies implements AutoCloseable {
                     relay("client", router.clientAddress()),
                     relay("web", router.webAddress()),
                     relay("raft", router.raftAddress()));
-            processes.add(new ToldProcess("proxy", number, router.place().prefix(), words, log));
+            processes.add(new ControlledProcess("proxy", number, router.place().prefix(), words, log));
         }
     }
 
@@ -50,22 +50,22 @@ public final class Proxies implements AutoCloseable {
         return name + "=" + known + "=" + Environment.BOUND_HOST + known.substring(known.lastIndexOf(':'));
     }
 
-    /** Starts all; routers cannot be reached before. */
+    /** Starts the proxies. The routers are unreachable until then. */
     public void start() {
-        processes.forEach(ToldProcess::start);
-        processes.forEach(ToldProcess::awaitReady);
+        processes.forEach(ControlledProcess::start);
+        processes.forEach(ControlledProcess::awaitReady);
     }
 
-    /** Gives all relays of a line the same order and returns the sum of their answers. */
+    /** Sends a command to all relays of a line, and returns the sum of the responses. */
     long order(Line line, String word, long value) {
         return processes.stream()
                 .flatMapToLong(
-                        process -> line.relays.stream().mapToLong(relay -> process.tell(relay + "." + word, value)))
+                        process -> line.relays.stream().mapToLong(relay -> process.send(relay + "." + word, value)))
                 .sum();
     }
 
     @Override
     public void close() {
-        processes.forEach(ToldProcess::kill);
+        processes.forEach(ControlledProcess::kill);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** The proxies in front of all routers do something to connections: to those of the clients, or to those between routers. */
+/** Makes the proxies disrupt either the client connections or the Raft connections. */
 final class ProxyFault implements Fault {
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -23,7 +23,6 @@ final class ProxyFault implements Fault {
         this.effect = effect;
     }
 
-    /** What they do. */
     enum Effect {
         /** Every connection that is in use is reset at once, on both sides. */
         RESET_CONNECTIONS("") {
@@ -32,7 +31,7 @@ final class ProxyFault implements Fault {
                 return proxies.order(line, "reset", 0);
             }
         },
-        /** Bytes come late: in one direction, in the other, or in both. */
+        /** Bytes are delayed in one or both directions. */
         DELAYED_BYTES("delayed") {
             @Override
             long inject(Proxies proxies, Line line, Random random) {
@@ -42,21 +41,21 @@ final class ProxyFault implements Fault {
                 return proxies.order(line, "delay-up", choice == 0 ? 0 : millis);
             }
         },
-        /** Some connections that are in use end in one direction only: that side sees the end and may still send. */
+        /** Some active connections are half-closed: one side sees the end of the stream, and can still send. */
         HALF_CLOSED("") {
             @Override
             long inject(Proxies proxies, Line line, Random random) {
                 return proxies.order(line, "half-close", 0);
             }
         },
-        /** Some connections that are in use lose everything in one direction, without a word. */
+        /** Some active connections silently drop all bytes in one direction. */
         ONE_WAY_CONNECTIONS("one-way") {
             @Override
             long inject(Proxies proxies, Line line, Random random) {
                 return proxies.order(line, "silence", 0);
             }
         },
-        /** All connect anew, and what a connection says first comes after what a later one says. */
+        /** All connections are reopened, and their first bytes are delayed so that later connections overtake earlier ones. */
         OVERTAKING_CONNECTIONS("overtaken") {
             @Override
             long inject(Proxies proxies, Line line, Random random) {
@@ -64,7 +63,9 @@ final class ProxyFault implements Fault {
                 return proxies.order(line, "reset", 0);
             }
         },
-        /** Followers get what the leader sends, their answers are lost, and then the connections are: all before anybody elects. */
+        /**
+         * Followers receive the leader's entries, but their responses are lost. The connections are then reset, before an election starts.
+         */
         LOST_ANSWERS("one-way") {
             @Override
             Line line(Random random) {
@@ -92,15 +93,15 @@ final class ProxyFault implements Fault {
             return random.nextInt(3) > 0 ? Line.CLIENT : Line.RAFT;
         }
 
-        /** From less than an election to long enough for clients to look elsewhere. */
+        /** Ranges from less than an election timeout to long enough for clients to change routers. */
         Duration hold(Random random) {
             return Duration.ofMillis(500 + random.nextInt(6_000));
         }
 
-        /** Returns how many connections were hit; 0 if it has to be tried again. */
+        /** Returns the number of affected connections. 0 means that the caller must retry. */
         abstract long inject(Proxies proxies, Line line, Random random);
 
-        /** What shows the effect; without a counter, that connections were hit shows it. */
+        /** Returns the counter that proves the effect. An effect without a counter is proven by its affected connections. */
         private long count(Proxies proxies, Line line) {
             return counter.isEmpty() ? 1 : proxies.order(line, counter, 0);
         }
@@ -130,7 +131,7 @@ final class ProxyFault implements Fault {
         System.out.printf("%s: %d of %s%n", name(), hit, line);
     }
 
-    /** Connections that came anew in their old order, by chance, do not change it any more: then all is done again. */
+    /** Injects the fault again if the connections happened to reopen in their original order. */
     @Override
     public boolean verify(Stage stage) {
         boolean shown = effect.count(stage.proxies(), line) > before;

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** SIGTERM to one router after another, each started again and awaited before the next. */
+/** Restarts the routers with SIGTERM one at a time, and waits for each before the next. */
 final class RollingRestart implements Fault {
     private List<Long> before = List.of();
 
@@ -19,7 +19,7 @@ final class RollingRestart implements Fault {
         before = pids(stage);
         for (LocalRouter router : stage.cluster().routers()) {
             router.stop();
-            stage.makeWhole();
+            stage.restoreCluster();
         }
     }
 
@@ -39,6 +39,6 @@ final class RollingRestart implements Fault {
 
     @Override
     public void heal(Stage stage) {
-        stage.makeWhole();
+        stage.restoreCluster();
     }
 }

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Signals to processes of this run, and what the kernel says of them. */
+/** Sends signals to the run's processes, and reads their state from /proc. */
 final class Signals {
     private Signals() {}
 
@@ -29,7 +29,7 @@ final class Signals {
     static boolean isStopped(long pid) {
         try {
             String stat = Files.readString(Path.of("/proc", String.valueOf(pid), "stat"));
-            // The state follows the command's name, which is in parentheses and may hold anything.
+            // The state follows the command name, which is in parentheses and may contain any character.
             return stat.startsWith(" T", stat.lastIndexOf(')') + 1);
         } catch (IOException e) {
             return false;

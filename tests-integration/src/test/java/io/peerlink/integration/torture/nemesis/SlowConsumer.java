@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** All peers of one client process take long for every message; what waits for them piles up at the routers. */
+/** Slows down every handler of one client process, so that its backlog grows at the routers. */
 final class SlowConsumer implements Fault {
     private static final long HANDLER_MS = 60;
 
-    private @Nullable ToldProcess victim;
+    private @Nullable ControlledProcess victim;
     private boolean obeyed;
 
     @Override
@@ -18,9 +18,9 @@ final class SlowConsumer implements Fault {
 
     @Override
     public void inject(Stage stage, Random random) {
-        ToldProcess chosen = stage.clients().some(random);
+        ControlledProcess chosen = stage.clients().some(random);
         victim = chosen;
-        chosen.tell("slow", HANDLER_MS);
+        chosen.send("slow", HANDLER_MS);
         obeyed = true;
     }
 
@@ -38,7 +38,7 @@ final class SlowConsumer implements Fault {
     public void heal(Stage stage) {
         obeyed = false;
         if (victim != null) {
-            victim.tell("slow", 0);
+            victim.send("slow", 0);
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** All routers' way out is narrow: what they send queues up, and some of it is dropped. */
+/** Limits the outgoing bandwidth of all routers, so that packets are delayed and some are dropped. */
 final class SlowNetwork implements Fault {
     private List<String> hosts = List.of();
 

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower is away until the others have dropped the log that it needs next. It is killed while it gets a checkpoint instead,
- * and started again.
+ * Stops a follower until the others have purged the entries that it needs. It is then killed while it receives a checkpoint, and restarted.
  */
 final class SnapshotUnderKill implements Fault {
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?([0-9]+)(?:-[0-9]+)?");
@@ -68,16 +67,16 @@ final class SnapshotUnderKill implements Fault {
                         .isPresent());
     }
 
-    /** The log goes in whole segments. A new leader's term begins one, so leadership moves until nobody holds this entry. */
+    /** Ratis purges whole segments, and each term starts a new one. This method transfers the leadership until no router has the entry. */
     private static void dropLog(Stage stage, List<LocalRouter> routers, long index) {
         for (int i = 0; i < ROUNDS_MAX; i++) {
             if (routers.stream().allMatch(router -> firstIndex(router) > index + 1)) {
                 return;
             }
-            Members.insist(stage.cluster().servers(), admin -> admin.transferLeadership(Optional.empty()));
+            Members.retryUntilDone(stage.cluster().servers(), admin -> admin.transferLeadership(Optional.empty()));
             Waiting.pass(Duration.ofSeconds(1));
             for (LocalRouter router : routers) {
-                Members.insist(stage.cluster().servers(), admin -> admin.checkpoint(router.clientAddress()));
+                Members.retryUntilDone(stage.cluster().servers(), admin -> admin.checkpoint(router.clientAddress()));
             }
         }
         throw new IllegalStateException("the log up to " + index + " is never dropped");
@@ -92,14 +91,14 @@ final class SnapshotUnderKill implements Fault {
                 .orElse(0);
     }
 
-    /** Ratis collects the pieces of a checkpoint here before it moves them to their place. Old ones lie beside them until they are deleted. */
+    /** Lists the directories in which Ratis assembles a received checkpoint, and keeps the old ones until it deletes them. */
     private static Set<Path> receiving(LocalRouter router) {
         Set<Path> found = listing(router, "tmp");
         found.removeIf(path -> !path.getFileName().toString().startsWith("snapshot-"));
         return found;
     }
 
-    /** What lies in one of Ratis' directories; asks for names only, since files vanish while one looks. */
+    /** Lists one of Ratis' directories. It reads only names, because files can be deleted concurrently. */
     private static Set<Path> listing(LocalRouter router, String directory) {
         try (Stream<Path> groups = Files.list(router.data().resolve("raft"))) {
             Set<Path> found = new HashSet<>();
@@ -116,11 +115,11 @@ final class SnapshotUnderKill implements Fault {
         }
     }
 
-    /** It was cut short once, and holds what the others hold all the same. */
+    /** Checks that the follower caught up despite the interrupted transfer. */
     @Override
     public boolean verify(Stage stage) {
         LocalRouter hit = victim;
-        return hit != null && killed && Members.isInStep(stage, hit);
+        return hit != null && killed && Members.hasCaughtUp(stage, hit);
     }
 
     @Override

@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * What faults act on.
+ * The targets of faults.
  *
- * @param cluster the routers: processes, addresses, data directories
+ * @param cluster the routers, with their processes, addresses and data directories
  * @param clients the client processes
- * @param ground what both stand on
- * @param proxies between clients and routers, and between routers
+ * @param ground the networks, disks and clocks
+ * @param proxies the proxies in front of the routers
  */
 public record Stage(LocalCluster cluster, ClientProcesses clients, Environment ground, Proxies proxies) {
-    /** Until a cluster that is whole again must serve. */
+    /** The time within which a healed cluster must be available. */
     public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
 
-    /** The router that serves; waits for one. */
+    /** Waits for a ready leader, and returns it. */
     LocalRouter leader() {
         return cluster.awaitLeader(RECOVERY_LIMIT);
     }
@@ -30,13 +30,13 @@ public record Stage(LocalCluster cluster, ClientProcesses clients, Environment g
         return cluster.routers().stream().filter(other -> !other.equals(router)).toList();
     }
 
-    /** A router that does not lead; only where {@link #followerObstacle} finds none missing. */
+    /** Returns a random follower. {@link #followerObstacle} must be empty. */
     LocalRouter someFollower(Random random) {
         List<LocalRouter> followers = others(leader());
         return followers.get(random.nextInt(followers.size()));
     }
 
-    /** Why there is no follower to be hit; empty if there is one. */
+    /** Returns the reason why the cluster has no follower, or empty if it has one. */
     Optional<String> followerObstacle() {
         return cluster.routers().size() == 1 ? Optional.of("a single router has no follower") : Optional.empty();
     }
@@ -45,7 +45,7 @@ public record Stage(LocalCluster cluster, ClientProcesses clients, Environment g
         return cluster.routers().get(random.nextInt(cluster.routers().size()));
     }
 
-    /** No router may have ended but by a fault of ours: a router that stops by itself has found something it cannot bear. */
+    /** Throws if a router has exited without an injected fault, which means that it halted on an error. */
     public void checkAlive() {
         for (LocalRouter router : cluster.routers()) {
             if (!router.isRunning()) {
@@ -54,8 +54,8 @@ public record Stage(LocalCluster cluster, ClientProcesses clients, Environment g
         }
     }
 
-    /** Starts what does not run and waits until all routers know a leader and one serves. */
-    public void makeWhole() {
+    /** Starts all stopped routers, and waits until all know a ready leader. */
+    public void restoreCluster() {
         cluster.start();
         Waiting.until(
                 "all routers follow a leader",

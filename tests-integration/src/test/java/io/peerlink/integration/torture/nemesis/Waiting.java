@@ -11,17 +11,17 @@ public final class Waiting {
 
     private Waiting() {}
 
-    /** What did not come true in time. */
-    public static final class TooLate extends RuntimeException {
+    /** Thrown when a condition is not met in time. */
+    public static final class WaitTimeoutException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        public TooLate(String what, Duration limit) {
+        public WaitTimeoutException(String what, Duration limit) {
             super("not within " + limit.toSeconds() + " s: " + what);
         }
     }
 
-    /** Whether it came true in time. */
-    public static boolean comesTrue(Duration limit, BooleanSupplier condition) {
+    /** Returns true if the condition is met in time. */
+    public static boolean isMetWithin(Duration limit, BooleanSupplier condition) {
         long deadline = System.nanoTime() + limit.toNanos();
         boolean holds = condition.getAsBoolean();
         while (!holds && System.nanoTime() < deadline) {
@@ -33,13 +33,13 @@ public final class Waiting {
 
     /** Waits until it comes true. */
     public static void until(String what, Duration limit, BooleanSupplier condition) {
-        if (!comesTrue(limit, condition)) {
-            throw new TooLate(what, limit);
+        if (!isMetWithin(limit, condition)) {
+            throw new WaitTimeoutException(what, limit);
         }
     }
 
-    /** Lets time pass, because time is what is wanted: a fault lasts, a pause is a pause. */
+    /** Sleeps, where elapsed time is the goal itself, such as a fault's duration. */
     static void pass(Duration time) {
-        comesTrue(time, () -> false);
+        isMetWithin(time, () -> false);
     }
 }

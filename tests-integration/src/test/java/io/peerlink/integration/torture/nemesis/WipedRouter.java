@@ -8,8 +8,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower loses its disk. As itself it must be refused; by the documented way, under a new id at the old addresses, it must
- * come back and catch up.
+ * Wipes a follower's disk. The router must refuse to start under its old id. It must rejoin and catch up under a new id at the same
+ * addresses, by the documented procedure.
  */
 final class WipedRouter implements Fault {
     private static final int START_REFUSED = 4;
@@ -40,14 +40,14 @@ final class WipedRouter implements Fault {
         LocalRouter newcomer = stage.cluster().prepareSuccessor(lost, Members.freshId(stage));
         successor = newcomer;
         Members.join(stage, newcomer);
-        Members.insist(stage.cluster().servers(), admin -> admin.replace(lost.id(), Members.address(newcomer)));
+        Members.retryUntilDone(stage.cluster().servers(), admin -> admin.replace(lost.id(), Members.address(newcomer)));
     }
 
-    /** It holds what the others hold. */
+    /** Checks that the replacement has caught up. */
     @Override
     public boolean verify(Stage stage) {
         LocalRouter newcomer = successor;
-        return newcomer != null && Members.isInStep(stage, newcomer);
+        return newcomer != null && Members.hasCaughtUp(stage, newcomer);
     }
 
     @Override

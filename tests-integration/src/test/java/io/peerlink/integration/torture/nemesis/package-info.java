@@ -1,4 +1,4 @@
-/** What goes wrong during a torture run: faults, chosen by a seed, each proven to have happened. */
+/** The faults of a torture run. A seed selects them, and each one's effect is verified. */
 @NullMarked
 package io.peerlink.integration.torture.nemesis;
 

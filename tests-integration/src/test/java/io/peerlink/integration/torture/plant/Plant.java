@@ -13,19 +13,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A planted bug: Byteman rules in {@code src/test/resources/plants/NAME.btm} that are put into every router or client. The
- * comments at the head of the script say the rest, one {@code # word: value} a line.
+ * A planted bug: Byteman rules in {@code src/test/resources/plants/NAME.btm} that are loaded into routers or clients. The script's header
+ * comments hold its metadata, as one {@code # key: value} per line.
  *
- * @param name of the file, without its ending
- * @param what the bug is
- * @param where it is put
- * @param invariant the one that must catch it, for example {@code I3}
- * @param routers how many routers the run needs
- * @param faults that provoke it
- * @param like another one that breaks the same invariant: the suite has one for each, and leaves this one out
- * @param time how long it takes to provoke it on a machine that is not busy: {@code # seconds: N}, two if not said
+ * @param name the file name without its extension
+ * @param what a description of the bug
+ * @param where the processes that load it
+ * @param invariant the invariant that must detect it, such as {@code I3}
+ * @param routers the number of routers that the run needs
+ * @param faults the faults that trigger it
+ * @param like another plant for the same invariant; the suite runs one plant per invariant, and skips this one
+ * @param time the time to trigger it on an idle machine: {@code # seconds: N}, by default 2
  * @param needsQueue whether the run needs a queue: {@code # queue: yes}
- * @param script the rules
+ * @param script the rule file
  */
 public record Plant(
         String name,
@@ -39,7 +39,7 @@ public record Plant(
         boolean needsQueue,
         Path script) {
     private static final String SECONDS = "2";
-    /** Times {@code time}. */
+    /** The durations of successive tries, as multiples of {@code time}. */
     private static final List<Integer> TRIES = List.of(1, 4, 10);
 
     /** Which processes have the bug. */
@@ -52,7 +52,7 @@ public record Plant(
         CLIENT
     }
 
-    /** All there are, by name. */
+    /** Returns all plants, sorted by name. */
     public static List<Plant> all(Path testsDirectory) {
         Path directory = testsDirectory.resolve("src/test/resources/plants");
         try (Stream<Path> files = Files.list(directory)) {
@@ -109,12 +109,12 @@ public record Plant(
         return value;
     }
 
-    /** How long to look for it at most, by hand too: on a slow machine the first try may not provoke it. */
+    /** Returns the longest run time. On a slow machine, a shorter run may not trigger the bug. */
     public Duration patience() {
         return tries().get(TRIES.size() - 1);
     }
 
-    /** How long to look for it, one try after another, until it is found. */
+    /** Returns the durations of successive tries. */
     public List<Duration> tries() {
         return TRIES.stream().map(time::multipliedBy).toList();
     }

@@ -8,11 +8,11 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jboss.byteman.agent.Transformer;
 
-/** Byteman rules and how a JVM gets them. It takes the agent once, so all scripts go into one option. */
+/** Builds the JVM option that loads Byteman scripts. A JVM accepts the agent only once, so one option lists all scripts. */
 public final class Rules {
     private Rules() {}
 
-    /** One of the scripts that are among the tests' resources. */
+    /** Returns a script from the test resources. */
     public static Path script(String name) {
         try {
             return Path.of(Objects.requireNonNull(Rules.class.getResource("/" + name), name)
@@ -22,7 +22,7 @@ public final class Rules {
         }
     }
 
-    /** The JVM option that puts these scripts in; none for none. */
+    /** Returns the JVM option that loads these scripts, or an empty list if there are none. */
     public static List<String> jvmOption(List<Path> scripts) {
         if (scripts.isEmpty()) {
             return List.of();

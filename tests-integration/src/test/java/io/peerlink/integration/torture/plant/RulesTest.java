@@ -15,12 +15,12 @@ import org.jboss.byteman.check.RuleCheck;
 import org.jboss.byteman.check.RuleCheckResult;
 import org.junit.jupiter.api.Test;
 
-/** Byteman passes over a rule whose place is gone, and the bug that it plants would be looked for in vain. */
+/** Byteman silently skips a rule whose target no longer exists, so its bug would never be planted. */
 final class RulesTest {
     private static final Pattern PLACE = Pattern.compile("CLASS (\\S+)\nMETHOD ([\\w<>]+)");
 
     @Test
-    void everyRuleHasAPlaceInTheCode() throws Exception {
+    void everyRuleTargetsAnExistingMethod() throws Exception {
         int places = 0;
         for (Path script : scripts()) {
             List<MatchResult> found =

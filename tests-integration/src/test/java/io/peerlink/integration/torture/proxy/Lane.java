@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 
-/** One direction of a connection: bytes that were read and may have to wait before they are written. Keeps their order. */
+/** One direction of a connection. It buffers bytes in order until they are due. */
 final class Lane {
     private static final int CHUNK_BYTES = 16 * 1024;
     private static final int WAITING_BYTES_MAX = 512 * 1024;
@@ -20,14 +20,14 @@ final class Lane {
     private long holdNanos;
     private long passedBytes;
     private long lostBytes;
-    /** The source sends no more. */
+    /** The source has closed its side. */
     private boolean ended;
-    /** What the source sends gets nowhere. */
+    /** Bytes from the source are discarded. */
     private boolean cut;
-    /** The target was told that no more comes, or never will be. */
+    /** The target has been sent the end of the stream, or never will be. */
     private boolean finished;
 
-    /** Bytes, and when they may go on. */
+    /** Buffered bytes and the time at which they are due. */
     private record Chunk(ByteBuffer bytes, long due, boolean late) {}
 
     Lane(SocketChannel source, SocketChannel target, Troubles.Direction direction, Troubles troubles) {
@@ -37,7 +37,7 @@ final class Lane {
         this.troubles = troubles;
     }
 
-    /** The first bytes wait for so long. */
+    /** Delays the first bytes by this time. */
     void holdBack(long nanos) {
         holdNanos = nanos;
     }
@@ -46,13 +46,13 @@ final class Lane {
         return !ended && waitingBytes < WAITING_BYTES_MAX;
     }
 
-    /** Whether something is due that the target had no room for. */
+    /** Returns true if due bytes are waiting for space in the target's socket. */
     boolean wantsToWrite(long now) {
         Chunk next = waiting.peek();
         return next != null && next.due() - now <= 0;
     }
 
-    /** When the next bytes are due; {@code otherwise} if none wait for their time. */
+    /** Returns when the next delayed bytes are due, or {@code otherwise} if there are none. */
     long nextDue(long now, long otherwise) {
         Chunk next = waiting.peek();
         return next == null || next.due() - now <= 0 ? otherwise : Math.min(otherwise, next.due());
@@ -74,7 +74,7 @@ final class Lane {
         }
     }
 
-    /** Writes what is due; returns whether these were the first bytes of all. */
+    /** Writes the due bytes. Returns true if they were the first on this lane. */
     boolean write(long now) throws IOException {
         long before = passedBytes;
         while (wantsToWrite(now)) {
@@ -99,14 +99,14 @@ final class Lane {
         return before == 0 && passedBytes > 0;
     }
 
-    /** The target sees the end; what the source sends from now on, and what was on its way, is lost. */
+    /** Sends the end of the stream to the target, and discards buffered and later bytes. */
     void halfClose() throws IOException {
         silence();
         finished = true;
         target.shutdownOutput();
     }
 
-    /** The target sees nothing any more, not even an end. */
+    /** Discards all further bytes, and never sends the end of the stream. */
     void silence() {
         cut = true;
         waiting.clear();
@@ -121,7 +121,7 @@ final class Lane {
         return finished;
     }
 
-    /** Bytes went this way, and more may come. */
+    /** Returns true if the lane has carried bytes and is still open. */
     boolean isAlive() {
         return passedBytes > 0 && !ended && !cut && !finished;
     }

@@ -8,7 +8,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that came in, and its continuation to the router. Owned by the relay's thread. */
+/** An accepted connection and its upstream connection to the router. Only the relay's thread uses it. */
 final class Link {
     private final long number;
     private final Troubles troubles;
@@ -19,18 +19,18 @@ final class Link {
     private final SelectionKey routerKey;
     private final Lane up;
     private final Lane down;
-    /** The direction that lives on after the other was cut, and what it had passed then. */
+    /** The direction that stayed open when the other was cut, and its byte count at that time. */
     private @Nullable Lane survivor;
 
     private long survivorBytes;
 
     /**
-     * Goes on to the router once it is moved.
+     * Creates a link, which connects to the router when it is first moved.
      *
-     * @param number counts connections as they came in
-     * @param caller what came in
-     * @param target the router
-     * @param selector where both are registered, with this as the attachment
+     * @param number the connection's position in order of arrival
+     * @param caller the accepted connection
+     * @param target the router's address
+     * @param selector the selector for both sockets, with this link as the attachment
      */
     Link(long number, SocketChannel caller, InetSocketAddress target, Selector selector, Troubles troubles)
             throws IOException {
@@ -43,7 +43,7 @@ final class Link {
         router.configureBlocking(false);
         caller.setOption(StandardSocketOptions.TCP_NODELAY, true);
         router.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        // Not the address that routers listen on: a port of theirs that is free for a moment must not be taken by this.
+        // Bind another address than the routers use, so that an ephemeral port cannot take the port of a restarting router.
         router.bind(new InetSocketAddress(Relay.OUTGOING_HOST, 0));
         up = new Lane(caller, router, Troubles.Direction.UP, troubles);
         down = new Lane(router, caller, Troubles.Direction.DOWN, troubles);
@@ -52,7 +52,7 @@ final class Link {
         routerKey = router.register(selector, SelectionKey.OP_CONNECT, this);
     }
 
-    /** Takes what came in at one side. */
+    /** Reads from the socket that is ready. */
     void read(SelectionKey ready, long now) {
         if (!ready.isValid() || !ready.isReadable()) {
             return;
@@ -64,7 +64,7 @@ final class Link {
         }
     }
 
-    /** Writes what is due. A connection that fails on one side is reset on the other. */
+    /** Writes the due bytes. If one side fails, the other is reset. */
     void move(long now) {
         try {
             if (isOpen() && isConnected()) {
@@ -113,7 +113,7 @@ final class Link {
         return isOpen() && up.isAlive() && down.isAlive();
     }
 
-    /** Ends one direction, with a word or without. */
+    /** Ends one direction, with a FIN or silently. */
     void cut(Troubles.Direction direction, boolean silently) {
         Lane victim = direction == Troubles.Direction.UP ? up : down;
         Lane other = direction == Troubles.Direction.UP ? down : up;
@@ -134,7 +134,7 @@ final class Link {
         return up.isCut() || down.isCut();
     }
 
-    /** Bytes were lost in one direction, and others came through in the other one after it was cut. */
+    /** Returns true if the cut direction has lost bytes and the other has carried bytes since the cut. */
     boolean isOneWay() {
         return survivor != null && survivor.passedBytes() > survivorBytes && up.lostBytes() + down.lostBytes() > 0;
     }
@@ -149,7 +149,7 @@ final class Link {
         try (channel) {
             channel.setOption(StandardSocketOptions.SO_LINGER, 0);
         } catch (IOException e) {
-            // It was closed already, or never connected: no one to tell.
+            // The socket is already closed, or was never connected.
         }
     }
 }

@@ -9,13 +9,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Stands where one router is known, in a process of its own because that place may be another network namespace. Obeys lines on
- * its standard input, {@code RELAY.WORD NUMBER}, and answers each with {@code ok RELAY.WORD NUMBER}; ends when the input does.
+ * A proxy at one router's advertised addresses. It is a separate process, because those may be in another network namespace. It reads
+ * {@code RELAY.WORD NUMBER} commands from standard input, answers each with {@code ok RELAY.WORD NUMBER}, and exits at the end of the
+ * input.
  */
 public final class ProxyMain {
     private ProxyMain() {}
 
-    /** Takes a seed and {@code NAME=ADDRESS=TARGET} for each relay. */
+    /** The arguments are a seed, and {@code NAME=ADDRESS=TARGET} for each relay. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Map<String, Relay> relays = new HashMap<>();
         for (int i = 1; i < arguments.length; i++) {

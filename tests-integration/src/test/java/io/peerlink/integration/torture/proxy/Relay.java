@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Passes on the connections of one address, on a thread of its own. Any thread may {@link #order}. */
+/** Forwards the connections of one address on its own thread. {@link #order} is thread-safe. */
 final class Relay implements AutoCloseable {
-    /** Where continuations come from. */
+    /** The source address of upstream connections. */
     static final String OUTGOING_HOST = "127.0.0.3";
 
     private static final int LINKS_MAX = 1_000;
@@ -35,7 +35,7 @@ final class Relay implements AutoCloseable {
     private long accepted;
     private volatile boolean closing;
 
-    /** Listens at once. */
+    /** Binds the address immediately. */
     Relay(InetSocketAddress address, InetSocketAddress target, long seed) {
         this.target = target;
         this.troubles = new Troubles(seed);
@@ -50,12 +50,11 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /** Where it listens. */
     int port() {
         return listener.socket().getLocalPort();
     }
 
-    /** Passes on bytes until it is closed. */
+    /** Starts forwarding. */
     void start() {
         thread.start();
     }
@@ -101,9 +100,9 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /** Does as it is told, and returns how many connections were hit, or what was counted since the start. */
+    /** Runs a command. Returns the number of affected connections, or the requested counter. */
     long order(String word, long value) throws InterruptedException {
-        FutureTask<Long> order = new FutureTask<>(() -> obey(word, value));
+        FutureTask<Long> order = new FutureTask<>(() -> execute(word, value));
         orders.add(order);
         selector.wakeup();
         try {
@@ -125,7 +124,7 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    private long obey(String word, long value) {
+    private long execute(String word, long value) {
         switch (word) {
             case "delay-up" -> {
                 return delay(Direction.UP, value);
@@ -170,7 +169,7 @@ final class Relay implements AutoCloseable {
         return links.stream().filter(Link::isAlive);
     }
 
-    /** Each live connection with a chance of one half; the direction is a matter of chance too. */
+    /** Cuts each active connection with a probability of one half, in a random direction. */
     private long cutSome(boolean silently) {
         List<Link> victims = alive().filter(link -> troubles.coin()).toList();
         victims.forEach(link -> link.cut(troubles.coin() ? Direction.UP : Direction.DOWN, silently));
@@ -183,7 +182,7 @@ final class Relay implements AutoCloseable {
         return victims.size();
     }
 
-    /** What lost bytes can never be whole again. */
+    /** Ends all faults. Connections that lost bytes cannot recover, so they are reset. */
     private void mend() {
         troubles.calm();
         links.stream().filter(Link::isCut).forEach(Link::reset);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every trouble that the relay is to make really reaches the two ends of a connection. */
+/** Checks that each fault of the relay is visible at the ends of a connection. */
 final class RelayTest {
     private static final int READ_LIMIT_MS = 10_000;
 
@@ -82,7 +82,7 @@ final class RelayTest {
         return ends;
     }
 
-    /** Gives the order until it hits the one connection there is: which ones it hits is a matter of chance. */
+    /** Repeats the command until it affects the only connection, because the relay chooses connections at random. */
     private void hit(String word) {
         await().until(() -> relay.order(word, 0) == 1);
     }
@@ -120,10 +120,10 @@ final class RelayTest {
     }
 
     @Test
-    void aHalfClosedConnectionEndsAtOneSide() throws Exception {
+    void halfCloseEndsOnlyOneDirection() throws Exception {
         Ends ends = used();
         hit("half-close");
-        // Whichever side it is: it sees the end, and what it sends still comes through.
+        // The side that sees the end of the stream can still send.
         if (sees(ends.router(), ends.caller())) {
             ends.down(3);
         } else {
@@ -131,7 +131,7 @@ final class RelayTest {
         }
     }
 
-    /** Whether the router's side saw the end, and not the caller's. */
+    /** Returns true if the router's side saw the end of the stream, and false if the caller's did. */
     private static boolean sees(Socket routerSide, Socket callerSide) {
         boolean[] atRouter = new boolean[1];
         await().until(() -> {
@@ -167,7 +167,7 @@ final class RelayTest {
     }
 
     @Test
-    void answersGetLostAndQuestionsDoNot() throws Exception {
+    void dropsResponsesButNotRequests() throws Exception {
         Ends ends = used();
         assertThat(relay.order("silence-down", 0)).isEqualTo(1);
         ends.router().getOutputStream().write(3);
@@ -178,7 +178,7 @@ final class RelayTest {
     }
 
     @Test
-    void resetsWhatIsInUse() throws Exception {
+    void resetsActiveConnections() throws Exception {
         Ends ends = used();
         assertThat(relay.order("reset", 0)).isEqualTo(1);
         assertThatThrownBy(() -> ends.caller().getInputStream().read()).isInstanceOf(SocketException.class);
@@ -186,7 +186,7 @@ final class RelayTest {
     }
 
     @Test
-    void whatALaterConnectionSaysComesFirst() throws Exception {
+    void laterConnectionOvertakesAnEarlierOne() throws Exception {
         relay.order("hold", 200);
         await().until(() -> {
             call().getOutputStream().write(1);

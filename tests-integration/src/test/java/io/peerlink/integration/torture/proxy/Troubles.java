@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** What a relay does to connections now, and what it really did. Owned by the relay's thread. */
+/** A relay's active faults, and the counters of their effects. Only the relay's thread uses it. */
 final class Troubles {
     private final Random random;
     private final Map<Direction, Long> delayNanos = new EnumMap<>(Direction.class);
@@ -14,7 +14,6 @@ final class Troubles {
     private long delayed;
     private long overtaken;
 
-    /** Which way bytes go. */
     enum Direction {
         /** To the router. */
         UP,
@@ -27,7 +26,7 @@ final class Troubles {
         calm();
     }
 
-    /** Nothing is delayed or held back from now on. */
+    /** Stops delaying bytes. */
     void calm() {
         holdNanosMax = 0;
         for (Direction direction : Direction.values()) {
@@ -39,7 +38,7 @@ final class Troubles {
         delayNanos.put(direction, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
-    /** The first bytes of each new connection wait, each for another time, so that later connections come first. */
+    /** Delays the first bytes of each new connection by a random time, so that later connections overtake it. */
     void hold(long millisMax) {
         holdNanosMax = TimeUnit.MILLISECONDS.toNanos(millisMax);
     }
@@ -53,17 +52,17 @@ final class Troubles {
         return holdNanosMax == 0 ? 0 : random.nextLong(holdNanosMax);
     }
 
-    /** One of two, by the seed. */
+    /** Returns a seeded random boolean. */
     boolean coin() {
         return random.nextBoolean();
     }
 
-    /** Some bytes were let through that had been held for their time. */
+    /** Counts a write of delayed bytes. */
     void passedLate() {
         delayed++;
     }
 
-    /** The first bytes of a connection reached the router; {@code number} counts connections as they came in. */
+    /** Records that a connection's first bytes reached the router. {@code number} is its position in order of arrival. */
     void begun(long number) {
         if (number < lastBegun) {
             overtaken++;
@@ -71,12 +70,12 @@ final class Troubles {
         lastBegun = Math.max(lastBegun, number);
     }
 
-    /** How often bytes were let through late. */
+    /** Returns the number of delayed writes. */
     long delayed() {
         return delayed;
     }
 
-    /** How many connections reached the router after one that came in later. */
+    /** Returns the number of connections that a later connection overtook. */
     long overtaken() {
         return overtaken;
     }

@@ -1,4 +1,4 @@
-/** A TCP proxy that stands where a router is known, and does to connections what networks do: delay, half-close, silence, reorder, reset. */
+/** A TCP proxy in front of a router that delays, half-closes, silences, reorders and resets connections. */
 @NullMarked
 package io.peerlink.integration.torture.proxy;
 

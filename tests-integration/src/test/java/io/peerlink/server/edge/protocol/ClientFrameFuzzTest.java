@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a client may write on its stream, several frames one after another, each preceded by its length: it is no frame, or the
- * commands that it becomes are ones that every router can apply. Every request gets its outcome, and a refusal its code.
+ * For any sequence of length-prefixed client frames, either parsing fails or every router can apply the resulting commands. Every request
+ * gets an outcome, and every refusal has an error code.
  */
 final class ClientFrameFuzzTest {
     private static final long YEAR_MS = 366L * 24 * 3600 * 1000;
@@ -66,7 +66,7 @@ final class ClientFrameFuzzTest {
         return frames;
     }
 
-    /** As the edge would, of a session of alice's that is attached. */
+    /** Maps a frame as the edge would for an attached session of alice. */
     private List<Command> commands(ClientFrame frame) {
         return switch (frame.getKindCase()) {
             case ATTACH -> {

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Names and conversation ids as routers take them, held against the grammar; and the client library agrees with them. */
+/** Checks the router's parsing of names and conversation ids against the grammar, and that the SDK agrees. */
 final class NamesFuzzTest {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final Path NOWHERE = Path.of("/nonexistent");
@@ -24,11 +24,11 @@ final class NamesFuzzTest {
 
         assertThat(Names.canonical(text)).isEqualTo(expected);
         assertThat(expected.flatMap(Names::canonical)).as("once is enough").isEqualTo(expected);
-        assertThat(isTakenByTheClient(text)).as("the client library").isEqualTo(expected.isPresent());
+        assertThat(isAcceptedByTheSdk(text)).as("the client library").isEqualTo(expected.isPresent());
         conversation(text);
     }
 
-    private static boolean isTakenByTheClient(String text) {
+    private static boolean isAcceptedByTheSdk(String text) {
         try {
             return !Identity.exists(NOWHERE, text);
         } catch (PeerLinkException e) {

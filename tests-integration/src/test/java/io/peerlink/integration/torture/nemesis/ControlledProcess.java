@@ -15,8 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A client or a proxy of the run: told what to do by lines on its input, each answered by a line. One thread at a time. */
-public final class ToldProcess {
+/** A client or proxy process that reads commands from its input, and answers each with one line. Not thread-safe. */
+public final class ControlledProcess {
     private static final long ANSWER_SECONDS = 150;
 
     private final String kind;
@@ -27,21 +27,20 @@ public final class ToldProcess {
     private @Nullable Process process;
 
     /**
-     * Starts nothing.
+     * Prepares the process without starting it.
      *
-     * @param kind what it is, for people
-     * @param number among its kind
-     * @param prefix words before its command; must exec, so that the process id stays
-     * @param words what Java is told: options, a class of ours, arguments
-     * @param log where its errors go
+     * @param kind its label in messages
+     * @param number its index among the processes of that kind
+     * @param prefix the command prefix, which must exec to keep the process id
+     * @param words the JVM options, main class and arguments
+     * @param log the file for its standard error
      */
-    ToldProcess(String kind, int number, List<String> prefix, List<String> words, Path log) {
+    ControlledProcess(String kind, int number, List<String> prefix, List<String> words, Path log) {
         this.kind = kind;
         this.number = number;
         this.command = new ArrayList<>(prefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // The command line's archive of classes, which is good for what begins with its class path: 0.6 to 1 s less of
-        // a processor.
+        // Reuse the command line's class archive, which works for any class path with the same prefix. It saves 0.6 to 1 s of CPU time.
         String jars = Checkout.root().resolve("bin/target/dist/lib").toString();
         command.addAll(
                 List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
@@ -103,8 +102,8 @@ public final class ToldProcess {
         answer("ready");
     }
 
-    /** Tells it something and returns the number it answers. */
-    public long tell(String word, long value) {
+    /** Sends a command, and returns the number in the response. */
+    public long send(String word, long value) {
         try {
             Writer input = new OutputStreamWriter(process().getOutputStream(), StandardCharsets.US_ASCII);
             input.write(word + " " + value + "\n");
