@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import io.peerlink.integration.support.Tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,7 +25,7 @@ final class KeyFilesIT {
 
     @Test
     void aNewKeyAndItsDirectoriesAreSynced() throws IOException, InterruptedException {
-        assumeTrue(Files.isExecutable(STRACE), "SKIPPED: no " + STRACE);
+        Tools.require(Files.isExecutable(STRACE), STRACE + " is not installed");
         Path trace = data.resolve("trace");
         ProcessBuilder traced = new ProcessBuilder(
                 STRACE.toString(),
@@ -45,7 +46,7 @@ final class KeyFilesIT {
                 .start();
         assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
         String output = Files.readString(data.resolve("output"));
-        assumeTrue(!output.contains("ptrace("), "SKIPPED: nobody may be traced here: " + output);
+        Tools.require(!output.contains("ptrace("), "this machine does not permit ptrace: " + output);
         assertThat(process.exitValue()).as(output).isZero();
 
         Path keys = data.resolve("xdg/peerlink/operators/keys");

@@ -1,5 +1,6 @@
 package io.peerlink.integration.security;
 
+import io.peerlink.integration.support.Tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -91,7 +92,7 @@ final class RemoteAccessIT {
         Environment laid = Environment.setUp(Set.of(Environment.Need.NETWORK), ROUTERS, directory);
         ground = laid;
         String obstacle = laid.obstacle(Environment.Need.NETWORK).orElse("");
-        assumeTrue(obstacle.isEmpty(), "SKIPPED: nothing is tried beyond loopback: " + obstacle);
+        Tools.require(obstacle.isEmpty(), "network namespaces are not available: " + obstacle);
         List<RouterPlacement> places = IntStream.range(0, ROUTERS)
                 .mapToObj(i -> laid.place(i, Map.of()))
                 .toList();

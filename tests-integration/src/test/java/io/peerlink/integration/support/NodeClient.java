@@ -51,7 +51,7 @@ public final class NodeClient {
         }
     }
 
-    /** Installs the client with its two libraries. Skips the test if they are unavailable. */
+    /** Installs the client with its two libraries. Without them, {@link Tools} skips or fails the test. */
     private static Path installed() throws IOException {
         Path sources = Distribution.checkout().resolve("tests-integration/src/test/node");
         Path directory = Files.createDirectories(Distribution.scratch().resolve("node"));
@@ -59,12 +59,12 @@ public final class NodeClient {
             Files.write(directory.resolve(file), Files.readAllBytes(sources.resolve(file)));
         }
         boolean node = succeeds(command(directory, "node-version", "node", "--version"), CLIENT_SECONDS);
-        assumeTrue(node, "SKIPPED: the Node client is not tested, because node is not installed");
+        Tools.require(node, "the Node client is not tested, because node is not installed");
         boolean libraries = succeeds(
                 command(directory, "npm", "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"), INSTALL_SECONDS);
-        assumeTrue(
+        Tools.require(
                 libraries,
-                "SKIPPED: the Node client is not tested, because npm is missing or its registry not reachable");
+                "the Node client is not tested, because npm is missing or its registry not reachable");
         return directory;
     }
 
