@@ -228,10 +228,10 @@ final class InvalidSessionFrameIT {
     @Test
     void anAbsurdRetryHorizonHarmsOnlyItsOwnSession() {
         try (RawSession session = RAW_CLIENTS.attached()) {
-            session.send(requests(1, -1, List.of(Frames.send("honest-sink", "x"))))
-                    .next();
-            session.send(requests(1, 1L << 40, List.of(Frames.send("honest-sink", "x"))))
-                    .next();
+            List<Request> send = List.of(Frames.send("honest-sink", "x"));
+            assertThat(session.outcome(requests(1, -1, send)).hasSent()).isTrue();
+            session.assertRefused(requests(1, 1L << 40, send), ErrorCode.SEQUENCE_FORGOTTEN);
+            assertThat(session.outcome(requests(2, 1L << 40, send)).hasSent()).isTrue();
         }
     }
 
