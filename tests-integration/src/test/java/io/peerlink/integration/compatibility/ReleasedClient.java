@@ -77,18 +77,18 @@ final class ReleasedClient {
             worker.close();
         }
 
-        String failed = Release.given().hasHttpApi() ? "FAILED" : "EXPIRED";
+        // The peer does not call reportFailures, so every release reports a failed message as EXPIRED.
         assertThat(Files.readAllLines(output))
                 .filteredOn(line -> !line.contains(" INFO "))
                 .containsExactly(
                         "receipt DELIVERED new jobs",
                         "status DELIVERED",
-                        "receipt " + failed + " new jobs",
-                        "status " + failed,
+                        "receipt EXPIRED new jobs",
+                        "status EXPIRED",
                         "receipt DELIVERED new new~old",
                         "status DELIVERED",
-                        "receipt " + failed + " new new~old",
-                        "status " + failed,
+                        "receipt EXPIRED new new~old",
+                        "status EXPIRED",
                         "groups []",
                         "message new ping",
                         "history 4");
