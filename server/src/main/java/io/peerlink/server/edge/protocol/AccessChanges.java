@@ -14,9 +14,8 @@ import io.peerlink.statemachine.Outcome;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@link FrameMapper} for unary calls: translates what changes who may act as whom into commands, and puts these into the log.
- * Futures complete on the replies thread,
- * which must not be held up, and fail as the call should. Any thread.
+ * Builds and submits the commands of unary calls that change access: key rotation, invites, locks and name ownership. The futures complete
+ * on the replies thread, which must not be blocked, and fail with the error for the client. Thread-safe.
  */
 public final class AccessChanges {
     private final CommandBatcher batcher;
@@ -28,12 +27,12 @@ public final class AccessChanges {
     /**
      * An invite.
      *
-     * @param name the only name it is for; empty: any that is free
-     * @param operator who makes it
+     * @param name the only name that it can register; empty for any free name
+     * @param operator the operator who creates it
      */
     public record Invite(ByteString hash, String name, long ttlMs, String operator) {}
 
-    /** {@code incarnation}: whose session asks. */
+    /** Rotates a peer's key. {@code incarnation} identifies the requesting session. */
     public CompletableFuture<Outcome.AccessChanged> rotate(String peer, long incarnation, RotateKeyRequest request) {
         return submit(
                 peer,
@@ -62,7 +61,7 @@ public final class AccessChanges {
                 Command.newBuilder().setRevokeInvite(RevokeInvite.newBuilder().setInvite(hash)));
     }
 
-    /** {@code invite}: for the peer that is locked. */
+    /** Locks a peer. The invite names the peer and lets it recover the name. */
     public CompletableFuture<Outcome.AccessChanged> lock(Invite invite) {
         return submit(
                 CommandBatcher.ROUTER,

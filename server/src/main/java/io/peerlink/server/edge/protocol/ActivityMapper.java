@@ -15,7 +15,7 @@ import java.util.List;
 public final class ActivityMapper {
     private ActivityMapper() {}
 
-    /** The sends and read marks of a command that these outcomes accepted, in order. */
+    /** Returns a signal for each send and read mark of the command that succeeded, in order. */
     public static List<Signal> signals(String peer, Command command, List<RequestRun> runs) {
         List<Signal> signals = new ArrayList<>();
         long first = command.getSessionRequests().getFirstSequence();
@@ -51,7 +51,7 @@ public final class ActivityMapper {
         return signals;
     }
 
-    /** Whether the command may change who sees the peer's presence. */
+    /** Returns true if the command may change who sees the peer's presence. */
     public static boolean changesVisibility(Command command) {
         for (Request request : requests(command)) {
             if (request.hasHidePresence() || request.hasSetBlocked()) {

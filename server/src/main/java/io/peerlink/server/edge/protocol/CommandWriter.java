@@ -12,12 +12,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the requests of one frame into commands, sequence by sequence. What is alike shares a request, and no command gets so
- * large that a frame of large bodies would become one oversized log entry. Belongs to one call.
+ * Packs the requests of one frame into commands, in sequence order. Consecutive sends with the same attributes share a request, as do equal
+ * rejections. Commands are split by size, so that a frame of large bodies does not become one oversized log entry. Not thread-safe.
  */
 public final class CommandWriter {
     private static final int COMMAND_BYTES_MAX = 256 * 1024;
-    /** What a request takes beside a body: names, checksum, tags. */
+    /** The estimated size of a request without its bodies: names, checksum and tags. */
     private static final int REQUEST_BYTES = 64;
 
     private final SessionRequests.Builder command;
@@ -25,25 +25,25 @@ public final class CommandWriter {
     private int bytes;
     private long sequence;
 
-    /** The last one, to which what is alike may be added; null if there is none or it is complete. */
+    /** The last request, while it can still be extended; otherwise null. */
     private Request.@Nullable Builder open;
-    /** What sends in it have in common; null: it is a refusal. */
+    /** The attributes that the sends of the open request share; null if that request is not a send. */
     private @Nullable SendMessage common;
 
     private @Nullable Rejection refusal;
 
-    /** {@code header}: of all commands, without requests. */
+    /** @param header the fields that all commands share, without requests */
     CommandWriter(SessionRequests header) {
         this.command = header.toBuilder();
         this.sequence = header.getFirstSequence();
     }
 
-    /** The peer whose requests these are. */
+    /** Returns the peer that sent the requests. */
     String peer() {
         return command.getPeer();
     }
 
-    /** The next sequence sends {@code body}. {@code alike}: the rest of the message. */
+    /** Adds a send as the next sequence. {@code template} holds the message's attributes without a body. */
     void send(SendMessage alike, ByteString body, int checksum) {
         Request.Builder request = open;
         if (request == null || !alike.equals(common)) {
@@ -55,7 +55,7 @@ public final class CommandWriter {
         count(request, body.size(), checksum);
     }
 
-    /** The next sequence is refused. */
+    /** Adds a rejection as the next sequence. */
     void refuse(Rejection rejection, int checksum) {
         Request.Builder request = open;
         if (request == null || refusal != rejection) {
@@ -69,7 +69,7 @@ public final class CommandWriter {
         return Request.newBuilder().setRefused(Refused.newBuilder().setRejection(rejection.number()));
     }
 
-    /** The next sequence has a request of its own. */
+    /** Adds a request that cannot be merged with others as the next sequence. */
     void other(Request.Builder request, int checksum) {
         count(start(request), request.getSendMessage().getSerializedSize(), checksum);
         end();
@@ -110,7 +110,7 @@ public final class CommandWriter {
         bytes = 0;
     }
 
-    /** The commands, in sequence order. */
+    /** Returns the commands in sequence order. */
     List<Command> finish() {
         end();
         if (command.getRequestsCount() > 0) {
@@ -119,7 +119,7 @@ public final class CommandWriter {
         return commands;
     }
 
-    /** How many sequences a command takes. */
+    /** Returns the number of sequences that a command covers. */
     public static int sequences(SessionRequests command) {
         int sequences = 0;
         for (Request request : command.getRequestsList()) {

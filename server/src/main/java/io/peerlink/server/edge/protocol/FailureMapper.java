@@ -12,7 +12,7 @@ public final class FailureMapper {
 
     private FailureMapper() {}
 
-    /** A reason is often an exception's message or a program's output, so it is cleaned and cut instead of refused. */
+    /** Sanitizes and truncates a reason. It is often an exception message or program output, so it is never refused. */
     static String reason(String text) {
         StringBuilder reason = new StringBuilder();
         int bytes = 0;

@@ -68,9 +68,9 @@ public final class FrameMapper {
     private final Map<Rejection, Error> errors = new EnumMap<>(Rejection.class);
 
     /**
-     * Looks up names of hosts: not on an event loop.
+     * Creates a mapper. Resolves host names, so do not call it on an event loop.
      *
-     * @param storageLow whether new messages are to be refused for lack of room
+     * @param storageLow returns true if new messages must be refused for lack of disk space
      */
     public FrameMapper(ServerConfig config, BooleanSupplier storageLow) {
         this.reserved =
@@ -97,7 +97,7 @@ public final class FrameMapper {
                 .build();
     }
 
-    /** The part of a registration that keys and tokens share. */
+    /** Builds the part of a registration that keys and tokens share. */
     public RegisterPeer.Builder registration(String name, ByteString inviteCode) {
         return RegisterPeer.newBuilder()
                 .setName(name)
@@ -122,7 +122,7 @@ public final class FrameMapper {
                 .build();
     }
 
-    /** {@code receiptsOnly}: the session was given no messages, and confirms none. */
+    /** Builds a confirmation. If {@code receiptsOnly} is set, the session received no messages and so confirms none. */
     public Command advanceCursor(String peer, long inboxSequence, boolean receiptsOnly) {
         return Command.newBuilder()
                 .setAdvanceCursor(AdvanceCursor.newBuilder()
@@ -133,9 +133,9 @@ public final class FrameMapper {
     }
 
     /**
-     * One command, or several where the frame is large; in sequence order.
+     * Maps a frame to commands in sequence order. A large frame yields several commands.
      *
-     * @param overdrawn why its sends are refused, if the peer sends too fast
+     * @param overdrawn the rejection for the frame's sends, if the peer exceeded its rate limit
      */
     public List<Command> requests(Principal session, Requests frame, Optional<Rejection> overdrawn) {
         CommandWriter writer = writer(session, frame);
@@ -150,8 +150,8 @@ public final class FrameMapper {
     }
 
     /**
-     * Refuses a request that the cluster format cannot carry yet. The log gets a retryable rejection that every member knows, so the sequence
-     * is used up alike on all of them.
+     * Refuses a request that the cluster format cannot carry yet. The log gets a retryable rejection that every version knows, so all
+     * replicas consume the sequence in the same way.
      *
      * @param single a frame with one request
      */
@@ -161,7 +161,7 @@ public final class FrameMapper {
         return writer.finish().get(0);
     }
 
-    /** The outcome of {@link #tooNew}, with {@code error} in place of the logged rejection. */
+    /** Returns the outcome of {@link #tooNew}, with {@code error} in place of the logged rejection. */
     public RouterFrame tooNewOutcome(List<RequestRun> runs, Error error) {
         RouterFrame.Builder frame = outcomes(runs).toBuilder();
         for (OutcomeRun.Builder run : frame.getOutcomesBuilder().getRunsBuilderList()) {
@@ -183,7 +183,7 @@ public final class FrameMapper {
         return new CommandWriter(header.build());
     }
 
-    /** The command for a request without a session. A send has at most one body. */
+    /** Returns the command for a request without a session. A send has at most one body. */
     public Command peerRequest(Principal caller, SubmitRequest submit) {
         var request = submit.getRequest();
         CommandWriter writer = new CommandWriter(
@@ -196,7 +196,7 @@ public final class FrameMapper {
         return Command.newBuilder().setPeerRequest(command).build();
     }
 
-    /** The command that acknowledges one reply ahead of the cursor. */
+    /** Returns the command that acknowledges one reply ahead of the cursor. */
     public static Command acknowledgeReply(Principal caller, long inboxSequence) {
         return peerRequest(
                 caller,
@@ -234,7 +234,7 @@ public final class FrameMapper {
                 .build());
     }
 
-    /** The response to a request without a session. Throws {@link RouterException} if it was rejected. */
+    /** Returns the response to a request without a session. Throws {@link RouterException} if it was rejected. */
     public SubmitResponse response(RequestResult result) {
         OutcomeRun outcome = outcome(new RequestRun(0, 1, result));
         if (outcome.hasRefused()) {
@@ -287,7 +287,7 @@ public final class FrameMapper {
                         : OptionalLong.empty());
     }
 
-    /** Java's long holds the wire's uint64; nothing real comes near the upper half. */
+    /** Converts a uint64 to a long. Values of 2^63 and above, which never occur legitimately, saturate. */
     public static long unsigned(long value) {
         return value < 0 ? Long.MAX_VALUE : value;
     }
@@ -299,7 +299,7 @@ public final class FrameMapper {
         return RouterFrame.newBuilder().setDeliveries(deliveries).build();
     }
 
-    /** {@code clockMs}: see {@code Deliveries.clock_ms}. */
+    /** Maps a page to a frame. For {@code clockMs}, see {@code Deliveries.clock_ms}. */
     public RouterFrame deliveries(InboxPage page, long clockMs, boolean reportFailures) {
         Deliveries.Builder deliveries = Deliveries.newBuilder()
                 .setUpToInboxSequence(page.upToSequence())
@@ -337,7 +337,7 @@ public final class FrameMapper {
                 .build();
     }
 
-    /** A client that did not ask for failures gets EXPIRED, the other final state of a message that was not delivered. */
+    /** Maps a receipt. A client that did not ask for failures gets EXPIRED instead of FAILED. */
     public static Receipt receipt(ReceiptView view, boolean reportFailures) {
         Receipt.Builder receipt =
                 Receipt.newBuilder().setKind(receiptKind(view.state())).setJob(view.job());

@@ -15,7 +15,7 @@ final class GroupChangeMapper {
     static void write(io.peerlink.protocol.v1.Request request, CommandWriter to, Limits limits) {
         var asked = request.getChangeGroup();
         Optional<String> group = Names.canonical(asked.getGroup());
-        // A group is deleted with nobody in particular.
+        // Deleting a group needs no peer.
         Optional<String> peer =
                 asked.hasDelete() && asked.getPeer().isEmpty() ? Optional.of("") : Names.canonical(asked.getPeer());
         int checksum = RequestMapper.checksum(request);

@@ -15,12 +15,12 @@ public final class IdempotencyMapper {
 
     private IdempotencyMapper() {}
 
-    /** The empty key is valid, and means none. */
+    /** Returns true if the key is well-formed. The empty key is valid, and means no key. */
     public static boolean isValid(String key) {
         return KEY.matcher(key).matches();
     }
 
-    /** For a send on a session. A sealed body differs each time that it is sealed, so it is not compared. */
+    /** Maps the key of a send on a session. A sealed body differs each time that it is sealed, so it is not compared. */
     static Optional<Idempotency> of(Send send) {
         return of(
                 send.getIdempotencyKey(),

@@ -51,7 +51,7 @@ final class MetadataMapper {
                 : Optional.of(Rejection.BAD_ID);
     }
 
-    /** The stored form of a send that has no {@link #fault}; empty if it has no metadata. */
+    /** Returns the stored form of a send that has no {@link #fault}; empty if it has no metadata. */
     static ByteString encode(Send send) {
         if (!isPresent(send)) {
             return ByteString.EMPTY;
@@ -64,7 +64,7 @@ final class MetadataMapper {
         return metadata.build().toByteString();
     }
 
-    /** A send command that names the message to which this one replies, if there is one. */
+    /** Starts a send command, and sets the message to which it replies, if any. */
     static SendMessage.Builder replyTarget(Send send) {
         SendMessage.Builder command = SendMessage.newBuilder();
         if (!send.getInReplyTo().isEmpty()) {

@@ -9,7 +9,7 @@ public final class Names {
 
     private Names() {}
 
-    /** The canonical form, or empty if the text is not a legal name. */
+    /** Returns the canonical form, or empty if the text is not a legal name. */
     public static Optional<String> canonical(String text) {
         if (text.isEmpty() || text.length() > LENGTH_MAX) {
             return Optional.empty();
@@ -25,12 +25,12 @@ public final class Names {
         return Optional.of(name.toString());
     }
 
-    /** The canonical form. Throws {@link RouterException} with {@code BAD_NAME} if the text is not a legal name. */
+    /** Returns the canonical form. Throws {@link RouterException} with {@code BAD_NAME} if the text is not a legal name. */
     public static String require(String text) {
         return canonical(text).orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.BAD_NAME)));
     }
 
-    /** ASCII only, on purpose: locale and Unicode rules would make different names equal or equal names different. */
+    /** Lower-cases ASCII only. Locale and Unicode rules could merge different names or split equal ones. */
     private static char lowerCase(char c) {
         return c >= 'A' && c <= 'Z' ? (char) (c + ('a' - 'A')) : c;
     }

@@ -26,7 +26,7 @@ public final class Permissions {
                 "use a token with that scope");
     }
 
-    /** The scope that a request needs. */
+    /** Returns the scope that a request needs. */
     public static Scope scopeOf(Request request) {
         return switch (request.getKindCase()) {
             // An empty request is rejected in any case.

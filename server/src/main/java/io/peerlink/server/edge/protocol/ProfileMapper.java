@@ -59,7 +59,7 @@ public final class ProfileMapper {
                 && text.chars().noneMatch(Character::isISOControl);
     }
 
-    /** The name, the display name, and the rest of the display name from each of its words. */
+    /** Returns the search terms: the name, the display name, and each suffix of the display name that starts at a word. */
     private static List<String> terms(String peer, String displayName) {
         String name = normalize(displayName);
         Stream<String> fromWords = WORD.matcher(name).results().map(word -> name.substring(word.start()));
@@ -71,7 +71,7 @@ public final class ProfileMapper {
                 .toList();
     }
 
-    /** The form of a search prefix that is compared with the terms. */
+    /** Returns the form of a search prefix that is compared with the terms. */
     public static String searchPrefix(String text) {
         return cut(normalize(cut(text)));
     }

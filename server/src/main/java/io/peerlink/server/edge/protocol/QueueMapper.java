@@ -72,7 +72,7 @@ public final class QueueMapper {
         return value == 0 ? fallback : FrameMapper.unsigned(value);
     }
 
-    /** The number of jobs that a lease may take. */
+    /** Returns the number of jobs that a lease may take. */
     public static int jobsMax(LeaseJobsRequest request) {
         return (int) Math.max(1, Math.min(Integer.toUnsignedLong(request.getJobsMax()), JOBS_MAX));
     }

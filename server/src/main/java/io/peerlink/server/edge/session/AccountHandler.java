@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Changes that peers make to their own accounts. Any thread. */
+/** Serves the changes that peers make to their own accounts. Thread-safe. */
 public final class AccountHandler {
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-rotate-v1");
 

@@ -67,7 +67,7 @@ final class AttachedSession implements DeliverySink {
     private volatile boolean closed;
     private boolean receiptsOnly;
     private volatile boolean reportFailures;
-    /** Hears of what is pushed; set before there is a pump. */
+    /** Records pushed pages for metrics. It is set before the pump starts. */
     private Consumer<InboxPage> pages = page -> {};
 
     private final CursorAcks acks = new CursorAcks(this::submitAck);
@@ -98,7 +98,7 @@ final class AttachedSession implements DeliverySink {
         return token;
     }
 
-    /** {@code lastSequence}: of the requests that were carried out before. */
+    /** Starts the session. {@code lastSequence} is the last request that this incarnation executed before the attach. */
     void begin(String token, long lastSequence) {
         this.token = token;
         this.carriedOutBefore = lastSequence;
@@ -148,7 +148,7 @@ final class AttachedSession implements DeliverySink {
     }
 
     private void readOnAfter(long pauseNanos) {
-        // Only while there is room for what may come: back-pressure reaches the client through the transport.
+        // Read the next frame only when the queue has room, so that back-pressure reaches the client through the transport.
         if (pauseNanos > 0) {
             context.timer().schedule(this::readOn, pauseNanos, TimeUnit.NANOSECONDS);
         } else {
@@ -156,7 +156,7 @@ final class AttachedSession implements DeliverySink {
         }
     }
 
-    /** Looked up on each use, which keeps the quota cached while the session is active. */
+    /** Looks up the peer's quota. Doing so on each use keeps it cached while the session is active. */
     private PeerQuota quota() {
         return context.limits().sends().of(key.peer());
     }
@@ -166,9 +166,9 @@ final class AttachedSession implements DeliverySink {
     }
 
     /**
-     * What a frame asks for.
+     * The request counts of one frame.
      *
-     * @param sends how many of the requests are messages
+     * @param sends the number of requests that are messages
      */
     private record Asked(int requests, int sends, long kibTooLarge) {
         static Asked of(Requests frame, int bodyBytesMax) {
@@ -187,14 +187,14 @@ final class AttachedSession implements DeliverySink {
 
     private void onRequests(Requests frame) {
         if (context.batcher().isOverfull()) {
-            // It comes back with the same requests; those that were carried out are not again.
+            // The client reconnects and resends. Requests that were already executed are deduplicated.
             goAway("too many commands are waiting for the log (raft.waiting-bytes)", Optional.empty());
             return;
         }
-        Asked chargeRequests = Asked.of(frame, context.config().limits().bodyBytes());
-        if (chargeRequests.requests() == 0 || chargeRequests.requests() > REQUESTS_PER_FRAME_MAX) {
+        Asked counts = Asked.of(frame, context.config().limits().bodyBytes());
+        if (counts.requests() == 0 || counts.requests() > REQUESTS_PER_FRAME_MAX) {
             refuse(ErrorCode.PROTOCOL_VIOLATION, "a frame must hold 1 to " + REQUESTS_PER_FRAME_MAX + " requests");
-        } else if (unsettled.addAndGet(chargeRequests.requests())
+        } else if (unsettled.addAndGet(counts.requests())
                 > context.config().limits().unsettledRequests()) {
             refuse(
                     ErrorCode.WINDOW_EXCEEDED,
@@ -203,19 +203,19 @@ final class AttachedSession implements DeliverySink {
                                     context.config().limits().unsettledRequests(), "limits.unsettled-requests"));
         } else if (frame.getRequestsList().stream().anyMatch(Request::hasMarkRead)) {
             // The mark may only cover what was confirmed before it in stream order.
-            acks.runBehind(() -> carryOut(frame, chargeRequests));
+            acks.runBehind(() -> carryOut(frame, counts));
         } else {
-            carryOut(frame, chargeRequests);
+            carryOut(frame, counts);
         }
     }
 
-    private void carryOut(Requests frame, Asked chargeRequests) {
-        context.observer().requested(chargeRequests.requests());
+    private void carryOut(Requests frame, Asked counts) {
+        context.observer().requested(counts.requests());
         Optional<Rejection> overdrawn = quota().refusal();
-        // Refused sends cost next to nothing, if they are not large; other requests are carried out all the same.
+        // Refused sends are almost free unless they are large. Other requests are executed even if the peer is over its limit.
         quota().chargeRequests(
-                        (overdrawn.isPresent() ? 0 : chargeRequests.sends()) + chargeRequests.kibTooLarge(),
-                        chargeRequests.requests() - chargeRequests.sends());
+                        (overdrawn.isPresent() ? 0 : counts.sends()) + counts.kibTooLarge(),
+                        counts.requests() - counts.sends());
         if (frame.getRequestsList().stream().anyMatch(this::isTooNew)) {
             submitOneByOne(frame, overdrawn);
         } else {
@@ -259,7 +259,7 @@ final class AttachedSession implements DeliverySink {
         }
     }
 
-    /** All on the connection's event loop, so that they are told in the order of the log. */
+    /** Runs on the connection's event loop, so that the client receives outcomes in log order. */
     private abstract class SessionOutcome implements OutcomeListener {
         @Override
         public final Executor executor() {
@@ -331,7 +331,7 @@ final class AttachedSession implements DeliverySink {
         InboxPump started = context.dispatcher().subscribe(wanted, this);
         pump = started;
         if (closed) {
-            // It ended on another thread, which saw no pump yet.
+            // Another thread closed the session before the pump was visible to it.
             context.dispatcher().unsubscribe(started);
         }
         started.addCredit(credit(credit));
@@ -347,7 +347,7 @@ final class AttachedSession implements DeliverySink {
         }
     }
 
-    /** Java's int holds the wire's uint32. */
+    /** Converts a uint32 credit and caps it. */
     private static long credit(int deliveries) {
         return Math.min(Integer.toUnsignedLong(deliveries), CREDIT_MAX);
     }
@@ -379,7 +379,7 @@ final class AttachedSession implements DeliverySink {
         public void onOutcome(Outcome outcome) {
             if (outcome instanceof Outcome.CursorAdvanced advanced) {
                 if (advanced.cursor() < ack.sequence()) {
-                    // A sign of life: what the client sends meanwhile, pings too, may have to wait for the rest.
+                    // Send an empty frame as a heartbeat: the client's frames, including pings, may have to wait until the ack completes.
                     writer.write(RouterFrame.newBuilder()
                             .setOutcomes(Outcomes.getDefaultInstance())
                             .build());
@@ -415,7 +415,7 @@ final class AttachedSession implements DeliverySink {
         detaching = true;
         close();
         if (forget) {
-            // Goes through the log behind the requests, so their outcomes are told first.
+            // The command follows the requests in the log, so the client receives their outcomes first.
             context.batcher()
                     .submit(key.peer(), mapper.closeSession(key.peer(), key.incarnation()), new CloseOutcome());
         } else if (unsettled.get() == 0) {

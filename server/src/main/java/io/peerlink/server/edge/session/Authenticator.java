@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Authenticates the unary calls of peers, by the token of an attached session, an API token or a JWT. Any thread. */
+/** Authenticates the unary calls of peers, by the token of an attached session, an API token or a JWT. Thread-safe. */
 public final class Authenticator {
     private final EdgeContext context;
 
     /**
-     * What a call presented. A missing token is an empty string.
+     * The credentials of a call. A missing token is an empty string.
      *
      * @param remote the client's address and port; null if there is no socket
      */

@@ -5,43 +5,41 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session's cursor acks on their way through the log: one at a time, and of those that come meanwhile the highest. A command
- * confirms so many entries at most, so that an ack may take several. Any thread.
+ * Submits one session's cursor acks to the log. One ack is in flight at a time, and those that arrive meanwhile are coalesced into the
+ * highest. A command confirms a bounded number of entries, so one ack may need several commands. Thread-safe.
  */
 final class CursorAcks {
     private final Consumer<Ack> log;
     private boolean underWay;
-    /** The highest that confirms what was pushed here; 0: none. */
+    /** The highest pending ack within what this session was pushed; 0 if there is none. */
     private long waiting;
     /**
-     * The highest beyond that; 0: none. Another stream of the peer may have shown it, so only the log can tell whether it is
-     * honest, and it takes no place of one that is.
+     * The highest pending ack beyond what this session was pushed; 0 if there is none. Another stream of the peer may have delivered those
+     * entries, so only the state machine can validate it. It is kept separately so that it cannot replace a valid ack.
      */
     private long doubtful;
-    /** At least; 0 until the log said it. */
+    /** A lower bound of the committed cursor; 0 until the first outcome. */
     private long confirmed;
 
     private int longOnes;
     private @Nullable Runnable held;
 
-    /**
-     * @param log makes a command of an ack; {@link #advanced} or {@link #ended} must follow
-     */
+    /** @param log submits a command for an ack; a call to {@link #advanced} or {@link #ended} must follow */
     CursorAcks(Consumer<Ack> log) {
         this.log = log;
     }
 
     /**
-     * One in the log.
+     * An ack in flight.
      *
-     * @param isLong whether it may take several commands
+     * @param isLong whether it may need several commands
      */
     record Ack(long sequence, boolean isLong) {}
 
     /**
-     * The client confirms.
+     * Adds a confirmation from the client.
      *
-     * @param pushed whether that was pushed here
+     * @param pushed whether the entries were pushed to this session
      */
     void add(long sequence, boolean pushed) {
         @Nullable Ack ack;
@@ -60,7 +58,7 @@ final class CursorAcks {
         submit(ack);
     }
 
-    /** Runs what must stand in the log behind all that the client has confirmed. Nothing may be added until then. */
+    /** Runs a task whose commands must follow all of the client's acks in the log. Do not add acks until it has run. */
     void runBehind(Runnable task) {
         Ack ack = take();
         while (ack != null) {
@@ -76,11 +74,11 @@ final class CursorAcks {
         task.run();
     }
 
-    /** A command of an ack confirmed up to {@code cursor}. */
+    /** Handles the outcome of one of an ack's commands, which advanced the cursor to {@code cursor}. */
     void advanced(Ack ack, long cursor) {
         boolean goesOn;
         synchronized (this) {
-            // It stands still before a message of which this session, which has receipts only, knows nothing.
+            // Stop if the cursor did not move: a receipts-only session cannot advance it past an unconfirmed message.
             goesOn = cursor < ack.sequence() && cursor > confirmed;
             confirmed = Math.max(confirmed, cursor);
         }
@@ -91,7 +89,7 @@ final class CursorAcks {
         }
     }
 
-    /** An ack is confirmed to its end, or refused. */
+    /** Handles an ack that is fully confirmed or refused. */
     void ended(Ack ack) {
         @Nullable Runnable task = null;
         synchronized (this) {
@@ -102,7 +100,7 @@ final class CursorAcks {
             }
             Ack next = take();
             underWay = next != null;
-            // While others wait: a read mark that finds nothing left to confirm must find that in the log, too.
+            // Submit under the lock: if a read mark finds no pending ack, that ack must already be ahead of it in the log.
             submit(next);
         }
         if (task != null) {
@@ -116,7 +114,7 @@ final class CursorAcks {
         }
     }
 
-    /** The next one that waits, or null. */
+    /** Removes and returns the next pending ack, or null if there is none. */
     private synchronized @Nullable Ack take() {
         long next = waiting;
         if (next > 0) {

@@ -17,14 +17,14 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What every stream needs of the router.
+ * The router's components that the client edge depends on.
  *
- * @param members where clients find all routers that the cluster has now, as host:port
- * @param observer hears what sessions ask for and get
- * @param work for what must not run on an event loop: signatures
- * @param queries for peers' queries, which may be many and long: nobody who attaches waits for them
- * @param timer for time-outs; its tasks only signal
- * @param random makes the nonces, so it must be unpredictable; any thread
+ * @param members supplies the client addresses of all current routers, as host:port
+ * @param observer records client events for metrics
+ * @param work runs tasks that must not run on an event loop, such as signature checks
+ * @param queries runs peers' queries, which may be many and slow, so that they cannot delay attaches
+ * @param timer runs timeouts; its tasks must not block
+ * @param random generates nonces; must be thread-safe and cryptographically secure
  */
 public record EdgeContext(
         ServerConfig config,

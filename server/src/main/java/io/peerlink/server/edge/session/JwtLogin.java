@@ -78,7 +78,7 @@ record JwtLogin(EdgeContext context, @Nullable SocketAddress remote) {
         return binds ? register(jwt, unlockCode) : CompletableFuture.completedFuture(null);
     }
 
-    /** A deposed leader must not refuse a JWT for good. */
+    /** Repeats the ownership check with a linearizable read, so that a deposed leader cannot reject a JWT permanently. */
     private CompletableFuture<?> confirmOwner(VerifiedJwt jwt, JwtOwner known) {
         return context.issuers().owns(jwt, context.work()).thenAccept(owns -> {
             if (!owns) {

@@ -24,21 +24,21 @@ public final class LeaderGate {
 
     private final Supplier<Optional<String>> otherLeader;
     private final LongSupplier nanoTime;
-    /** In the order in which they came. Guarded by itself. */
+    /** In arrival order. Guarded by itself. */
     private final Map<Runnable, Waiting> waiting = new LinkedHashMap<>();
 
     private volatile long term;
 
     /**
-     * Who waits for what.
+     * A waiting client.
      *
-     * @param lost the address of a leader that is none for it any more; empty: no such
+     * @param lost the address of the leader that the client lost; empty if there is none
      */
     private record Waiting(long sinceNanos, String lost) {}
 
     /**
-     * @param otherLeader where clients find the leader when it is another router, if known
-     * @param nanoTime as {@link System#nanoTime}
+     * @param otherLeader supplies the leader's client address, if another router is known to lead
+     * @param nanoTime like {@link System#nanoTime}
      */
     public LeaderGate(Supplier<Optional<String>> otherLeader, LongSupplier nanoTime) {
         this.otherLeader = otherLeader;
@@ -65,7 +65,7 @@ public final class LeaderGate {
         }
     }
 
-    /** The term in which this router leads; 0 if it does not. */
+    /** Returns the term in which this router leads; 0 if it does not. */
     public long term() {
         return term;
     }
@@ -74,14 +74,14 @@ public final class LeaderGate {
         return otherLeader.get();
     }
 
-    /** As {@link #otherLeaderAddress}, unless it is the one that a client has lost. */
+    /** Like {@link #otherLeaderAddress}, but returns empty if that is the leader that the client lost. */
     Optional<String> otherLeaderThan(String lost) {
         return otherLeader.get().filter(address -> !address.equals(lost));
     }
 
     /**
-     * Runs the task once it is known who leads, other than the lost one: now or later, on another thread. With nobody known after {@value #WAIT_NANOS}
-     * ns, or with {@value #WAITING_MAX} tasks waiting, it runs all the same. The task does not block.
+     * Runs the task once a leader other than {@code lost} is known, either immediately or later on another thread. The task also runs if no
+     * leader is known after {@value #WAIT_NANOS} ns, or if {@value #WAITING_MAX} tasks are already waiting. It must not block.
      */
     public void whenDecided(String lost, Runnable task) {
         boolean added;
@@ -91,24 +91,20 @@ public final class LeaderGate {
                 waiting.put(task, new Waiting(nanoTime.getAsLong(), lost));
             }
         }
-        // Looked at once it is in the list, so that a decision in between is not missed.
+        // Check after adding the task, so that a concurrent leader change is not missed.
         if (!added || (isDecided(lost) && forget(task))) {
             task.run();
         }
     }
 
-    /**
-     * The task, if it still waits, will not run.
-     *
-     * @return whether it waited
-     */
+    /** Cancels a waiting task. Returns true if it was still waiting. */
     public boolean forget(Runnable task) {
         synchronized (waiting) {
             return waiting.remove(task) != null;
         }
     }
 
-    /** Looks whether it is known now who leads, and who has waited too long; to be called at a change and from time to time. */
+    /** Runs the tasks for which a leader is now known or whose wait has timed out. Call it on leader changes and periodically. */
     public void check() {
         long now = nanoTime.getAsLong();
         boolean serving = isServing();

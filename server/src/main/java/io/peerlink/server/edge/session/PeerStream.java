@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerStream implements SessionListener {
     private static final int PROTOCOL_VERSION = 1;
-    /** The pings answered before the attach, which takes seconds at most. */
+    /** The limit on pings before the attach, which takes at most a few seconds. */
     private static final int UNATTACHED_PINGS_MAX = 100;
 
     private final EdgeContext context;
@@ -145,7 +145,7 @@ public final class PeerStream implements SessionListener {
             end(context.sessions().full());
             return;
         }
-        // One that resumes may take its own place.
+        // A resuming session may replace itself, so it is exempt from this check.
         if (attach.getResumeIncarnation() == 0
                 && !context.sessions().hasRoomFor(awaiting.proof().name())) {
             end(context.sessions().tooMany());
@@ -230,7 +230,8 @@ public final class PeerStream implements SessionListener {
             end(ErrorMapper.error(beyond.get(), context.config().limits()));
             return;
         }
-        // In one entry: nothing is waited for, and no session is refused because a registration before it got lost.
+        // Submit both commands in one entry. This saves a round trip, and the registration cannot be lost while the session command
+        // survives.
         List<Submission> steps = new ArrayList<>();
         if (byKey && attach.getRegister()) {
             steps.add(new Submission(mapper.registerPeer(name, attach), new AttachStep(outcome -> {
@@ -264,12 +265,12 @@ public final class PeerStream implements SessionListener {
         String token = given.get();
         session.begin(token, opened.lastSequence());
         if (state() instanceof StreamState.Ended) {
-            // It ended between the two steps, when there was nothing to remove yet.
+            // The stream ended concurrently, before the session was in the registry and could be removed.
             context.sessions().remove(key, token, this);
             return;
         }
         if (!context.leadership().isServing()) {
-            // Leadership went before this session was in the registry, so it was not among those sent away.
+            // Leadership was lost before this session was in the registry, so it has not been sent GoingAway.
             goAway("this router is no longer the leader", context.leadership().otherLeaderAddress());
             return;
         }
@@ -300,7 +301,7 @@ public final class PeerStream implements SessionListener {
                 .build();
     }
 
-    /** A command of the attach; a refusal or an unknown outcome ends the stream. */
+    /** Handles the outcome of an attach command. A rejection or an unknown outcome ends the stream. */
     private final class AttachStep implements OutcomeListener {
         private final java.util.function.Consumer<Outcome> next;
 
@@ -323,7 +324,7 @@ public final class PeerStream implements SessionListener {
         }
     }
 
-    /** The attached session's peer; empty before and after. */
+    /** Returns the session's peer, or empty unless the stream is attached. */
     Optional<Principal> principal() {
         return state() instanceof StreamState.Open open
                 ? Optional.of(open.session().principal())
@@ -336,7 +337,7 @@ public final class PeerStream implements SessionListener {
         onClosed();
     }
 
-    /** Ends the stream with a refusal. */
+    /** Ends the stream with an error. */
     void end(Error error) {
         if (!(state() instanceof StreamState.Ended)) {
             context.observer().ended(error.getCode());
@@ -360,11 +361,11 @@ public final class PeerStream implements SessionListener {
     private void onAttachTimeout() {
         StreamState now = state();
         if (now instanceof StreamState.Attaching) {
-            // The client did its part; it is this router, or its majority, that takes so long.
+            // The client responded in time. The delay is in this router or in replication.
             goAway("timed out while opening the session", Optional.empty());
         } else if (!(now instanceof StreamState.Open)) {
             context.observer().attachTimedOut();
-            // No violation, which clients take as final: one whose process or network stood still may try again.
+            // Not a protocol violation, which clients treat as fatal. A client whose process or network stalled may retry.
             goAway("the client did not attach in time (limits.attach-timeout)", Optional.empty());
         }
     }
@@ -379,7 +380,7 @@ public final class PeerStream implements SessionListener {
         }
     }
 
-    /** The stream has ended for any reason. Releases the session. Idempotent, any thread. */
+    /** Releases the session after the stream has ended for any reason. Idempotent and thread-safe. */
     @Override
     public void onClosed() {
         StreamState before;
@@ -395,7 +396,7 @@ public final class PeerStream implements SessionListener {
         }
     }
 
-    /** When it was challenged, in the order of {@link SessionRegistry#nextTurn}. */
+    /** Returns the position of this stream's challenge in the order of {@link SessionRegistry#nextTurn}. */
     long turn() {
         return turn;
     }
@@ -404,7 +405,7 @@ public final class PeerStream implements SessionListener {
         return state;
     }
 
-    @SuppressWarnings("ReferenceEquality") // each state of a stream is an object of its own
+    @SuppressWarnings("ReferenceEquality") // each state is a distinct object
     private synchronized boolean move(StreamState from, StreamState to) {
         if (state != from) {
             return false;

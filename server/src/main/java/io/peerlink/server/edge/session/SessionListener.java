@@ -10,12 +10,12 @@ public interface SessionListener {
     /** Handles the frame that {@link SessionTransport#requestNext} asked for. */
     void onFrame(ClientFrame frame);
 
-    /** The transport accepts frames again. */
+    /** Called when the transport accepts frames again. */
     void onWritable();
 
-    /** The client will send no more frames. This acts like a Detach that keeps the incarnation. */
+    /** Called when the client has finished sending. This acts like a Detach that keeps the incarnation. */
     void onHalfClose();
 
-    /** The stream has ended for any reason. Idempotent. */
+    /** Called when the stream has ended for any reason. Idempotent. */
     void onClosed();
 }

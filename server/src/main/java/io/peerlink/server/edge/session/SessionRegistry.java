@@ -21,8 +21,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions that are attached to this router. Thread-safe; bounded by {@code limits.sessions}, of one peer by
- * {@code limits.sessions-per-peer}; those that attach at the same moment may go a little beyond.
+ * The sessions attached to this router. {@code limits.sessions} bounds their total, and {@code limits.sessions-per-peer} the number per
+ * peer. Concurrent attaches may slightly exceed these limits. Thread-safe.
  */
 public final class SessionRegistry {
     private final int sessionsMax;
@@ -34,12 +34,12 @@ public final class SessionRegistry {
     private final ConcurrentHashMap<SessionKey, PeerStream> byKey = new ConcurrentHashMap<>();
     /** Long polls that are waiting. They count as sessions and end for the same reasons. */
     private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
-    /** How many each has. */
+    /** The number of sessions and polls per peer. */
     private final ConcurrentHashMap<String, Integer> byPeer = new ConcurrentHashMap<>();
 
     /**
-     * A session's identity in the state machine. Its hash is written out because the first use of a generated one spins classes,
-     * in the moment when a new leader's clients wait.
+     * A session's identity in the state machine. It implements equals and hashCode by hand, because the generated methods bootstrap classes
+     * on first use, which would delay clients after a failover.
      */
     public record SessionKey(String peer, long incarnation) {
         @Override
@@ -55,9 +55,7 @@ public final class SessionRegistry {
 
     private record Poll(Principal caller, CompletableFuture<?> result) {}
 
-    /**
-     * @param random makes the tokens, so it must be unpredictable; any thread
-     */
+    /** @param random generates session tokens; must be thread-safe and cryptographically secure */
     public SessionRegistry(Limits limits, RandomGenerator random) {
         this.sessionsMax = limits.sessions();
         this.perPeerMax = limits.sessionsPerPeer();
@@ -72,21 +70,21 @@ public final class SessionRegistry {
         return byToken.size() + polls.size() < sessionsMax;
     }
 
-    /** Whether the peer may have one more. */
+    /** Returns true if the peer is below its session limit. */
     boolean hasRoomFor(String peer) {
         return byPeer.getOrDefault(peer, 0) < perPeerMax;
     }
 
-    /** The next place in the order in which this router challenged streams. */
+    /** Returns the next number in the order in which this router challenges streams. */
     long nextTurn() {
         return turns.incrementAndGet();
     }
 
     /**
-     * Adds a session. Of two streams of one incarnation the one that was challenged first (half dead, most likely) is ended,
-     * whichever attached first: the Attach that a client sent on a connection before it gave that up may still arrive.
+     * Adds a session. If two streams have the same incarnation, this ends the one that was challenged first, regardless of which attached
+     * first. That stream is probably dead, but an Attach from a connection that the client abandoned can still arrive late.
      *
-     * @return the token for its unary calls; none if the stream was ended
+     * @return the token for the session's unary calls, or empty if this stream was ended
      */
     Optional<String> add(SessionKey key, PeerStream stream) {
         PeerStream other = byKey.putIfAbsent(key, stream);
@@ -161,7 +159,7 @@ public final class SessionRegistry {
         byKey.remove(key, stream);
     }
 
-    /** The peer whose session holds this token, if it is attached here. */
+    /** Returns the peer whose session holds this token, if it is attached here. */
     Optional<Principal> principalOf(String token) {
         PeerStream stream = byToken.get(token);
         return stream == null ? Optional.empty() : stream.principal();
@@ -190,7 +188,7 @@ public final class SessionRegistry {
         return byToken.size();
     }
 
-    /** Sends everybody away. */
+    /** Sends GoingAway to all sessions, and fails all polls with {@code NOT_LEADER}. */
     public void goAway(String reason, Optional<String> leaderAddress) {
         List.copyOf(byToken.values()).forEach(stream -> stream.goAway(reason, leaderAddress));
         polls.forEach(

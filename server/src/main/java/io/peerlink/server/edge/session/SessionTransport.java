@@ -19,18 +19,18 @@ public interface SessionTransport {
     /** Ends the stream after the frames already written. Called at most once. */
     void close();
 
-    /** Whether a frame would be sent without buffering. Any thread. */
+    /** Returns true if a frame would be sent without buffering. Any thread may call this. */
     boolean isWritable();
 
     /** Lets the adapter deliver one more frame to {@link SessionListener#onFrame}. This is the inbound back-pressure. */
     void requestNext();
 
-    /** The serial executor on which the adapter delivers frames. The core handles outcomes on it too. */
+    /** Returns the serial executor on which the adapter delivers frames. The core handles outcomes on it too. */
     Executor executor();
 
     /** The client's address and port, which identify the connection; null if there is no socket. */
     @Nullable SocketAddress remoteAddress();
 
-    /** The SHA-256 hash of the certificate that the router presented on this connection; empty without TLS. */
+    /** Returns the SHA-256 hash of the certificate that the router presented on this connection; empty without TLS. */
     ByteString channelBinding();
 }

@@ -4,26 +4,26 @@ import io.peerlink.protocol.v1.Attach;
 import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.auth.Principal;
 
-/** Where a stream stands; it only moves down this list. */
+/** The state of a stream. It advances only in the order of declaration. */
 sealed interface StreamState {
-    /** Nothing came yet. */
+    /** No frame has arrived yet. */
     record AwaitingHello() implements StreamState {}
 
-    /** Challenged. */
+    /** The challenge was sent. */
     record AwaitingAttach(AttachProof proof) implements StreamState {}
 
-    /** The proof is being checked; no frame is read from here until it is attached. */
+    /** The proof is being verified. No further frame is read until the session is attached. */
     record Proving(AttachProof proof) implements StreamState {}
 
-    /** Is who it says, and waits until it is known who leads. */
+    /** The signature, if any, is valid, and the stream waits until a leader is known. */
     record AwaitingLeader(String name, Attach attach) implements StreamState {}
 
     /** The session is being opened through the log. */
     record Attaching(Principal caller) implements StreamState {}
 
-    /** Attached. */
+    /** The session is attached. */
     record Open(AttachedSession session) implements StreamState {}
 
-    /** Over, for whatever reason. */
+    /** The stream has ended, for any reason. */
     record Ended() implements StreamState {}
 }

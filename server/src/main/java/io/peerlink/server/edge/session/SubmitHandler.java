@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Executes single requests for clients that keep no session. Any thread. */
+/** Executes single requests for clients that keep no session. Thread-safe. */
 public final class SubmitHandler {
 
     private final EdgeContext context;

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * Creates and revokes API tokens, and registers peers that have no key.
  *
  * <p>The leader generates a token and returns it once; only its hash enters the log. Every method throws, or fails
- * with, {@link RouterException}. Any thread.
+ * with, {@link RouterException}. Thread-safe.
  */
 public final class TokenHandler {
-    /** 128 bits in Base64. */
+    /** The length of 128 bits in Base64. */
     private static final int RANDOM_KEY_LENGTH_MIN = 22;
 
     private final EdgeContext context;
@@ -66,7 +66,10 @@ public final class TokenHandler {
                         : "repeat the request with the same idempotency key");
     }
 
-    /** Whoever repeats a registration gets its token, so a key that is short or built from the name is ignored. */
+    /**
+     * Returns false for a key that is short or contains the name. Anyone who repeats a registration gets its token, so a guessable key is
+     * ignored.
+     */
     private static boolean mayBeRandom(String key, String name) {
         return key.length() >= RANDOM_KEY_LENGTH_MIN
                 && !Pattern.compile("(?i)(?<![a-z0-9])" + Pattern.quote(name) + "(?![a-z0-9])")

@@ -67,7 +67,7 @@ public final class UnaryAdmission {
         quota.chargeRequests(0, 1);
     }
 
-    /** Checks that the log can take a registration, and charges it to the client's address. */
+    /** Checks that the log has room for a registration, and charges it to the client's address. */
     static void admitRegistration(EdgeContext context, @Nullable SocketAddress remote) {
         requireRoom(context, REGISTRATIONS);
         context.limits().attaches().admitAddress(remote).ifPresent(exceeded -> {

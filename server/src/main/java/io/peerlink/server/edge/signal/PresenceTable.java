@@ -12,7 +12,7 @@ import java.util.Map;
 final class PresenceTable {
     /** A client that reconnects or starts its next poll within this time stays online. */
     private static final long GRACE_MS = 5_000;
-    /** About 15 MiB with the longest names. */
+    /** This many entries use about 15 MiB with the longest names. */
     private static final int LAST_SEEN_MAX = 100_000;
 
     private final Map<String, Integer> connections = new HashMap<>();

@@ -21,8 +21,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presence, typing and a peer's own activity: what the leader reports from memory to the sessions that watch. Nothing here
- * enters the log. Thread-safe. Only the methods that take a {@link StateView} read the state on the calling thread.
+ * Reports presence, typing and a peer's own activity to watching sessions. The leader keeps this state in memory, and none of it enters the
+ * log. Thread-safe. Only the methods with a {@link StateView} parameter read the state on the calling thread.
  */
 public final class Signals {
     /** How often {@link #sweep} must be called. It is the longest delay of a presence change. */
@@ -38,7 +38,7 @@ public final class Signals {
     private final Map<String, Set<Watcher>> byWatched = new ConcurrentHashMap<>();
     /** Watched peers whose presence may have changed. */
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
-    /** The same, for a change that the applied state may not show before the next sweep. */
+    /** Watched peers with a change that the applied state may not show before the next sweep. */
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean publishing = new AtomicBoolean();
@@ -52,7 +52,7 @@ public final class Signals {
         this.clockMs = clockMs;
     }
 
-    /** A session or a call of the peer began. */
+    /** Records that a session or a call of the peer began. */
     public void connected(String peer) {
         if (presence.connect(peer) && byWatched.containsKey(peer)) {
             changed.add(peer);
@@ -63,19 +63,19 @@ public final class Signals {
         presence.disconnect(peer, clockMs.getAsLong());
     }
 
-    /** Another leader may have seen the peers since this router last led. */
+    /** Clears the last-seen times on becoming leader, because another leader may have seen the peers in the meantime. */
     public void setLeading(boolean leads) {
         if (leads) {
             presence.forgetLastSeen();
         }
     }
 
-    /** The presence even if the peer hides it. For operators only. */
+    /** Returns the presence even if the peer hides it. For operators only. */
     public Presence unfilteredPresence(String peer) {
         return presence.of(peer);
     }
 
-    /** The presence that the viewer may see. */
+    /** Returns the presence that the viewer may see. */
     public Presence presence(StateView view, String viewer, String peer) {
         return viewer.equals(peer) || view.chat().showsPresence(peer, viewer)
                 ? presence.of(peer)
@@ -172,7 +172,7 @@ public final class Signals {
         watcher.offer(Watcher.WATCHING);
     }
 
-    /** The lock keeps a watcher's reports in order. No event loop takes it. */
+    /** Sends a peer's presence if it has changed. The lock keeps a watcher's reports in order, and no event loop acquires it. */
     private void report(Watcher watcher, String peer) {
         synchronized (watcher) {
             Presence now = reads.read(view -> presence(view, watcher.peer(), peer));

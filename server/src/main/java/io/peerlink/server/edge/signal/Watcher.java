@@ -51,7 +51,7 @@ public final class Watcher {
         return true;
     }
 
-    /** Whether signals were dropped and the stream is writable again. Returns true once for each such period. */
+    /** Returns true if signals were dropped and the stream is writable again, once for each such period. */
     boolean takeMissed() {
         return missed.get() && writable.getAsBoolean() && missed.compareAndSet(true, false);
     }

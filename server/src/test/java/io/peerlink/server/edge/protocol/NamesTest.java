@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every kind of bad name that anybody is known to have tried. */
+/** Tests name validation against known kinds of malicious and malformed input. */
 final class NamesTest {
     static final List<String> NO_NAMES = List.of(
             "",
@@ -82,7 +82,7 @@ final class NamesTest {
         assertThat(Names.canonical(name)).contains(canonical);
     }
 
-    /** They look alike and are different names: who mistakes them has the wrong key. */
+    /** ASCII look-alikes are distinct names. A user who confuses them gets a different key. */
     @ParameterizedTest
     @CsvSource({"paypal, paypa1", "modern, modem", "vv, w", "O, 0", "l, 1"})
     void namesThatLookAlikeInAsciiAreDifferent(String name, String other) {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Cursor acks while one is on its way. What is pushed comes from the test, and the test is the log. */
+/** Tests cursor acks that arrive while another is in flight. The test supplies the pushes and the log's outcomes. */
 final class AttachedSessionTest extends EdgeFixture {
     private static final long BOGUS = 1_000_000;
 
@@ -169,7 +169,7 @@ final class AttachedSessionTest extends EdgeFixture {
                 .build());
     }
 
-    /** The cursor in the next entry, once there is one. */
+    /** Waits for the next entry and returns its cursor. */
     private long nextInLog() {
         await().until(batcher::appendNext);
         assertThat(log.batch().getCommandsCount()).isOne();

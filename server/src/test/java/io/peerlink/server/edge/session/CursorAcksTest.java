@@ -16,7 +16,7 @@ final class CursorAcksTest {
 
     private void append(CursorAcks.Ack ack) {
         if (ack.sequence() == 2) {
-            // The client marks what it confirmed just while the replies thread is about to write that confirmation.
+            // Send a read mark just as the replies thread is about to submit the confirmation that it depends on.
             mark.start();
             try {
                 mark.join(MUCH.toMillis());
@@ -27,7 +27,7 @@ final class CursorAcksTest {
         log.add("ack " + ack.sequence());
     }
 
-    /** Found by torture, seed 77: it was refused with NOT_DELIVERED. */
+    /** If the mark overtook the confirmation, it would be refused with NOT_DELIVERED. The torture test found this with seed 77. */
     @Test
     void aReadMarkDoesNotOvertakeTheConfirmationBeforeIt() throws InterruptedException {
         acks.add(1, true);
@@ -38,7 +38,7 @@ final class CursorAcksTest {
         assertThat(log).containsExactly("ack 1", "ack 2", "mark");
     }
 
-    /** A session that has receipts only, and a message before them. */
+    /** The cursor of a receipts-only session stops before an unconfirmed message. */
     @Test
     void anAckThatStandsStillEnds() {
         acks.add(5, true);

@@ -50,7 +50,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 
-/** One stream of a router whose log and deliveries are the test's. */
+/** A fixture with one client stream, on a router whose log and deliveries the test controls. */
 public abstract class EdgeFixture {
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ScheduledExecutorService threads = Executors.newSingleThreadScheduledExecutor();
@@ -68,11 +68,11 @@ public abstract class EdgeFixture {
                     "1",
                     "PEERLINK_LIMITS_SESSIONS_PER_SECOND",
                     "1"));
-    /** What the peers' allowances go by. */
+    /** The clock of the rate limiters. */
     final HandClock clock = new HandClock();
-    /** Who is registered, says the state. */
+    /** The registered peers, as a stub of the applied state. */
     final Registered registered = new Registered();
-    /** Entries leave when the test says so. */
+    /** Appends an entry only when the test calls appendNext. */
     final CommandBatcher batcher = new CommandBatcher(log, config.raft(), InstantSource.system(), threads);
 
     final AtomicReference<Optional<String>> otherLeader = new AtomicReference<>(Optional.empty());
@@ -116,7 +116,7 @@ public abstract class EdgeFixture {
         threads.shutdownNow();
     }
 
-    /** Returns when whoever waited for what was applied has been told. */
+    /** Waits until the outcomes of all applied entries have been delivered. */
     void awaitReplies() throws Exception {
         threads.submit(() -> {}).get();
     }
@@ -128,7 +128,7 @@ public abstract class EdgeFixture {
                 .toList();
     }
 
-    /** Stands until the test moves it. */
+    /** A clock that advances only when the test moves it. */
     public static final class HandClock implements TimeMeter {
         private final AtomicLong nanos = new AtomicLong();
 
@@ -147,7 +147,7 @@ public abstract class EdgeFixture {
         }
     }
 
-    /** One entry at a time, applied when the test says so. */
+    /** A log that holds one entry until the test applies it. */
     static final class HeldLog implements CommandLog {
         private Batch batch = Batch.getDefaultInstance();
         private CompletableFuture<AppendResult> result = new CompletableFuture<>();
@@ -159,18 +159,18 @@ public abstract class EdgeFixture {
             return result;
         }
 
-        /** The last entry. */
+        /** Returns the last appended batch. */
         Batch batch() {
             return batch;
         }
 
-        /** Applies it. */
+        /** Applies the last entry with these outcomes. */
         void answer(Outcome... outcomes) {
             result.complete(new AppendResult.Applied(List.of(outcomes), CompletableFuture.completedFuture(null)));
         }
     }
 
-    /** Knows peers' keys and nothing else. */
+    /** A state that supports only the lookup of peers' keys. */
     static final class Registered implements LinearizableReads {
         final Map<String, ByteString> keys = new HashMap<>();
 

@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Attaching, up to the log and back. */
+/** Tests the attach handshake, including its log commands. */
 final class PeerStreamTest extends EdgeFixture {
     private static final InetSocketAddress STRANGER = new InetSocketAddress("192.0.2.1", 1234);
 
@@ -106,7 +106,7 @@ final class PeerStreamTest extends EdgeFixture {
     @Test
     void isToldWhyItMayNotRegisterAndNothingElse() throws Exception {
         attachToALeader();
-        // The state machine would refuse the second, too.
+        // The real state machine would also refuse the second command.
         log.answer(new Outcome.Refused(Rejection.NAME_TAKEN), new Outcome.SessionOpened(3, 0, 0, 0, 0));
         awaitReplies();
 
@@ -167,7 +167,7 @@ final class PeerStreamTest extends EdgeFixture {
         assertThat(errors().get(0).getLeaderAddress()).isEqualTo("10.0.0.3:7401");
     }
 
-    /** As many names as its address may bring at once have come from there. */
+    /** Starts an attach from an address that has used up its registration burst. */
     private void attachFromABusyAddress() throws GeneralSecurityException {
         for (int i = 0; i < 10; i++) {
             assertThat(context.limits().attaches().admit(STRANGER, "busy-" + i, publicKey))
@@ -202,7 +202,7 @@ final class PeerStreamTest extends EdgeFixture {
                 .count();
     }
 
-    /** The peer itself has attached as often as it may at once. */
+    /** Starts an attach of a peer that has used up its session burst. */
     private void attachOnceMore() throws GeneralSecurityException {
         registered.keys.put("alice", publicKey);
         for (int i = 0; i < 10; i++) {

@@ -21,7 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A peer that sends faster than 100 messages, or causes more than 500 deliveries, a second. The clock is the test's. */
+/** Tests a peer that exceeds 100 messages or 500 deliveries per second, with a manual clock. */
 final class SendRateTest extends EdgeFixture {
     private final AttachedSession session = session(1);
     private long nextSequence = 1;
@@ -148,7 +148,7 @@ final class SendRateTest extends EdgeFixture {
                 .containsExactly(Rejection.FANOUT_LIMITED.number());
     }
 
-    /** The log tells their outcomes once more, as the client has not heard them. */
+    /** The log repeats the outcome of a resent request, because the client did not receive it. */
     @Test
     void paysOnceForWhatItSendsAgain() {
         session.begin("token", 1);
@@ -179,7 +179,7 @@ final class SendRateTest extends EdgeFixture {
         nextSequence += requests.size();
     }
 
-    /** What the next entry asks for. */
+    /** Returns the requests in the next entry. */
     private List<Request> requestsInLog() {
         await().until(batcher::appendNext);
         return log.batch().getCommandsList().stream()
