@@ -5,12 +5,12 @@ import io.peerlink.statemachine.StateView.InboxRange;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** Where a pump pushes: one subscribed session. Called by one thread at a time. */
+/** A subscribed session, to which a pump pushes deliveries. Called by one thread at a time. */
 public interface DeliverySink {
-    /** The thread that writes to the transport. A push from there needs no further hand-off. Any thread may ask. */
+    /** Returns the event loop that writes to the transport. A push from that thread needs no hand-off. Any thread may call this. */
     Executor eventLoop();
 
-    /** Whether the transport takes more without buffering. When it turns true again, the sink wakes its pump. */
+    /** Returns true if the transport accepts more data without buffering. The sink wakes its pump when it becomes ready again. */
     boolean isReady();
 
     /** Pushes a page; never blocks. */
@@ -19,9 +19,9 @@ public interface DeliverySink {
     /** Reports messages that were pushed and have since become EXPIRED or LEFT; never blocks. */
     void pushEnded(List<InboxRange> ranges);
 
-    /** The result of checking {@link InboxPump.Subscription#lastReceived}, before any push. After {@code false} no push will come. */
+    /** Reports the result of checking {@link InboxPump.Subscription#lastReceived}, before any push. No push follows {@code false}. */
     void verified(boolean sameHistory);
 
-    /** The inbox cannot be read any more; no further push will come. */
+    /** Reports that the inbox can no longer be read. No push follows. */
     void fail(RuntimeException cause);
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Wakes the pumps, polls and workers that wait for what an entry changed. Thread-safe. */
+/** Wakes the pumps, long polls and workers that an applied entry affects. Thread-safe. */
 public final class Dispatcher implements AutoCloseable {
     private static final int PUMP_THREADS = 2;
 
@@ -25,12 +25,12 @@ public final class Dispatcher implements AutoCloseable {
     private final JobWaiters workers = new JobWaiters();
     private final ExecutorService executor;
 
-    /** Pumps on two threads of its own. */
+    /** Creates a dispatcher with two pump threads. */
     public Dispatcher(LinearizableReads reads) {
         this(reads, pumpThreads());
     }
 
-    /** Pumps on {@code executor}, which it takes over. */
+    /** Creates a dispatcher that runs pumps on {@code executor} and takes ownership of it. */
     public Dispatcher(LinearizableReads reads, ExecutorService executor) {
         this.reads = reads;
         this.executor = executor;
@@ -45,7 +45,7 @@ public final class Dispatcher implements AutoCloseable {
     public InboxPump subscribe(InboxPump.Subscription subscription, DeliverySink sink) {
         InboxPump pump = new InboxPump(subscription, sink, reads, this::execute, stalledPumps);
         online.compute(subscription.peer(), (peer, pumps) -> {
-            // A peer has few sessions; they are woken in the order in which they came.
+            // A peer has few sessions. They are woken in subscription order.
             Set<InboxPump> all = pumps == null ? new CopyOnWriteArraySet<>() : pumps;
             all.add(pump);
             return all;
@@ -53,7 +53,7 @@ public final class Dispatcher implements AutoCloseable {
         return pump;
     }
 
-    /** Ends a pump. */
+    /** Closes and removes a pump. */
     public void unsubscribe(InboxPump pump) {
         pump.close();
         online.computeIfPresent(pump.peer(), (peer, pumps) -> {
@@ -66,7 +66,7 @@ public final class Dispatcher implements AutoCloseable {
         return workers;
     }
 
-    /** The subject for {@link #watch} that stands for the reply to a message, or its failure. No peer has such a name. */
+    /** Returns the {@link #watch} subject for a message's reply or failure. It cannot collide with a peer's name. */
     public static String answerTo(String conversation, long sequence) {
         return conversation + "/" + sequence;
     }
@@ -88,7 +88,7 @@ public final class Dispatcher implements AutoCloseable {
         watchers.computeIfPresent(subject, (name, tasks) -> tasks.remove(task) && tasks.isEmpty() ? null : tasks);
     }
 
-    /** Takes note of what an entry changed. Called on the apply thread: only hands off. */
+    /** Wakes the pumps and waiters that an entry's effects concern. Runs on the apply thread, so it only hands off work. */
     public void onApplied(List<Effect> effects) {
         if (effects.isEmpty() || (online.isEmpty() && watchers.isEmpty() && workers.isEmpty())) {
             return;
@@ -106,7 +106,7 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** How many pumps wait for readers that do not take what was pushed. */
+    /** Returns the number of pumps that are blocked by slow readers. */
     public int stalledPumps() {
         return stalledPumps.get();
     }
@@ -136,7 +136,7 @@ public final class Dispatcher implements AutoCloseable {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException e) {
-            // Closed: there is nobody left to push to.
+            // The dispatcher is closed, so there are no sessions to push to.
         }
     }
 

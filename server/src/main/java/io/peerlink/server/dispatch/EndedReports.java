@@ -37,7 +37,7 @@ final class EndedReports {
         return searchedUpTo != IDLE || requested.get();
     }
 
-    /** The next range to search, when {@link #isDue}; empty if the session holds nothing. */
+    /** Returns the next range to search, or empty if the session has no unconfirmed entries. Call it only if {@link #isDue}. */
     Optional<InboxRange> nextPortion(long pushedUpTo) {
         if (searchedUpTo == IDLE) {
             requested.set(false);

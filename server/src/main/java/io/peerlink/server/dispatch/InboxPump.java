@@ -19,36 +19,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves one peer's inbox to one session: reads from the session's position and pushes within credit, only while the sink is
- * ready. What is not pushed stays in the tables, so a slow or absent reader costs a number, not memory.
+ * Streams one peer's inbox to one session. It reads from the session's position, and pushes only while the session has credit and the sink
+ * is ready. Entries that are not yet pushed stay in the tables, so a slow reader costs only a stored position.
  *
- * <p>An actor: {@link #wake}, {@link #addCredit} and {@link #headMoved} come from any thread; the work runs on the pump
- * executor or, for a page that is in memory, on the sink's event loop. It never runs on two threads at once (the counter of
- * wake-ups is the guard). {@link #position} and
- * {@link #reachedEnd} belong to that run.
+ * <p>The pump is an actor. Any thread may call {@link #wake}, {@link #addCredit} and {@link #headMoved}. The work runs on the pump executor
+ * or, for a page that is in memory, on the sink's event loop. The wake-up counter ensures that it never runs on two threads at once. Only
+ * that work accesses {@link #position} and {@link #reachedEnd}.
  */
 public final class InboxPump {
     private static final Logger LOGGER = LoggerFactory.getLogger(InboxPump.class);
     private static final int PAGE_DELIVERIES_MAX = 500;
     private static final long PAGE_BYTES_MAX = 256 * 1024;
-    /** What is pushed to a sink that was ready is held in memory for as long as its reader stalls: with many of those, not so much. */
+    /** The smaller page size for when many readers are stalled. A pushed page stays in memory for as long as its reader stalls. */
     private static final long CROWDED_PAGE_BYTES_MAX = 32 * 1024;
 
     private static final int STALLED_FEW = 8;
-    /** Pages per turn, so that one long backlog does not keep the others waiting. */
+    /** The page limit per turn, so that one long backlog does not delay other pumps. */
     private static final int PAGES_PER_TURN = 4;
 
     /** Far above any real grant, and far below an overflow. */
     private static final long CREDIT_BYTES_MAX = 1L << 50;
 
     /**
-     * What to pump.
+     * The parameters of a pump.
      *
-     * @param afterSequence start behind this inbox sequence
-     * @param resume false: start behind the peer's cursor if that is higher
-     * @param creditBytes the body bytes granted at first; empty for no limit
-     * @param lastReceived an entry to verify first
-     * @param reportEndedAfter present if the session wants to hear of pushed messages above this sequence that end
+     * @param afterSequence the inbox sequence after which to start
+     * @param resume if false, start after the peer's cursor when that is higher
+     * @param creditBytes the initial credit in body bytes; empty for no limit
+     * @param lastReceived an entry to verify before the first push
+     * @param reportEndedAfter if present, the pump reports pushed messages above this sequence that end
      */
     public record Subscription(
             String peer,
@@ -59,7 +58,7 @@ public final class InboxPump {
             Optional<Position> lastReceived,
             boolean reportGaps,
             OptionalLong reportEndedAfter) {
-        /** A new subscription without options. */
+        /** Creates a new subscription without options. */
         public Subscription(String peer, long afterSequence, InboxFilter filter) {
             this(
                     peer,
@@ -80,7 +79,7 @@ public final class InboxPump {
     private final DeliverySink sink;
     private final LinearizableReads reads;
     private final Executor executor;
-    /** How many pumps of this router wait for their sinks. */
+    /** The number of pumps on this router whose sinks are not ready. */
     private final AtomicInteger stalledPumps;
 
     private final AtomicBoolean stalled = new AtomicBoolean();
@@ -91,9 +90,9 @@ public final class InboxPump {
     private final @Nullable EndedReports ended;
     private @Nullable Position unverified;
     private long position;
-    /** Whether the start is fixed. From then on another session's confirmations do not move the position. */
+    /** True once the start position is fixed. After that, another session's confirmations do not move the position. */
     private boolean started;
-    /** Once the end was reached, only an append can bring news: its head is told, and no read is needed without one. */
+    /** True once the pump has read to the end of the inbox. After that, it reads again only when an append reports a new head. */
     private boolean reachedEnd;
 
     private volatile boolean closed;
@@ -133,14 +132,14 @@ public final class InboxPump {
         creditBytes.updateAndGet(left -> Math.min(left + Math.min(bytes, CREDIT_BYTES_MAX), CREDIT_BYTES_MAX));
     }
 
-    /** The session confirmed up to this sequence, so it needs no reports about that part. */
+    /** Records that the session confirmed up to this sequence, so it needs no reports about those entries. */
     public void confirmed(long inboxSequence) {
         if (ended != null) {
             ended.confirmed(inboxSequence);
         }
     }
 
-    /** Some of the peer's messages became EXPIRED or LEFT. */
+    /** Notifies the pump that some of the peer's messages became EXPIRED or LEFT. */
     void messagesEnded() {
         if (ended != null) {
             ended.request();
@@ -148,7 +147,7 @@ public final class InboxPump {
         }
     }
 
-    /** The inbox grew up to this sequence. Does not block, so the apply thread may call it. */
+    /** Notifies the pump that the inbox grew to this sequence. Does not block, so the apply thread may call it. */
     void headMoved(long newHead) {
         lastAppended.accumulateAndGet(newHead, Math::max);
         if (!closed && wakeUps.getAndIncrement() == 0) {
@@ -161,7 +160,7 @@ public final class InboxPump {
         }
     }
 
-    /** Looks whether there is something to push. */
+    /** Schedules a check for entries to push. */
     public void wake() {
         if (!closed && wakeUps.getAndIncrement() == 0) {
             executor.execute(this::turn);
@@ -175,7 +174,7 @@ public final class InboxPump {
         });
     }
 
-    /** @param work returns whether it left some of the work undone */
+    /** @param work returns true if work remains */
     private void turn(BooleanSupplier work) {
         int seen = wakeUps.get();
         boolean more;
@@ -187,7 +186,7 @@ public final class InboxPump {
             sink.fail(e);
             return;
         }
-        // Wake-ups that came during the turn, or work left over, mean another turn, behind the other pumps.
+        // If work remains or a wake-up arrived during this turn, queue another turn behind the other pumps.
         if (wakeUps.addAndGet(more ? 0 : -seen) != 0) {
             executor.execute(this::turn);
         }
@@ -207,7 +206,7 @@ public final class InboxPump {
         sink.verified(!contradicted);
     }
 
-    /** Returns true if the turn ended only because it took its share. */
+    /** Returns true if the turn ended only because it reached the page limit. */
     private boolean pump() {
         for (int pages = 0; pages < PAGES_PER_TURN; pages++) {
             boolean reportDue = isReportDue();
@@ -220,7 +219,7 @@ public final class InboxPump {
                 return false;
             }
             if (ended != null && reportDue) {
-                // The client names the position, so it may lie far beyond the head.
+                // The client supplies the position, so it may be far beyond the head.
                 long head = reads.read(view -> view.inboxState(peer()))
                         .map(InboxState::head)
                         .orElse(0L);
@@ -304,12 +303,12 @@ public final class InboxPump {
             stalledPumps.addAndGet(now ? 1 : -1);
         }
         if (now && closed) {
-            // Closed on another thread meanwhile.
+            // Another thread closed the pump concurrently.
             setStalled(false);
         }
     }
 
-    /** Ends it; a push that is under way may still come. */
+    /** Closes the pump. A push that is in progress may still complete. */
     public void close() {
         closed = true;
         setStalled(false);

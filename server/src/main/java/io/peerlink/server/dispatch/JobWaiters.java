@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The workers that wait for jobs, in a line for each queue. Thread-safe.
+ * The workers that wait for jobs, in one waiting line per queue. Thread-safe.
  *
- * <p>Every attempt to lease costs a log command, so only as many workers are woken as there are jobs for. The worker that
- * has waited longest goes first.
+ * <p>Every lease attempt costs a log command, so this class wakes only as many workers as the available jobs require. It wakes the
+ * longest-waiting worker first.
  */
 public final class JobWaiters {
     private final Map<String, Line> lines = new HashMap<>();
@@ -20,7 +20,7 @@ public final class JobWaiters {
     private static final class Line {
         private final Set<Waiter> parked = new LinkedHashSet<>();
         private int members;
-        /** Rises whenever jobs are reported. */
+        /** Incremented whenever jobs become available. */
         private long version;
     }
 

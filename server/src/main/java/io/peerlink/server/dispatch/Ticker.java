@@ -14,8 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The leader's heartbeat through the log: moves the cluster clock, expires and trims. It also gives an idle cluster a
- * regular write, without which a follower that lost its log is never found to be behind (a fault of Ratis 3.3.0).
+ * Proposes the leader's periodic tick, which advances the cluster clock, expires messages and trims history.
+ *
+ * <p>The tick also gives an idle cluster a regular write. Without one, Ratis 3.3.0 never detects that a follower has lost its log.
  */
 public final class Ticker implements AutoCloseable {
     /** Sends wait while a tick is applied, so work is normally done in small ticks with other entries in between. */
@@ -24,7 +25,7 @@ public final class Ticker implements AutoCloseable {
     /** The budget once small ticks have not finished the work within a period. It lasts until a period ends without work left. */
     static final int ROWS_PER_TICK_WHEN_BEHIND = 3_000;
 
-    /** A tick that follows the previous one this much later than planned means that the cluster could not serve. */
+    /** A tick that is delayed by more than this indicates that the cluster was unavailable. */
     private static final long OUTAGE_MS_MIN = 1_000;
 
     private final CommandBatcher batcher;
@@ -38,12 +39,12 @@ public final class Ticker implements AutoCloseable {
     private final ScheduledExecutorService timer;
     private final ScheduledFuture<?> schedule;
 
-    /** Ticks on a thread of its own. */
+    /** Creates a ticker with a dedicated thread. */
     public Ticker(CommandBatcher batcher, ServerConfig config) {
         this(batcher, config, Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "tick")));
     }
 
-    /** Ticks on {@code timer}, which it takes over. */
+    /** Creates a ticker that runs on {@code timer} and takes ownership of it. */
     public Ticker(CommandBatcher batcher, ServerConfig config, ScheduledExecutorService timer) {
         this.batcher = batcher;
         this.timer = timer;
@@ -56,7 +57,7 @@ public final class Ticker implements AutoCloseable {
         this.schedule = timer.scheduleAtFixedRate(this::onPeriod, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Only the leader ticks. */
+    /** Enables or disables ticks, which only the leader proposes. */
     public void setLeading(boolean leads) {
         if (leads && !leading.get()) {
             proposedAtMs = batcher.clockMs();
@@ -71,7 +72,7 @@ public final class Ticker implements AutoCloseable {
     }
 
     private void propose() {
-        // One at a time: a log without a majority must not pile up ticks.
+        // Keep at most one tick in flight, so that ticks do not pile up while there is no quorum.
         if (leading.get() && inFlight.compareAndSet(false, true)) {
             long nowMs = batcher.clockMs();
             if (nowMs - proposedAtMs > periodMs + OUTAGE_MS_MIN) {

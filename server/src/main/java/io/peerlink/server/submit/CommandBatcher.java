@@ -27,32 +27,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gathers the commands of all sessions into log entries.
+ * Batches the commands of all sessions into log entries.
  *
- * <p>How it works: one thread appends entries. An entry leaves at once if none is on its way to a majority. While some are,
- * commands pile up until they fill {@value #PIPELINE_BYTES_MIN} bytes or all entries in flight are applied; only
- * so many
- * entries may be under way at once (the window). So an idle router sends a batch of one without waiting for company, a busy
- * one sends large batches side by side: Nagle's rule (RFC 896), over the dispatch window of Oxia's Batcher. Small entries side by
- * side would be no faster, as what an entry costs is the processor, not the way. Where many sources bring a request each, an entry
- * waits a moment until as many are there as are usual ({@link GroupCommitPolicy}); where few send much, small entries keep a distance
- * ({@link AdaptiveLinger}). Each source's
- * commands come into the log in the order of its {@link #submit} calls; among sources turns are taken ({@link FairQueue}).
+ * <p>One thread appends entries. It appends immediately if no entry is in flight. Otherwise commands accumulate until they reach {@value
+ * #PIPELINE_BYTES_MIN} bytes or all entries in flight are applied. A window limits the number of entries in flight. An idle router
+ * therefore submits a single command without delay, and a busy one pipelines large batches. This is Nagle's algorithm (RFC 896) combined
+ * with the dispatch window of Oxia's Batcher. Pipelining small entries would not help, because an entry's cost is CPU time, not network
+ * latency.
  *
- * <p>Threads: {@link #submit} and {@link #whenRoom} from any thread, they never block. The submit thread owns batching. The
- * replies thread has the listeners told, each where it wants to hear, in log order. Memory is bounded by {@code waiting-bytes}
- * as long as callers read more input only through {@link #whenRoom}.
+ * <p>If many sources send one request each, a batch briefly waits for the usual number of sources ({@link GroupCommitPolicy}). If a few
+ * sources send a lot, small entries are spaced out ({@link AdaptiveLinger}). Each source's commands enter the log in the order of its
+ * {@link #submit} calls, and sources are served round-robin ({@link FairQueue}).
+ *
+ * <p>Any thread may call {@link #submit} and {@link #whenRoom}, which never block. The submit thread builds the batches. The replies thread
+ * passes outcomes to each listener's executor, in log order. {@code waiting-bytes} bounds the memory, provided that callers read more input
+ * only through {@link #whenRoom}.
  */
 public final class CommandBatcher implements AutoCloseable {
-    /** The source of what the router itself proposes. */
+    /** The source name of the router's own commands. */
     public static final String ROUTER = "";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(CommandBatcher.class);
-    /** What a waiting command costs beside its bytes. */
+    /** The memory of a queued command in addition to its serialized size. */
     private static final int COMMAND_OVERHEAD_BYTES = 200;
-    /** So many waiting bytes are worth an entry of their own beside others that are under way. */
+    /** The queued bytes at which a batch is submitted although other entries are in flight. */
     static final int PIPELINE_BYTES_MIN = 64 * 1024;
-    /** How many readers are looked at when an entry has its outcome; the next ones at the next. */
+    /** The most paused readers that are checked each time an entry completes. */
     private static final int READERS_PER_ENTRY = 64;
 
     private final CommandLog log;
@@ -62,14 +62,14 @@ public final class CommandBatcher implements AutoCloseable {
     private final ExecutorService replies;
 
     private final ReentrantLock lock = new ReentrantLock();
-    /** More waits, or less is under way. */
+    /** Signalled when a command is queued or an entry in flight completes. */
     private final Condition changed = lock.newCondition();
 
     private final FairQueue queue;
     private final ArrayDeque<Reader> readers = new ArrayDeque<>();
     private final GroupCommitPolicy groupCommit = new GroupCommitPolicy();
     private final AdaptiveLinger linger = new AdaptiveLinger();
-    /** How many sources must have requests before the submit thread goes on; 0: it does not wait for that. */
+    /** The number of sources with requests that the submit thread is waiting for; 0 if it is not waiting. */
     private int awaited;
 
     private int inFlight;
@@ -81,24 +81,24 @@ public final class CommandBatcher implements AutoCloseable {
     public record Submission(Command command, OutcomeListener listener) {}
 
     /**
-     * What is between the edge and the tables.
+     * A snapshot of the batcher's load.
      *
-     * @param commands that wait for an entry and may be taken
-     * @param unsettledBytes of all commands without an outcome, waiting or under way
-     * @param entriesInFlight in the log, not applied yet
-     * @param readers sources that are not read from because they have no room
+     * @param commands the queued commands that are eligible for the next entry
+     * @param unsettledBytes the size of all commands without an outcome, queued or in flight
+     * @param entriesInFlight the entries that are appended but not yet applied
+     * @param readers the readers that are paused because their source has no room
      */
     public record Load(int commands, long unsettledBytes, int entriesInFlight, int readers) {}
 
-    /** Reads on when its source has room. */
+    /** A paused reader, whose task resumes reading when its source has room. */
     private record Reader(String source, Runnable task) {}
 
-    /** Tells outcomes on a thread of its own. */
+    /** Creates a batcher with a dedicated replies thread. */
     public CommandBatcher(CommandLog log, ServerConfig.Raft settings, InstantSource clock) {
         this(log, settings, clock, Executors.newSingleThreadExecutor(task -> new Thread(task, "replies")));
     }
 
-    /** Tells outcomes on {@code replies}, which it takes over; it must keep the order. */
+    /** Creates a batcher that reports outcomes on {@code replies}. It takes ownership of that executor, which must run tasks in order. */
     public CommandBatcher(CommandLog log, ServerConfig.Raft settings, InstantSource clock, ExecutorService replies) {
         this.log = log;
         this.settings = settings;
@@ -107,22 +107,22 @@ public final class CommandBatcher implements AutoCloseable {
         this.queue = new FairQueue(settings.waitingBytes(), clock);
     }
 
-    /** Starts the submit thread. Without it, whoever calls {@link #appendNext} is the submit thread. */
+    /** Starts the submit thread. If it is not started, the caller of {@link #appendNext} acts as the submit thread. */
     public void start(Halt onFault) {
         halt = onFault;
         submitThread.start();
     }
 
     /**
-     * Takes a command for the next entry that has room.
+     * Queues a command.
      *
-     * @param source whose it is: a peer's name, or {@link #ROUTER}
+     * @param source a peer's name, or {@link #ROUTER}
      */
     public void submit(String source, Command command, OutcomeListener listener) {
         submit(source, List.of(new Submission(command, listener)));
     }
 
-    /** Takes a few commands for one entry: all of them come into the log, in this order, or none. */
+    /** Queues a few commands for the same entry, so that they enter the log atomically and in order. */
     public void submit(String source, List<Submission> together) {
         lock.lock();
         try {
@@ -144,8 +144,8 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     /**
-     * Runs the task once there is room for more commands of this source: at once if there is, else on the replies thread. A
-     * reader keeps at most one task waiting.
+     * Runs the task when this source has room for more commands: immediately if it has, and otherwise later on the replies thread. A reader
+     * must have at most one task waiting.
      */
     public void whenRoom(String source, Runnable task) {
         lock.lock();
@@ -160,7 +160,7 @@ public final class CommandBatcher implements AutoCloseable {
         task.run();
     }
 
-    /** Whether this source may submit another command now. For callers that refuse instead of waiting. */
+    /** Returns true if this source may submit another command now. It is for callers that refuse a request instead of waiting. */
     public boolean hasRoom(String source) {
         lock.lock();
         try {
@@ -171,8 +171,8 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     /**
-     * Whether twice as much has no outcome as may. Each session was asked for a frame while there was room, so very many may bring
-     * one at once; somebody must go then, before memory does.
+     * Returns true if the unsettled bytes have reached twice the limit. Every session may read one frame while there is room, so many
+     * sessions can overshoot together. The caller must then shed load before memory runs out.
      */
     public boolean isOverfull() {
         lock.lock();
@@ -183,12 +183,12 @@ public final class CommandBatcher implements AutoCloseable {
         }
     }
 
-    /** The time that an entry would get now, in ms since 1970. Any thread. */
+    /** Returns the timestamp that an entry would get now, in epoch ms. */
     public long clockMs() {
         return clock.millis();
     }
 
-    /** How things stand now. Any thread. */
+    /** Returns the current load. */
     public Load load() {
         lock.lock();
         try {
@@ -206,15 +206,15 @@ public final class CommandBatcher implements AutoCloseable {
         } catch (InterruptedException e) {
             LOGGER.debug("submit thread is exiting");
         } catch (RuntimeException | Error e) {
-            // Without this thread commands would pile up and nobody would be told.
+            // Without this thread, commands would pile up and never get an outcome.
             halt.halt(FatalFault.LOG_CLOSED, "the Raft log no longer accepts entries", e);
         }
     }
 
     /**
-     * One step of the submit thread that does not wait: appends what waits, if its time has come.
+     * Performs one step of the submit thread without waiting: appends a batch if one is due.
      *
-     * @return whether an entry was appended
+     * @return true if an entry was appended
      */
     public boolean appendNext() {
         List<Pending> batch;
@@ -246,7 +246,7 @@ public final class CommandBatcher implements AutoCloseable {
         }
     }
 
-    /** Many who ask one thing at a time wait for each other, others for the pace. */
+    /** Waits for more commands: for a number of senders if there are many, and otherwise for the linger time. */
     private void awaitMore() throws InterruptedException {
         if (groupCommit.targetSenders() > 0) {
             await(groupCommit.targetSenders(), groupCommit.waitNanos());
@@ -322,8 +322,8 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     /**
-     * What waits relies on what came before it: a read mark on a confirmation. If this router leads again at once, that one must not come
-     * into the log without the other.
+     * Adds all queued commands to those of a failed entry. A queued command may depend on a failed one, as a read mark does on a
+     * confirmation. It must not enter the log alone if this router immediately becomes the leader again.
      */
     private List<Pending> withWaiting(List<Pending> lost) {
         List<Pending> all = new ArrayList<>(lost);
@@ -376,7 +376,7 @@ public final class CommandBatcher implements AutoCloseable {
         lock.lock();
         try {
             queue.settled(settled);
-            // If nothing is under way, nobody would look again.
+            // If nothing is unsettled, check all readers, because no later entry will trigger a check.
             int looks = queue.isSettled() ? readers.size() : Math.min(readers.size(), READERS_PER_ENTRY);
             for (int i = 0; i < looks; i++) {
                 Reader reader = readers.remove();
@@ -392,7 +392,7 @@ public final class CommandBatcher implements AutoCloseable {
         tasks.forEach(Runnable::run);
     }
 
-    /** Stops taking commands; those that are not in an entry yet are told that their outcome is unknown. */
+    /** Stops accepting commands, and reports an unknown outcome for those that are still queued. */
     @Override
     public void close() {
         submitThread.interrupt();
@@ -408,7 +408,7 @@ public final class CommandBatcher implements AutoCloseable {
             lock.unlock();
         }
         replies.execute(() -> settle(rest, new AppendResult.Unknown("the router is shutting down", Optional.empty())));
-        // After what is queued: entries that completed before are still told.
+        // Queued tasks still run, so entries that have already completed report their outcomes.
         replies.shutdown();
     }
 }

@@ -10,32 +10,32 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Commands that wait for an entry, each source in a lane of its own. Lanes take turns of {@value #QUANTUM_BYTES} bytes, so a source
- * that floods the router waits for itself and not the others for it: deficit round robin (Shreedhar and Varghese, SIGCOMM 1995).
- * A lane keeps its order.
+ * The queue of commands that wait for an entry, with one FIFO lane per source. Lanes are served by deficit round robin (Shreedhar and
+ * Varghese, SIGCOMM 1995) with a quantum of {@value #QUANTUM_BYTES} bytes. A flooding source therefore delays only its own commands.
  *
- * <p>What is under way in the log is a queue too, in which nobody can be overtaken. So while several sources bring requests, a lane
- * that has {@value #SHARE_BYTES} bytes under way is held until some of them have arrived; a source that is alone may fill the log.
+ * <p>The entries in flight form a second queue, which is strictly FIFO. While several sources send requests, a lane with {@value
+ * #SHARE_BYTES} bytes in flight is therefore held until some of them are applied. A sole source may fill the pipeline.
  *
- * <p>How much a source may have without an outcome is the dynamic threshold of shared-memory switches (Choudhury and Hahne, 1998): less
- * than what is free of the whole limit. One that floods gets half of it, n get a share each and leave one for the others.
+ * <p>A source's unsettled bytes must stay below the free part of the total limit. This is the dynamic threshold of shared-memory switches
+ * (Choudhury and Hahne, 1998). One flooding source gets half of the limit, and n such sources get one share each and leave one share for
+ * all others.
  *
- * <p>Not thread-safe: guarded by the batcher's lock. Bound: the limit, and what the last frames that were read bring beyond it.
+ * <p>Memory is bounded by the limit plus the frames that were already being read. Not thread-safe: guarded by the batcher's lock.
  */
 final class FairQueue {
     static final int QUANTUM_BYTES = 16 * 1024;
     static final int SHARE_BYTES = 32 * 1024;
-    /** A source is alone when no other has brought a request for so long. */
+    /** A source counts as the sole source if no other has sent a request for this long. */
     static final long ALONE_MS = 1_000;
 
     private final long bytesMax;
     private final InstantSource clock;
-    /** Those with something without an outcome. */
+    /** The lanes with unsettled or in-flight commands. */
     private final Map<String, Lane> lanes = new HashMap<>();
-    /** Those with something that waits and is not held, in the order of their turns. */
+    /** The lanes that have queued commands and are not held, in round-robin order. */
     private final ArrayDeque<Lane> turns = new ArrayDeque<>();
 
-    /** In those lanes. */
+    /** The number of commands in those lanes. */
     private int waiting;
 
     private int askers;
@@ -44,16 +44,16 @@ final class FairQueue {
     private String latest = "";
     private long latestSinceMs;
 
-    /** A submission, and whether the next one belongs into the same entry. */
+    /** A queued submission. {@code withNext} is true if the next one must go into the same entry. */
     record Pending(String source, Submission submission, int bytes, boolean withNext) {}
 
     private static final class Lane {
         private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
-        /** Of those that wait. */
+        /** The number of queued commands that carry session requests. */
         private int requests;
 
         private long waitingBytes;
-        /** What it may take in this turn; below zero: what it took too much in the last one. */
+        /** The deficit counter: the bytes that the lane may still send in this turn. It is negative if the last turn overshot. */
         private long allowance;
 
         private long underWayBytes;
@@ -61,7 +61,7 @@ final class FairQueue {
         private boolean held;
     }
 
-    /** {@code bytesMax}: what all sources together may have without an outcome. */
+    /** @param bytesMax the limit on the unsettled bytes of all sources */
     FairQueue(long bytesMax, InstantSource clock) {
         this.bytesMax = bytesMax;
         this.clock = clock;
@@ -69,7 +69,7 @@ final class FairQueue {
 
     void add(Pending pending) {
         String source = pending.source();
-        // Confirmations and ticks are small, and whoever sends to somebody would never be alone.
+        // Ignore confirmations and ticks. They are small, and a sender with an online recipient would never be the sole source.
         boolean asks = asks(pending);
         if (asks && !source.equals(latest)) {
             latest = source;
@@ -95,29 +95,29 @@ final class FairQueue {
         }
     }
 
-    /** How many commands may be taken. */
+    /** Returns the number of commands that are eligible for the next entry. */
     int waiting() {
         return waiting;
     }
 
-    /** Their bytes. */
+    /** Returns the size of the commands that are eligible for the next entry. */
     long waitingBytes() {
         return waitingBytes;
     }
 
-    /** How many sources have requests waiting. Confirmations do not count: nobody waits for their outcome. */
+    /** Returns the number of sources with queued requests. Confirmations do not count, because no client waits for their outcome. */
     int askers() {
         return askers;
     }
 
-    /** Takes what the next entry holds: until one of the limits is reached, and what belongs to the last of it. */
+    /** Removes the commands for the next entry, until a limit is reached. Commands that must share an entry are never split. */
     List<Pending> take(int entryBytes, int entryCommands) {
         boolean shared = isShared();
         List<Pending> entry = new ArrayList<>();
         long bytes = 0;
         while (!turns.isEmpty() && bytes < entryBytes && entry.size() < entryCommands) {
             Lane lane = turns.remove();
-            // A debt is carried over to the next turn, what was not used is not.
+            // A deficit carries over to the next turn, but unused allowance does not.
             lane.allowance = Math.min(lane.allowance, 0) + QUANTUM_BYTES;
             boolean joined = false;
             while (!lane.waiting.isEmpty()
@@ -168,7 +168,7 @@ final class FairQueue {
         }
     }
 
-    /** The entry with these has arrived, or never will. */
+    /** Records that the entry with these commands is no longer in flight, because it was applied or failed. */
     void arrived(List<Pending> entry) {
         for (Pending each : entry) {
             Lane lane = lane(each);
@@ -183,7 +183,7 @@ final class FairQueue {
         }
     }
 
-    /** Those of {@link #take} have got their outcomes; they may arrive before or after. */
+    /** Records that these commands have outcomes. It may be called before or after {@link #arrived}. */
     void settled(List<Pending> entry) {
         for (Pending each : entry) {
             Lane lane = lane(each);
@@ -203,7 +203,7 @@ final class FairQueue {
         return Objects.requireNonNull(lanes.get(pending.source()));
     }
 
-    /** Takes all that waits, held or not. */
+    /** Removes all queued commands, including those of held lanes. */
     List<Pending> takeAll() {
         List<Pending> all = new ArrayList<>();
         for (Lane lane : lanes.values()) {
@@ -220,18 +220,18 @@ final class FairQueue {
         return all;
     }
 
-    /** Whether this source may bring more. */
+    /** Returns true if this source may submit more commands. */
     boolean hasRoom(String source) {
         Lane lane = lanes.get(source);
         return (lane == null ? 0 : lane.unsettledBytes) < bytesMax - unsettledBytes;
     }
 
-    /** Of all that has no outcome yet. */
+    /** Returns the size of all commands without an outcome. */
     long unsettledBytes() {
         return unsettledBytes;
     }
 
-    /** Whether nothing waits or is under way. */
+    /** Returns true if every command has an outcome. */
     boolean isSettled() {
         return unsettledBytes == 0;
     }

@@ -13,33 +13,33 @@ import java.util.concurrent.TimeUnit;
  * <p>Not thread-safe: guarded by the batcher's lock.
  */
 final class GroupCommitPolicy {
-    /** Fewer are not worth a wait: what entries cost is little beside what the wait does. */
+    /** With fewer senders, waiting costs more than the entries that it saves. */
     static final int SOURCES_MIN = 8;
-    /** So that whoever comes after a stall does not wait for as long again. */
+    /** Caps the wait, so that a stall does not delay the next batch by the same time. */
     static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
     private int last;
     private int beforeLast;
     private long commitLatencyNanos;
 
-    /** An entry with requests of so many has left. */
+    /** Records the number of sources with requests in a submitted entry. */
     void onSubmitted(int sources) {
         beforeLast = last;
         last = sources;
     }
 
-    /** One has arrived, after so long. */
+    /** Records the commit latency of an entry. */
     void onApplied(long nanos) {
         commitLatencyNanos = nanos;
     }
 
-    /** How many the next one should hold; 0: it need not wait. */
+    /** Returns the number of senders that the next batch should wait for, or 0 if it should not wait. */
     int targetSenders() {
         int average = (last + beforeLast) / 2;
         return average < SOURCES_MIN ? 0 : average;
     }
 
-    /** How long it may wait for them: as long as the last one took. */
+    /** Returns the longest wait for those senders, which is the last commit latency up to a cap. */
     long waitNanos() {
         return Math.min(commitLatencyNanos, WAIT_NANOS_MAX);
     }

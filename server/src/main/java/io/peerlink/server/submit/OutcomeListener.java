@@ -4,26 +4,26 @@ import io.peerlink.statemachine.Outcome;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** Hears what became of one command, exactly once, where it says: must not block. */
+/** Receives the result of one command exactly once, on its {@link #executor}. It must not block. */
 public interface OutcomeListener {
-    /** The thread that calls. */
+    /** Runs the listener on the calling thread. */
     Executor DIRECT = Runnable::run;
 
     /**
-     * Where it hears that; the replies thread if it does not say. Those with the same executor are told in one piece, in log order:
-     * who answers clients takes the event loop of their connection, which then writes to it once and not for each answer.
+     * Returns the executor for the callbacks. The default is the replies thread. Listeners with the same executor are called in one task,
+     * in log order. A session uses its connection's event loop, so that the outcomes of an entry are flushed together.
      */
     default Executor executor() {
         return DIRECT;
     }
 
-    /** The command is on the disks of a majority, and this is what became of it. */
+    /** Called with the outcome once the command is durable on a majority of routers. */
     void onOutcome(Outcome outcome);
 
     /**
-     * This router cannot tell whether the command will be applied.
+     * Called if this router cannot determine whether the command will be applied.
      *
-     * @param leaderAddress where the leader listens for clients, if known
+     * @param leaderAddress the leader's client address, if known
      */
     void onUnknown(String reason, Optional<String> leaderAddress);
 }

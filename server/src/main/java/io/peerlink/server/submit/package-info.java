@@ -1,4 +1,4 @@
-/** Gathers commands of all sessions into log entries. */
+/** Batches the commands of all sessions into log entries. */
 @NullMarked
 package io.peerlink.server.submit;
 

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The pump on a queue of tasks that the test runs by hand: no threads, so every interleaving shown is exact. */
+/** Runs the pump on a task queue that the test drains. There are no threads, so every interleaving is deterministic. */
 final class InboxPumpTest {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final Screen screen = new Screen();

@@ -93,7 +93,7 @@ final class TickerTest {
                 List.of(new Outcome.Ticked(workLeft)), CompletableFuture.completedFuture(null)));
     }
 
-    /** Lets the test end each period. */
+    /** A timer whose periodic task the test triggers. */
     private static final class ManualTimer extends ScheduledThreadPoolExecutor {
         private Runnable period = () -> {};
 

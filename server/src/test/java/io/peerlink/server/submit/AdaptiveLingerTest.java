@@ -60,7 +60,7 @@ final class AdaptiveLingerTest {
         assertThat(linger.waitNanos(NOW)).isLessThanOrEqualTo(3 * AdaptiveLinger.LATENCY_NANOS_MAX / 2);
     }
 
-    /** How many do before one waits, if each could. */
+    /** Returns the number of batches that skip the delay before the next one waits. */
     private int leaveAtOnce() {
         int entries = 0;
         while (linger.waitNanos(NOW + WAY) == 0) {

@@ -120,7 +120,7 @@ final class CommandBatcherTest {
 
     @Test
     void whereEntriesTakeLongTheNextOneTakesWhatComesALittleLater() {
-        // Now and then this test's thread pauses for too long, and the first command leaves alone.
+        // Retry, because a long pause of the test's thread lets the first command be submitted alone.
         await().pollDelay(Duration.ZERO).until(() -> {
             for (int entry = 0; entry < 10; entry++) {
                 appendOne();
@@ -329,7 +329,7 @@ final class CommandBatcherTest {
                 .build();
     }
 
-    /** A log that applies only when told to. */
+    /** A log that applies an entry only when the test completes it. */
     private static final class HeldLog implements CommandLog {
         private final ConcurrentLinkedQueue<Batch> batches = new ConcurrentLinkedQueue<>();
         private final ConcurrentLinkedQueue<CompletableFuture<AppendResult>> results = new ConcurrentLinkedQueue<>();

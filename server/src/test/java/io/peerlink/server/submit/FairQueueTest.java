@@ -193,7 +193,7 @@ final class FairQueueTest {
         return new Pending(source, new Submission(command, new Deaf()), bytes, withNext);
     }
 
-    /** Whoever floods is alone from now on. */
+    /** Advances the clock until the flooding source counts as the sole source. */
     private void leaveAlone() {
         nowMs.addAndGet(FairQueue.ALONE_MS);
     }
