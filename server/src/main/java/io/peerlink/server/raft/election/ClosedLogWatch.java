@@ -9,8 +9,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Notices that Ratis closed the division, which it does on a bad log, a failed fsync or a long pause, leaving the process
- * alive. To be run from time to time, on one thread.
+ * Halts the router if Ratis has closed the division. Ratis does so after a log error, a failed fsync or a long pause, but leaves the
+ * process running. Run it periodically on one thread.
  */
 // Ratis workaround: closed-division
 public final class ClosedLogWatch implements Runnable {
@@ -19,9 +19,7 @@ public final class ClosedLogWatch implements Runnable {
     private final BooleanSupplier unknownToOthers;
     private final Halt halt;
 
-    /**
-     * @param unknownToOthers whether most others say that this router is none of the cluster's
-     */
+    /** @param unknownToOthers returns true if most other routers report that this router is not a member */
     public ClosedLogWatch(
             Supplier<RaftServer.Division> division, RaftPeerId self, BooleanSupplier unknownToOthers, Halt halt) {
         this.division = division;
@@ -40,7 +38,7 @@ public final class ClosedLogWatch implements Runnable {
         } catch (LogUnavailableException e) {
             halt.halt(FatalFault.LOG_CLOSED, "Ratis removed the group", e);
         } catch (Throwable t) {
-            // A watch that throws is not run again: nobody would notice a closed log any more.
+            // An exception would cancel the schedule, and a closed log would then go unnoticed.
             halt.halt(FatalFault.LOG_CLOSED, "cannot determine whether the log is open", t);
         }
     }
@@ -56,8 +54,8 @@ public final class ClosedLogWatch implements Runnable {
     }
 
     /**
-     * The last configuration that a router hears of on its way out still names it as one of the old members. One that was down
-     * meanwhile hears of none: Ratis only tells it to go when it wants to be elected.
+     * Returns true if this router was removed. The last configuration that a removed router receives still lists it among the old members.
+     * A router that was down during the change receives none, and Ratis shuts it down only when it requests votes.
      */
     private boolean isRemoved(RaftServer.Division closed) {
         return closed.getRaftConf().getCurrentPeers().stream()

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 // Ratis workaround: stalled-disk
 public final class DiskStallDetector implements Runnable {
-    /** Much longer than a busy disk takes for a sync. */
+    /** Much longer than an fsync on a busy disk. */
     static final Duration STALL_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskStallDetector.class);
@@ -23,12 +23,12 @@ public final class DiskStallDetector implements Runnable {
     private final Supplier<Log> log;
     private final Runnable handOver;
     private final LongSupplier nanoTime;
-    /** As of the last look; before the first one no index that there can be. */
+    /** The flush index at the last check. The initial value differs from every real index. */
     private long flushed = Long.MIN_VALUE;
 
     private long sinceNanos;
 
-    /** {@code handOver} returns at once. */
+    /** @param handOver starts a leadership transfer; must not block */
     public DiskStallDetector(Supplier<Log> log, Runnable handOver, LongSupplier nanoTime) {
         this.log = log;
         this.handOver = handOver;
@@ -36,10 +36,10 @@ public final class DiskStallDetector implements Runnable {
     }
 
     /**
-     * A router's log now.
+     * A snapshot of the log's progress.
      *
-     * @param last its last entry
-     * @param flushed the last one that its disk has
+     * @param last the index of the last entry
+     * @param flushed the index of the last entry on disk
      */
     public record Log(boolean isLeader, long last, long flushed) {}
 

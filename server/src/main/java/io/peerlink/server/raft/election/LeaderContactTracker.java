@@ -15,12 +15,12 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 public final class LeaderContactTracker {
     private final AtomicLong lastContactNanos = new AtomicLong(System.nanoTime());
 
-    /** {@link System#nanoTime} of the last answer to a leader. */
+    /** Returns the {@link System#nanoTime} of the last reply to a leader. */
     long lastContactNanos() {
         return lastContactNanos.get();
     }
 
-    /** An answer to another router, given back as it is. */
+    /** Records a reply to another router, and returns it unchanged. */
     public Object onReply(Object message) {
         if (isReplyToLeader(message)) {
             lastContactNanos.set(System.nanoTime());

@@ -25,28 +25,27 @@ import org.slf4j.LoggerFactory;
 /**
  * Detects the loss of the leader faster than Ratis does.
  *
- * <p>A follower keeps an idle TCP connection to the leader's Raft port. If it breaks and the port refuses a new one,
- * the leader's process has ended. The followers then forget the leader and start elections in the order of their ids,
- * so that they do not split the vote. Each detection triggers at most {@value #ROUNDS} elections.
+ * <p>A follower keeps an idle TCP connection to the leader's Raft port. If it breaks and the port refuses a new one, the leader's process
+ * has ended. The followers then forget the leader and start elections in the order of their ids, so that they do not split the vote. Each
+ * detection triggers at most {@value #ROUNDS} elections.
  *
- * <p>A leader that is paused or partitioned refuses nothing. This class notices its silence after one election timeout;
- * Ratis checks only after sleeping for a timeout, and so can take almost two. It runs on its own thread, which blocks
- * on the connection.
+ * <p>A paused or partitioned leader does not refuse connections. This class detects its silence after one election timeout, whereas Ratis
+ * checks only after sleeping for a timeout, and so can take almost two. It runs on a dedicated thread, which blocks on the connection.
  */
 // Ratis workaround: slow-detection
 public final class LeaderWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderWatch.class);
     private static final int LOOK_MS = 50;
     private static final int CONNECT_LIMIT_MS = 1_000;
-    /** A process that ends closes its connections and its port one after the other. */
+    /** An exiting process closes its connections and its listening port at slightly different times, so the watch retries. */
     private static final int REFUSAL_TRIES = 20;
 
     private static final int REFUSAL_PAUSE_MS = 5;
-    /** Time for one candidate: two rounds of votes with an fsync each, on a busy disk. */
+    /** The time allowed for one candidate: two rounds of voting, each with an fsync on a busy disk. */
     private static final int TURN_MS = 120;
 
     private static final int ROUNDS = 5;
-    /** A watch that did not look for so long was itself held up, and what the leader sent waits to be read. */
+    /** A longer gap between checks means that this process was paused, and the leader's messages may still be unread. */
     private static final long OWN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final Supplier<RaftServer.Division> division;
@@ -59,10 +58,10 @@ public final class LeaderWatch implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Starts to watch.
+     * Starts watching.
      *
-     * @param silenceMax after which a leader counts as gone: the longest election time-out
-     * @param gone is told when a leader is gone; on the watch's thread
+     * @param silenceMax the silence after which the leader counts as lost, which is the longest election timeout
+     * @param gone runs on the watch's thread when the leader is lost
      */
     public LeaderWatch(
             Supplier<RaftServer.Division> division,
@@ -81,7 +80,7 @@ public final class LeaderWatch implements AutoCloseable {
         thread.start();
     }
 
-    /** Whom this router follows. */
+    /** The leader that this router follows, and its term. */
     private record Followed(RaftPeer leader, long term) {}
 
     private void run() {
@@ -90,7 +89,7 @@ public final class LeaderWatch implements AutoCloseable {
             try {
                 Followed followed = followed();
                 if (followed != null && followed.term != refusedTerm && isGone(followed)) {
-                    // One proof per term: if the others still hear it, its port is closed to us alone.
+                    // Act once per term. If the others still reach the leader, its port is blocked only for this router.
                     refusedTerm = followed.term;
                     replace(followed);
                 } else {
@@ -103,7 +102,7 @@ public final class LeaderWatch implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 return;
             } catch (RuntimeException e) {
-                // Silence remains as the way to notice a dead leader; this one must not end for good.
+                // Keep the thread alive. In the meantime, Ratis' election timeout still detects a dead leader.
                 LOGGER.warn("failed to check the leader", e);
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             }
@@ -125,7 +124,7 @@ public final class LeaderWatch implements AutoCloseable {
         return now != null && now.term == followed.term && now.leader.getId().equals(followed.leader.getId());
     }
 
-    /** Returns true once the leader's port refuses connections; false when somebody else is to be watched. */
+    /** Returns true once the leader's port refuses connections. Returns false if the leader changes or the retries run out. */
     private boolean isGone(Followed followed) throws InterruptedException {
         for (int tries = 0; tries < REFUSAL_TRIES && isCurrent(followed); tries++) {
             try (Socket socket = new Socket()) {
@@ -146,7 +145,7 @@ public final class LeaderWatch implements AutoCloseable {
         return false;
     }
 
-    /** Returns when the connection ends or the leader is another. */
+    /** Blocks until the connection ends or the leader changes. */
     private void holdWhileCurrent(Socket socket, Followed followed) throws IOException {
         byte[] ignored = new byte[256];
         long followedNanos = System.nanoTime();
@@ -164,7 +163,7 @@ public final class LeaderWatch implements AutoCloseable {
                     return;
                 }
             } catch (SocketTimeoutException e) {
-                // Nothing is ever expected here; time to look whether it still leads.
+                // No data is expected. The timeout only triggers the next check of the leader.
             }
         }
     }
@@ -172,7 +171,7 @@ public final class LeaderWatch implements AutoCloseable {
     private void standIfSilent(Followed followed, long silentNanos) {
         int turn = turn(successors(followed));
         if (turn < 0) {
-            // Not a voter (yet).
+            // This router is not a voter.
             return;
         }
         Duration patience = silenceMax.plusMillis((long) TURN_MS * turn);
@@ -187,7 +186,7 @@ public final class LeaderWatch implements AutoCloseable {
         }
     }
 
-    /** The voters beside a leader, in the order in which they stand. */
+    /** Returns the voters other than the leader, in the order in which they start elections. */
     private List<RaftPeerId> successors(Followed followed) {
         return division.get().getRaftConf().getCurrentPeers().stream()
                 .map(RaftPeer::getId)
@@ -208,11 +207,11 @@ public final class LeaderWatch implements AutoCloseable {
         int turn = turn(voters);
         long lastTerm = followed.term;
         for (int i = 0; i < ROUNDS * voters.size() && !closed; i++) {
-            // Entries of the dead leader that were still on their way make it known again.
+            // Late entries from the dead leader make Ratis record it as the leader again.
             EarlyElection.forget(division.get(), leader, followed.term);
             long term = division.get().getInfo().getCurrentTerm();
-            // In a term that has just begun somebody was voted for, who is given a turn to say that it leads.
-            // Votes that met halfway leave such a term without a leader.
+            // If the term just changed, a candidate received a vote, so give it one turn to announce itself. A split vote leaves such a
+            // term without a leader.
             if (i % voters.size() == turn && term == lastTerm && EarlyElection.stand(division.get(), null, term)) {
                 LOGGER.info("starting an early election");
             }

@@ -22,10 +22,10 @@ public final class MissingAppenderDetector implements Runnable {
 
     private final Supplier<RaftServer.Division> division;
     private final Runnable stepDown;
-    /** As of the last look: members may be about to get their appenders. */
+    /** The members without an appender at the last check. One sighting is not enough, because an appender may be about to start. */
     private Set<RaftPeerId> before = Set.of();
 
-    /** {@code stepDown} returns at once. */
+    /** @param stepDown makes the leader step down; must not block */
     public MissingAppenderDetector(Supplier<RaftServer.Division> division, Runnable stepDown) {
         this.division = division;
         this.stepDown = stepDown;

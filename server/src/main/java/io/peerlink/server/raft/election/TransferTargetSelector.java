@@ -16,20 +16,20 @@ import org.apache.ratis.protocol.RaftPeerId;
  * one counter per follower.
  */
 public final class TransferTargetSelector {
-    /** At how many looks in a row each was in step. Guarded by this. */
+    /** The number of consecutive samples in which each follower was in sync. Guarded by this. */
     private final Map<RaftPeerId, Integer> samplesInSync = new HashMap<>();
 
     /**
-     * To be called from time to time.
+     * Records a sample. Call it periodically.
      *
-     * @param inStep who is in step at present; without followers if this router does not lead
+     * @param inStep the routers that are currently in sync; contains no followers unless this router is the leader
      */
     public synchronized void sample(Set<RaftPeerId> inStep) {
         samplesInSync.keySet().retainAll(inStep);
         inStep.forEach(id -> samplesInSync.merge(id, 1, Integer::sum));
     }
 
-    /** The same, those in front that have been in step longest; otherwise in the order given. */
+    /** Returns the followers, with those that have been in sync longest first. Ties keep their order. */
     public synchronized List<RaftPeerId> ranked(Collection<RaftPeerId> followers) {
         List<RaftPeerId> sorted = new ArrayList<>(followers);
         sorted.sort(Comparator.comparing((RaftPeerId id) -> samplesInSync.getOrDefault(id, 0))

@@ -33,15 +33,15 @@ import org.slf4j.LoggerFactory;
 final class VoterConnectionKeepalive {
     private static final Logger LOGGER = LoggerFactory.getLogger(VoterConnectionKeepalive.class);
     private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
-    /** A follower that answered its leader since then is busy at most; and how often a leader greets the others. */
+    /** A follower that replied to the leader within this time needs no probe. It is also the leader's probe interval. */
     private static final long SILENT_MS = 10_000;
 
-    /** Any other failure is an answer. */
+    /** The statuses that mean that a voter is unreachable. Any other failure proves that it replied. */
     private static final Set<Status.Code> SILENCE = EnumSet.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
 
     private final RaftServer server;
     private final ClientId clientId = ClientId.randomId();
-    /** Of the last greeting. Bound: the voters. */
+    /** The voters that did not answer the last probe. */
     private final Set<RaftPeerId> unreachable = ConcurrentHashMap.newKeySet();
 
     private long lastNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(SILENT_MS);
@@ -51,9 +51,9 @@ final class VoterConnectionKeepalive {
     }
 
     /**
-     * Greets the other voters, unless it did so a moment ago.
+     * Probes the other voters, unless the last probe was recent.
      *
-     * @param leader whom this router follows, and hears; null: nobody, or it leads
+     * @param leader the leader that this router follows, which needs no probe; null if there is none or this router is the leader
      */
     void probe(RaftServer.Division division, @Nullable RaftPeerId leader) {
         long now = System.nanoTime();
@@ -73,7 +73,7 @@ final class VoterConnectionKeepalive {
 
     private void probe(RaftServer.Division division, RaftPeer voter) {
         if (unreachable.remove(voter.getId())) {
-            // A channel that found nobody waits longer and longer before it tries again; a new one tries at once.
+            // Replace the channel. A failed channel backs off exponentially, whereas a new one connects immediately.
             server.getServerRpc().handleException(voter.getId(), new IOException("not reached"), true);
         }
         RaftRpcRequestProto envelope = RaftRpcRequestProto.newBuilder()
@@ -102,7 +102,7 @@ final class VoterConnectionKeepalive {
         }
     }
 
-    /** Whoever leads looks into it. */
+    /** Builds a valid read request, because the voter parses it if it is the leader. */
     private RaftClientRequest probeRequest(RaftServer.Division division, RaftPeer voter) {
         return RaftClientRequest.newBuilder()
                 .setClientId(clientId)

@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a checkpoint is due: each time when so many entries were applied, and before that when bytes were. Either can be
- * what a restart takes long to replay. Has a thread of its own, which makes it while entries are applied, sets old ones aside,
- * and runs {@link DiskCleanup}.
+ * Takes a checkpoint after a configured number of entries or bytes, whichever comes first. Either can make the replay after a restart slow.
+ *
+ * <p>A dedicated thread writes the checkpoint while entries continue to be applied. It also retires old checkpoints and runs {@link
+ * DiskCleanup}.
  */
 final class CheckpointSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(CheckpointSchedule.class);
@@ -30,7 +31,7 @@ final class CheckpointSchedule implements AutoCloseable {
     });
     private final GradualDeletion deletion = new GradualDeletion();
     private final DiskCleanup cleanup;
-    /** The last one asked for. Own thread. */
+    /** The most recent checkpoint request. Confined to the checkpoint thread. */
     private CompletableFuture<?> running = CompletableFuture.completedFuture("none");
 
     CheckpointSchedule(
@@ -59,14 +60,14 @@ final class CheckpointSchedule implements AutoCloseable {
                 running = membership.takeCheckpoint().thenAccept(CheckpointSchedule::tell);
             }
         } catch (RuntimeException e) {
-            // The next turn tries again; if the disk is at fault, the next entry that is applied ends the process.
+            // The next run retries. If the disk has failed, applying the next entry halts the process.
             if (!thread.isShutdown()) {
                 LOGGER.warn("failed to take a checkpoint or to remove an old one; will retry", e);
             }
         }
     }
 
-    /** A failed cleanup must not keep checkpoints from being made. */
+    /** Runs the cleanup and logs its failures, which must not prevent checkpoints. */
     private boolean cleanUp() {
         try {
             return cleanup.run(deletion::begin);

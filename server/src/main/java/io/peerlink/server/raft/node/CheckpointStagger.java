@@ -10,16 +10,16 @@ import java.util.List;
  */
 record CheckpointStagger(long offset, long every) {
     /**
-     * Turns of one router.
+     * Returns the schedule of one router.
      *
-     * @param routers ids of all that are configured; who is not among them (it joined later) has the first one's turns
+     * @param routers the ids of all configured routers; a router that is not listed gets the first one's offset
      */
     static CheckpointStagger of(String router, List<String> routers, long every) {
         List<String> sorted = routers.stream().sorted().toList();
         return new CheckpointStagger(every * Math.max(0, sorted.indexOf(router)) / Math.max(1, sorted.size()), every);
     }
 
-    /** Whether a turn came between the newest checkpoint and what is applied. */
+    /** Returns true if a scheduled index lies between the newest checkpoint and the applied index. */
     boolean isDue(long newestIndex, long appliedIndex) {
         return Math.floorDiv(appliedIndex - offset, every) > Math.floorDiv(newestIndex - offset, every);
     }

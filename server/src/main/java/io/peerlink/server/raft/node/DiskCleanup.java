@@ -150,7 +150,7 @@ final class DiskCleanup {
         var unused = raftLog.purge(index);
     }
 
-    /** The lowest commit index of any member; 0 if that of one is unknown. */
+    /** Returns the lowest commit index of any member; 0 if that of one is unknown. */
     private long committedByAll() {
         RaftServer.Division member = division.get();
         Map<RaftPeerId, Long> commits = member.getCommitInfos().stream()

@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes a follower apply entries in batches, which keeps code and rows in the CPU caches.
  *
- * <p>A batch starts with a delay and then takes all committed entries. No client waits for a follower, but a new leader
- * must first apply its backlog. The delay is therefore shorter on a router that is busy or has just started. Apply
- * thread only, except for {@link #flush}.
+ * <p>A batch starts with a delay and then covers all committed entries. No client waits for a follower, but a new leader must first apply
+ * its backlog. The delay is therefore shorter on a router that is busy or has just started. Only the apply thread may use this class,
+ * except for {@link #flush}.
  */
 final class FollowerApplyBatcher {
-    /** Short beside an election. */
+    /** The longest delay, which is short compared with an election. */
     static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
-    /** What may wait, in time to apply it. */
+    /** The target backlog, measured in the time needed to apply it. */
     static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** Who is so far behind has a run at hand. */
+    /** A follower that is this far behind already has a full batch, and does not wait. */
     static final long ENTRIES_AT_HAND = 100;
 
     private long end = -1;
@@ -27,9 +27,9 @@ final class FollowerApplyBatcher {
     private volatile @Nullable Thread waiting;
 
     /**
-     * To be called before an entry is applied; waits for others if it begins a run.
+     * Delays an entry that starts a batch, so that more entries accumulate. Call it before applying each entry.
      *
-     * @param committed index of the last committed entry
+     * @param committed supplies the commit index
      */
     void await(long index, BooleanSupplier isFollower, LongSupplier committed) {
         waiting = Thread.currentThread();
@@ -45,17 +45,17 @@ final class FollowerApplyBatcher {
         }
     }
 
-    /** Ends the wait: this router may soon lead. Any thread. */
+    /** Ends the delay, because this router may soon become the leader. Any thread may call this. */
     void flush() {
         LockSupport.unpark(waiting);
     }
 
-    /** An entry took so long to apply. */
+    /** Records the time spent applying one entry. */
     void applied(long nanos) {
         busyNanos += nanos;
     }
 
-    /** By the share of its time that applying took since the last one. */
+    /** Computes the next delay from the fraction of time spent applying since the previous one. */
     long nextWait(long nowNanos) {
         double busy = (double) busyNanos / Math.max(1, nowNanos - begunNanos);
         begunNanos = nowNanos;

@@ -12,19 +12,19 @@ import org.apache.ratis.protocol.ClientId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches that this process proposed and that are not applied yet, by Ratis call id. Lets the apply thread take the batch
- * as it was built (no second parse) and hand its result straight to the proposer. Bounded by the submit window.
+ * The batches that this process has proposed but not yet applied, by Ratis call id. The apply thread reuses a batch instead of parsing it
+ * again, and passes the result directly to the proposer. The submit window bounds their number.
  */
 public final class InFlightBatches {
-    /** One id per process: an entry of an earlier life of this router is never mistaken for ours. */
+    /** Unique per process, so that an entry from before a restart is never mistaken for one of ours. */
     private final ClientId clientId = ClientId.randomId();
 
     private final ConcurrentHashMap<Long, InFlight> byCallId = new ConcurrentHashMap<>();
 
     record InFlight(Batch batch, CompletableFuture<AppendResult> result, CompletableFuture<Void> written) {
         /**
-         * Tells what became of its commands, before the tables have it. Not if a session is opened or a key changes: what comes
-         * after that reads the tables as they are.
+         * Reports the outcomes before the tables are written. This is done only for batches of session requests and confirmations. Other
+         * commands, such as opening a session or changing a key, are followed by reads that must see their writes.
          */
         void decided(List<Outcome> outcomes) {
             for (Command command : batch.getCommandsList()) {
@@ -50,12 +50,12 @@ public final class InFlightBatches {
         return result;
     }
 
-    /** The batch behind an entry, if this process proposed it and still waits for it. */
+    /** Returns the batch of an entry if this process proposed it and still awaits it, and null otherwise. */
     @Nullable InFlight find(StateMachineLogEntryProto entry) {
         return clientId.toByteString().equals(entry.getClientId()) ? byCallId.get(entry.getCallId()) : null;
     }
 
-    /** The tables have it. */
+    /** Completes an entry after its changes were written to the tables. */
     void written(StateMachineLogEntryProto entry, List<Outcome> outcomes) {
         InFlight inFlight = find(entry);
         if (inFlight != null) {
@@ -65,7 +65,7 @@ public final class InFlightBatches {
         }
     }
 
-    /** Whoever is first wins: an entry that was applied here stays applied, whatever Ratis replies later. */
+    /** Reports an unknown outcome, unless the entry was already applied. A late failure from Ratis cannot override that result. */
     void fail(long callId, AppendResult.Unknown result) {
         InFlight inFlight = byCallId.get(callId);
         if (inFlight != null && inFlight.result().complete(result)) {

@@ -39,22 +39,22 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes who is in the cluster and who leads it, through this router's member of the Raft group. Refuses what Ratis would
- * accept and never finish. Any thread but an event loop; nothing here blocks for long.
+ * Changes the cluster's membership and leadership through the local Ratis server. It refuses changes that Ratis would accept but never
+ * finish. Thread-safe. Methods may block briefly, so do not call them on an event loop.
  */
 // Ratis workaround: joint-consensus
 public final class Membership {
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
     private static final long CHECKPOINT_TIMEOUT_MS = 60_000;
-    /** A router that was silent for so many of the longest election time-outs is not counted on. */
+    /** A router that is silent for this many maximum election timeouts counts as unreachable. */
     private static final int SILENCE_MAX_TIMEOUTS = 3;
 
-    /** A follower that has committed less than the leader by more entries is not in step: a second of a busy leader's. */
+    /** A follower is in sync if its commit index is at most this far behind the leader's. That is about one second under load. */
     private static final long IN_STEP_ENTRIES = 1_000;
 
     private static final long POLL_MS = 50;
 
-    /** What Ratis says of a transfer that it gave up before it asked the successor. */
+    /** Ratis' results for a transfer that failed before it contacted the successor. */
     static final List<String> FAILED_AT_ONCE = List.of("COMPLETED_EXCEPTIONALLY", "NULL_FOLLOWER", "NULL_LOG_APPENDER");
 
     private static final MembershipOutcome TIMED_OUT = new MembershipOutcome.Unknown("the operation timed out");
@@ -64,21 +64,21 @@ public final class Membership {
     private final ClientId clientId;
     private final Checkpoints checkpoints;
     private final RouterAddresses addresses;
-    /** Twice the time between heartbeats. */
+    /** Twice the heartbeat interval. */
     private final long missedBeatsMs;
 
     private final long silenceMaxMs;
-    /** Not the submitter's: Ratis tells requests apart by client and call id, and this client is another one. */
+    /**
+     * Independent of the submitter's call ids. Ratis identifies requests by client id and call id, and this class has its own client id.
+     */
     private final AtomicLong callIds = new AtomicLong();
 
     private final AtomicReference<@Nullable RaftPeerId> successor = new AtomicReference<>();
     private final TransferTargetSelector transferTargets = new TransferTargetSelector();
 
     /**
-     * Speaks for one member.
-     *
-     * @param checkpoints of this member
-     * @param addresses where the members listen now
+     * @param checkpoints this router's checkpoints
+     * @param addresses resolves the members' current addresses
      */
     Membership(
             RaftServer server,
@@ -95,7 +95,7 @@ public final class Membership {
         this.clientId = ClientId.randomId();
     }
 
-    /** Adds, removes or replaces a router. A new one must run already; it has caught up when this ends. */
+    /** Adds, removes or replaces a router. A new router must already be running, and has caught up when the future completes. */
     public CompletableFuture<MembershipOutcome> change(MembershipChange change) {
         if (!division().getInfo().isLeader()) {
             return done(notLeader());
@@ -138,19 +138,19 @@ public final class Membership {
             return done(conflict.get());
         }
         List<RaftPeer> next = coming.isPresent() && !came ? RaftMembers.with(staying, coming.get()) : staying;
-        // The new one need not be counted on: Ratis does not begin before it has caught up.
+        // The new router needs no check, because Ratis starts the change only after it has caught up.
         return awaitMajority(staying, next.size(), System.nanoTime()).thenCompose(majority -> {
             if (!majority) {
                 return done(new MembershipOutcome.Refused(
                         Reason.NO_MAJORITY, "no majority of " + RaftMembers.names(next) + " is reachable"));
             }
             if (leaving.equals(server.getId().toString())) {
-                // A leader that removes itself stops in the middle of its clients' sends: let another do it.
+                // A leader that removes itself would stop during its clients' sends. Transfer leadership and let the successor remove it.
                 return transfer(Optional.empty())
                         .thenApply(outcome -> outcome instanceof MembershipOutcome.Done ? notLeader() : outcome);
             }
-            // A leader that Ratis (3.3.0) elects amid a change goes by the new members alone (StartupLogEntry). That is
-            // safe if one comes or goes at a time, or if who goes is dead.
+            // In Ratis 3.3.0, a leader elected during a change uses only the new members (StartupLogEntry). That is safe only if one router
+            // changes at a time or the leaving router is dead.
             return coming.isPresent() && !came && answering(missedBeatsMs).contains(RaftPeerId.valueOf(leaving))
                     ? inTwoSteps(current, RaftMembers.with(current, coming.get()), next)
                     : set(current, next);
@@ -160,13 +160,14 @@ public final class Membership {
     private CompletableFuture<MembershipOutcome> inTwoSteps(
             List<RaftPeer> current, List<RaftPeer> between, List<RaftPeer> next) {
         return set(current, between)
-                // Not on Ratis' thread, which waits for itself then.
+                // Continue on another thread, because Ratis' thread would deadlock.
                 .thenComposeAsync(first -> first instanceof MembershipOutcome.Done ? set(between, next) : done(first));
     }
 
     /**
-     * Whether enough of those who stay answer from now on. What they did before the question counts for nothing: Ratis would
-     * accept a change that a router which just died was needed for, and wait for it without serving anybody.
+     * Waits until a majority of the new membership responds, and completes with false on timeout. Only responses after {@code sinceNanos}
+     * count. Otherwise Ratis could accept a change that needs a router which has just died, and the cluster would be unavailable until it
+     * returned.
      */
     private CompletableFuture<Boolean> awaitMajority(List<RaftPeer> staying, int size, long sinceNanos) {
         long elapsedMs = (System.nanoTime() - sinceNanos) / 1_000_000;
@@ -210,15 +211,15 @@ public final class Membership {
     }
 
     /**
-     * Lets another router lead.
+     * Transfers leadership.
      *
-     * @param to empty: the answering follower that has been in step longest
+     * @param to the target; if empty, the reachable follower that has been in sync longest
      */
     public CompletableFuture<MembershipOutcome> transfer(Optional<String> to) {
         return transfer(to, TRANSFER_TIMEOUT);
     }
 
-    /** As {@link #transfer(Optional)}, with a limit of its own. */
+    /** Like {@link #transfer(Optional)}, with an explicit timeout. */
     CompletableFuture<MembershipOutcome> transfer(Optional<String> to, Duration limit) {
         if (!division().getInfo().isLeader()) {
             return done(notLeader());
@@ -242,7 +243,7 @@ public final class Membership {
         }
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), next, limit.toMillis());
-        // Of two at a time Ratis refuses the second, and the first goes on.
+        // Ratis refuses a second concurrent transfer, so only the first one sets the successor.
         boolean first = successor.compareAndSet(null, next);
         return ask(() -> server.transferLeadershipAsync(request).whenCompleteAsync(this::leaveIfStuck), next.toString())
                 .whenComplete((outcome, error) -> {
@@ -253,8 +254,8 @@ public final class Membership {
     }
 
     /**
-     * While it gives the lead away, Ratis refuses to write; in 3.3.0 for good if it failed before the successor was asked
-     * ({@code TransferLeadership.start}). The next election ends that.
+     * Steps down if a transfer is stuck. Ratis refuses writes during a transfer. In 3.3.0 it keeps refusing them until the next election if
+     * the transfer failed before it contacted the successor ({@code TransferLeadership.start}).
      */
     // Ratis workaround: stuck-transfer
     private void leaveIfStuck(@Nullable RaftClientReply reply, @Nullable Throwable error) {
@@ -264,19 +265,19 @@ public final class Membership {
         }
     }
 
-    /** Lets whoever is elected next lead; also in the middle of a change of the members, when no transfer is possible. */
+    /** Steps down without choosing a successor. Unlike a transfer, this also works during a membership change. */
     void stepDown() {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), null, TRANSFER_TIMEOUT.toMillis());
         ask(() -> server.transferLeadershipAsync(request), server.getId().toString());
     }
 
-    /** Whom this router is giving the lead to, while it is. */
+    /** Returns the target of the leadership transfer in progress, if any. */
     Optional<RaftPeerId> successor() {
         return Optional.ofNullable(successor.get());
     }
 
-    /** Everybody else who votes; those in front that have been in step with this leader longest. */
+    /** Returns the other voters, with those that have been in sync longest first. */
     List<RaftPeerId> followers() {
         return transferTargets.ranked(division().getRaftConf().getCurrentPeers().stream()
                 .map(RaftPeer::getId)
@@ -284,9 +285,9 @@ public final class Membership {
                 .toList());
     }
 
-    /** To be called about each second: takes note of who is in step. */
+    /** Records which followers are in sync. Call it about once per second. */
     void lookAtFollowers() {
-        // One that was away for as long as a start takes is missed in one of the looks.
+        // The window is shorter than a restart, so at least one sample misses a follower that restarts.
         Set<RaftPeerId> inStep = answering(missedBeatsMs);
         long commit = division().getRaftLog().getLastCommittedIndex();
         division().getCommitInfos().stream()
@@ -296,12 +297,14 @@ public final class Membership {
         transferTargets.sample(inStep);
     }
 
-    /** Makes a checkpoint of all that this router has applied, whatever it leads or follows. */
+    /** Takes a checkpoint of everything that this router has applied, on a leader or a follower. */
     public CompletableFuture<MembershipOutcome> checkpoint() {
         return checkpointWith(checkpoints.demand());
     }
 
-    /** Ratis has one under way at a time, and answers with it whoever asks meanwhile: it may have begun too early. */
+    /**
+     * Takes checkpoints until one covers {@code index}. Ratis merges a request into the one in progress, which may have started too early.
+     */
     private CompletableFuture<MembershipOutcome> checkpointWith(long index) {
         return takeCheckpoint()
                 .thenCompose(outcome -> outcome instanceof MembershipOutcome.Done && checkpoints.newestIndex() < index
@@ -309,12 +312,15 @@ public final class Membership {
                         : done(outcome));
     }
 
-    /** Has the checkpoint announced that was prepared, or makes one if there is none. */
+    /** Asks Ratis to publish the prepared checkpoint, or to take a new one if none is prepared. */
     CompletableFuture<MembershipOutcome> takeCheckpoint() {
         return takeCheckpoint(System.nanoTime());
     }
 
-    /** Ratis (3.3.0) stops no clock of requests that are done: each ends the one that is under way a minute later. */
+    /**
+     * Retries after a spurious timeout. Ratis 3.3.0 does not cancel the timer of a finished request, so that timer fails whichever request
+     * is in progress a minute later.
+     */
     // Ratis workaround: checkpoint-timer
     private CompletableFuture<MembershipOutcome> takeCheckpoint(long sinceNanos) {
         SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
@@ -326,12 +332,12 @@ public final class Membership {
                         : done(outcome));
     }
 
-    /** Who answers at present, this router included. Only a leader knows of others. */
+    /** Returns the reachable routers, including this one. Only a leader knows about the others. */
     Set<RaftPeerId> answering() {
         return answering(silenceMaxMs);
     }
 
-    /** Who answered within this time, this router included. Only a leader knows. */
+    /** Returns the routers that responded within this time, including this one. Only a leader knows about the others. */
     private Set<RaftPeerId> answering(long withinMs) {
         Set<RaftPeerId> answering = RaftMembers.heard(division(), withinMs);
         answering.add(server.getId());
@@ -352,7 +358,7 @@ public final class Membership {
         return answer.handle((reply, error) -> outcome(RaftSubmitter.failure(reply, error), about));
     }
 
-    /** The one place that reads Ratis' refusals of administrative requests. */
+    /** Translates the result of a Ratis administrative request. No other code interprets these failures. */
     private MembershipOutcome outcome(@Nullable Throwable failure, String about) {
         if (failure == null) {
             return new MembershipOutcome.Done(about);

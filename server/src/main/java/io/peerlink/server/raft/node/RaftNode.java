@@ -66,13 +66,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * This router's member of the Raft group: starts and stops the Ratis server and tells what it knows. Thread-safe after
- * {@link #start}.
- */
+/** This router's member of the Raft group. It starts and stops the Ratis server and exposes its state. Thread-safe after {@link #start}. */
 public final class RaftNode implements LinearizableReads, Routers, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(RaftNode.class);
-    /** For each follower that is asked in turn: whoever stops this process waits meanwhile. */
+    /** The timeout for each follower that is tried. It is short, because the transfer delays shutdown. */
     private static final Duration HAND_OVER_LIMIT = Duration.ofMillis(1_500);
 
     private static final long LOOK_SECONDS = 1;
@@ -108,11 +105,11 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     private @Nullable LeaderWatch leaderWatch;
 
     /**
-     * Prepares the member; refuses a log that is damaged in any other way than an unfinished last entry.
+     * Builds the Ratis server. Refuses a log with any damage other than an unfinished last entry.
      *
-     * @param joins whether this router began as one to be added to an existing cluster
-     * @param unknownToOthers whether most others say that this router is none of the cluster's
-     * @param tls empty: plain text
+     * @param joins whether this router first started with {@code --join}
+     * @param unknownToOthers returns true if most other routers report that this router is not a member
+     * @param tls empty for plain text
      */
     public RaftNode(
             ServerConfig config,
@@ -125,7 +122,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         this.halt = new OrderlyHalt(onFault);
         RatisCompatibility.check(RaftServer.class.getClassLoader());
         RaftGroup configured = RaftMembers.group(config);
-        // A router that joins takes its configuration from the leader that adds it; with one of its own it would vote.
+        // A joining router gets its configuration from the leader that adds it. With its own configuration, it would vote.
         this.group = joins ? RaftGroup.valueOf(configured.getGroupId()) : configured;
         this.addresses = new RouterAddresses(config.routers());
         this.stored = StoredData.of(config);
@@ -147,7 +144,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
                         config, this::confirmableIndex, leaderContact, proof, positions, tunnelService, tls))
                 .setOption(StartupOption.RECOVER)
                 .build();
-        // Ratis keeps the first addresses that it hears of. One that joined would hear those of that time.
+        // Ratis keeps the first addresses that it learns. A router that joined would otherwise use the stale addresses in the log.
         server.getServerRpc().addRaftPeers(configured.getPeers());
         this.electionTimeoutMax = config.raft().electionTimeoutMax();
         this.membership = new Membership(
@@ -206,7 +203,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
             try {
                 look.run();
             } catch (RuntimeException e) {
-                // Else it would not be run again.
+                // An uncaught exception would cancel the schedule.
                 LOGGER.warn("periodic Raft check failed", e);
             }
         };
@@ -227,14 +224,14 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     }
 
     /**
-     * Has Ratis print a message. It does so when an old leader's stream ends, logged or not, which the first time takes a
-     * follower some 70 ms that a new leader and its clients need.
+     * Warms up Ratis' message formatting. Ratis formats a message when an old leader's stream ends, even if it is not logged. The first
+     * time takes about 70 ms, which would delay a failover.
      */
     private static void rehearse() {
         LOGGER.trace("{}", ProtoUtils.shortDebugString(AppendEntriesReplyProto.getDefaultInstance()));
     }
 
-    /** The term in which this router leads and may serve, if it does now. */
+    /** Returns the current term if this router is the leader and may serve. */
     public OptionalLong servingTerm() {
         DivisionInfo info = division().getInfo();
         long term = info.getCurrentTerm();
@@ -243,32 +240,32 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
                 : OptionalLong.empty();
     }
 
-    /** Who is in the cluster, for operators. */
+    /** Returns the interface for membership and leadership changes. */
     public Membership membership() {
         return membership;
     }
 
-    /** The newest finished checkpoint of this router's state; it may be cleaned up once there are newer ones. */
+    /** Returns this router's newest complete checkpoint. It may be deleted once newer ones exist. */
     public Optional<Checkpoint> newestCheckpoint() {
         return stateMachine.newestCheckpoint();
     }
 
-    /** What was done since the process began. */
+    /** Returns the counters since startup. */
     public RaftCounts counts() {
         return stateMachine.counts();
     }
 
-    /** What the tables take; empty while they are closed. */
+    /** Returns the resource usage of the tables, or empty while they are closed. */
     public Optional<StoreUsage> storeUse() {
         return stateMachine.storeUse();
     }
 
-    /** The free disk space below which new messages are refused; it grows with the tables. */
+    /** Returns the free disk space below which new messages are refused; it grows with the tables. */
     public long diskFloorBytes() {
         return diskFloor.bytes();
     }
 
-    /** The log for the submit thread. */
+    /** Returns the log for the submit thread. */
     public CommandLog log() {
         return submitter();
     }
@@ -281,14 +278,14 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         }
         CompletableFuture<Void> proven = proof.ask();
         return submitter().awaitReadIndex().thenCompose(applied -> proven).thenRun(() -> {
-            // Who lost the lead meanwhile asked the next leader, and may not have written yet what it applied.
+            // If leadership was lost, the read index came from the new leader, and applied entries may not be written to the tables yet.
             if (!servingTerm().equals(term)) {
                 throw new NotLeaderException(otherLeaderAddress());
             }
         });
     }
 
-    /** Whether these routers are one, together with this one; of both sets while they are exchanged. */
+    /** Returns true if these routers and this one form a majority. During joint consensus, they must do so in both configurations. */
     private boolean isMajority(Set<String> others) {
         RaftConfiguration routers = division().getRaftConf();
         return isMajority(others, routers.getCurrentPeers())
@@ -308,7 +305,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         return stateMachine.read(query);
     }
 
-    /** Where clients find the leader, or who is about to be, if one is known and it is not this router. */
+    /** Returns the client address of the leader, or of the target of a transfer in progress, unless that is this router. */
     public Optional<String> otherLeaderAddress() {
         return leader().filter(peer -> !peer.getId().equals(server.getId()))
                 .or(() -> membership.successor().flatMap(this::peer))
@@ -343,14 +340,14 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         return tunnelClient;
     }
 
-    /** Where clients find all routers of the current configuration. */
+    /** Returns the client addresses of all routers in the current configuration. */
     public List<String> clientAddresses() {
         return division().getRaftConf().getAllPeers().stream()
                 .map(addresses::client)
                 .toList();
     }
 
-    /** Role, term and indexes now. */
+    /** Returns the current role, term and indexes. */
     public RouterStatus status() {
         RaftServer.Division division = division();
         Optional<RaftPeer> leader = leader();
@@ -375,7 +372,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
 
     private Role role(RaftServer.Division division) {
         if (division.getRaftConf().getPeer(server.getId()) == null) {
-            // Waits to be added.
+            // This router is waiting to be added.
             return Role.STARTING;
         }
         if (division.getInfo().isLeader()) {
@@ -409,10 +406,10 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     }
 
     /**
-     * A leader hands over to another router, which is several times faster for clients than noticing its end. Blocks until
-     * done or refused by all; does nothing on a follower.
+     * Transfers leadership before shutdown, which is several times faster for clients than failure detection. Blocks until a transfer
+     * succeeds or all followers have been tried. Does nothing on a follower.
      *
-     * @return whether another router has taken over
+     * @return true if another router took over
      */
     public boolean handOver() {
         if (submitter == null || !division().getInfo().isLeader()) {
@@ -440,7 +437,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         membership.transfer(Optional.empty()).thenAccept(outcome -> LOGGER.info("leadership transfer: {}", outcome));
     }
 
-    /** Of the last entry that this router's disk has. */
+    /** Returns the index of the last entry on this router's disk. */
     private long syncedIndex() {
         return division().getRaftLog().getFlushIndex();
     }

@@ -31,24 +31,24 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Our configuration in Ratis' terms: every Ratis setting that we touch, with its reason. */
+/** Translates the router's configuration to Ratis settings, and explains each setting that differs from Ratis' default. */
 public final class RaftSettings {
-    /** Largest entry. Above the largest batch: a batch closes after the command that reaches its limit. */
+    /** The entry size limit. It exceeds the batch limit, because a batch includes the command that crosses that limit. */
     private static final SizeInBytes ENTRY_BYTES_MAX = SizeInBytes.valueOf("4MB");
-    /** For the others to be up. */
+    /** The delay before the first election, which gives the other routers time to start. */
     private static final long FIRST_TURN_MS = 200;
-    /** For an election by routers that have just started. */
+    /** The spacing of first elections, which is long enough for an election among routers that have just started. */
     private static final long NEXT_TURN_MS = 400;
 
     private RaftSettings() {}
 
     /**
-     * Ratis registers its gRPC services for clients and administration on the same port; only routers may use it.
+     * Builds the transport parameters. Ratis also serves its client and admin protocols on the Raft port, so an interceptor blocks them.
      *
-     * @param syncedIndex of the last entry that this router's disk has; any thread
+     * @param syncedIndex supplies the index of the last entry on this router's disk; called on any thread
      * @param leaderContact records replies to the leader
-     * @param proof asks the followers when this router leads
-     * @param positions where the appenders report what their followers need
+     * @param proof confirms leadership with the followers
+     * @param positions receives the positions of the followers from the appenders
      */
     static Parameters parameters(
             ServerConfig config,
@@ -64,7 +64,7 @@ public final class RaftSettings {
         CheckpointSender sender = new CheckpointSender(new RouterAddresses(config.routers()), mutualTls.orElse(null));
         RouterRpc.serve(new FollowerAppender.Shared(proof, positions, sender), parameters);
         DurableAckFilter syncedOnly = new DurableAckFilter(syncedIndex);
-        // The one named last is asked first.
+        // Interceptors run in reverse order of registration.
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, types) -> tunnels.addTo(builder)
@@ -76,9 +76,9 @@ public final class RaftSettings {
     }
 
     /**
-     * For all of Ratis' roles, router, client and administrator, at both ends. The managers follow the files, so Ratis needs no
-     * restart for new ones. By the JDK's TLS and its choice of ciphers: with Netty's own, a suite that is missing on a platform
-     * ends the server when the first connection comes (RATIS-2596).
+     * Builds the TLS configuration for all Ratis endpoints, on both the server and the client side. The key and trust managers reload their
+     * files, so new certificates need no restart. It uses the JDK's provider and default ciphers. With Netty's defaults, a cipher suite
+     * that the platform lacks stops the server at the first connection (RATIS-2596).
      */
     static GrpcTlsConfig mutualTls(RouterTls tls) {
         return GrpcTlsConfig.newBuilder()
@@ -106,45 +106,42 @@ public final class RaftSettings {
     }
 
     private static void log(RaftProperties properties, CorruptionPolicy corruptionPolicy) {
-        // Decided by SegmentFile: truncation is allowed only when nothing but an unfinished last entry is damaged.
+        // SegmentFile decides the policy: Ratis may truncate the log only if the sole damage is an unfinished last entry.
         RaftServerConfigKeys.Log.setCorruptionPolicy(properties, corruptionPolicy);
-        // An acknowledged entry is on disk. Both settings would break that (async-flush loses data in 3.3.0).
+        // An acknowledged entry must be on disk. Both settings would break that (async-flush loses data in 3.3.0).
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
-        // A metadata entry per commit doubles the fsyncs; without, a restarted router learns the commit from the
-        // leader.
+        // A metadata entry per commit would double the fsyncs. Instead, a restarted router learns the commit index from the leader.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // The open segment is on the heap, entry by entry, and so are closed ones up to this. Followers in step seldom
-        // read them, and one that is behind reads files. What is alive is what a collection of the whole heap takes its
-        // time for.
+        // Ratis keeps the open segment and the cached closed segments on the heap, and live heap lengthens full GC pauses. A small cache
+        // suffices: followers in sync rarely read closed segments, and lagging followers read from the files.
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("2MB"));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 0);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("2MB"));
-        // Direct memory, all of it in use from the start. Must hold the largest entry.
+        // This is direct memory, fully allocated at startup. It must hold the largest entry.
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("4160KB"));
-        // Ratis writes zeros ahead of the entries, so that the sync of a small one seldom has to record a new
-        // length. Zeros that a sync finds there go to the disk, too: with 1 MB, messages of 1 KiB dirtied twice as many
-        // pages. And each term begins with a new segment, on all routers at once, amid a takeover; its first sync waits
-        // for the zeros.
+        // Ratis preallocates zeros, so that syncing a small entry rarely has to update the file size. The zeros are synced too: with 1 MB,
+        // messages of 1 KiB dirtied twice as many pages. Each term also starts a new segment on all routers during the failover, and its
+        // first sync waits for the zeros.
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("128KB"));
-        // Our dedup is in the state machine, and what lives for seconds makes every collection of the young longer.
+        // Disable the retry cache. The state machine deduplicates, and objects that live for seconds lengthen every young GC.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ZERO);
     }
 
     private static void replication(RaftProperties properties) {
-        // Without its cure, a follower that lost entries stays behind for ever on an idle cluster.
+        // Use our appender. With Ratis' own, a follower that lost entries stays behind forever on an idle cluster.
         RaftConfigKeys.Rpc.setType(properties, new RouterRpc());
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, ENTRY_BYTES_MAX);
-        // These two together or not at all: one alone is slower than neither. Without composing, a follower groups the
-        // fsyncs of several requests; without pacing, a single entry leaves at once.
+        // Change these two settings only together: either one alone is slower than neither. Without composing, a follower shares one fsync
+        // among several requests. Without the minimum wait, a single entry is sent immediately.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("8MB"));
-        // A returning follower is tried again quickly and without end; the default waits up to 5 s between tries.
+        // Retry a follower quickly and indefinitely. The default waits up to 5 s between attempts.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,10, 300ms," + Integer.MAX_VALUE);
     }
 
-    /** CommandBatcher bounds what is under way. By what Ratis refuses beyond its own limit, all who wait are sent away. */
+    /** Sets Ratis' write limit above the batcher's window. A write that Ratis refused would disconnect all waiting sessions. */
     private static void writes(RaftProperties properties, ServerConfig config) {
         int batches = config.raft().batchesInFlight();
         RaftServerConfigKeys.Write.setByteLimit(
@@ -154,8 +151,8 @@ public final class RaftSettings {
     private static void elections(RaftProperties properties, ServerConfig config) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(config.raft().electionTimeoutMin()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(config.raft().electionTimeoutMax()));
-        // Nobody leads at the very start, so there is nobody to wait for. In turns, by their ids: routers that start
-        // together would often split the vote, and then wait for a whole time-out.
+        // There is no leader to wait for at startup. Stagger the first election by id, because routers that start together would often
+        // split the vote and then wait for a full timeout.
         long before = config.routers().stream()
                 .filter(router -> router.id().compareTo(config.routerId()) < 0)
                 .count();
@@ -165,31 +162,28 @@ public final class RaftSettings {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                 properties, TimeDuration.valueOf(turn + 1, TimeUnit.MILLISECONDS));
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-        // Who stepped down because a majority was away does not stand for so long, by default for 10 s. If one of them
-        // is back before, with
-        // fewer entries, nobody else can be elected. Also how long a leader may stand still as a process before it
-        // steps down.
+        // A leader that stepped down for lack of a majority does not run for election for this long (10 s by default). If a router with
+        // fewer entries returns in that time, no leader can be elected. This is also the process pause after which a leader steps down.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, time(config.raft().electionTimeoutMax().multipliedBy(2)));
     }
 
     private static void snapshots(RaftProperties properties, ServerConfig config) {
-        // CheckpointSchedule asks for them: Ratis would count entries only, and have all the work done while apply
-        // stands.
+        // CheckpointSchedule triggers checkpoints. Ratis would count only entries, and would pause apply for the whole checkpoint.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(
                 properties, config.raft().checkpointsKept());
         // DiskCleanup decides when to purge. Ratis would wait for 1024 more entries, which can be gigabytes.
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-        // A chunk lies on the heap at both ends, and each costs an fsync of Ratis' own.
+        // Each chunk is held on the heap at both ends, and Ratis syncs after each one.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("4MB"));
     }
 
     private static void reads(RaftProperties properties) {
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-        // A lease is not safe in 3.3.0: a follower may vote for another candidate while it renews the old leader's
-        // lease. And Ratis' heartbeats for a read are left out until more is committed: LeadershipProof has its own.
+        // Leases are unsafe in 3.3.0: a follower may vote for another candidate while it renews the old leader's lease. Ratis also skips
+        // its heartbeat check for reads until the commit index advances, so LeadershipProof replaces that check.
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
         RaftServerConfigKeys.Read.setLeaderHeartbeatCheckEnabled(properties, false);
         RaftServerConfigKeys.Read.setTimeout(properties, TimeDuration.valueOf(5, TimeUnit.SECONDS));

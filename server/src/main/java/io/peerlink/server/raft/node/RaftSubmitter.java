@@ -21,8 +21,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands requests to the local Ratis division and turns its several ways to fail into two: {@link AppendResult.Unknown} for
- * writes, an exception for reads. Appends come from one thread (submit), reads from any.
+ * Submits requests to the local Ratis division. It maps all Ratis failures to {@link AppendResult.Unknown} for writes, and to an exception
+ * for reads. Only the submit thread appends. Any thread may read.
  */
 final class RaftSubmitter implements CommandLog {
     private final RaftClientAsynchronousProtocol division;
@@ -33,9 +33,8 @@ final class RaftSubmitter implements CommandLog {
     private final AtomicLong callIds = new AtomicLong();
 
     /**
-     * @param division the local division itself: it appends in the caller's thread, without the hop that the server's own
-     *     entry point makes
-     * @param otherLeader where clients find whom to ask instead of this router, if known
+     * @param division the local division, which appends on the caller's thread and avoids the thread hop of the server's entry point
+     * @param otherLeader supplies the client address of another leader, if known
      */
     RaftSubmitter(
             RaftClientAsynchronousProtocol division,
@@ -65,7 +64,10 @@ final class RaftSubmitter implements CommandLog {
         return result;
     }
 
-    /** Completes when this router is proven to lead and has applied all that was committed at the call. */
+    /**
+     * Completes when this router has applied everything that was committed at the time of the call. {@code RaftNode} confirms leadership
+     * separately.
+     */
     CompletableFuture<Void> awaitReadIndex() {
         long callId = callIds.incrementAndGet();
         return submit(request(callId, Message.EMPTY, RaftClientRequest.readRequestType()))
@@ -99,7 +101,7 @@ final class RaftSubmitter implements CommandLog {
         }
     }
 
-    /** A hint; without it, too, whoever waits is told. */
+    /** Returns the leader hint, or empty if the lookup fails. The caller must get its result either way. */
     private Optional<String> otherLeader() {
         try {
             return otherLeader.get();
@@ -108,7 +110,7 @@ final class RaftSubmitter implements CommandLog {
         }
     }
 
-    /** Ratis answers some refusals as a normal reply and others as an exception. */
+    /** Returns the failure of a request, or null. Ratis reports some failures in the reply and others as exceptions. */
     static @Nullable Throwable failure(@Nullable RaftClientReply reply, @Nullable Throwable error) {
         if (error != null) {
             return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads Ratis' own metrics on demand. Nothing is cached, so a metric that Ratis drops disappears here too. Ratis keeps
- * one registry for the whole process. Any thread.
+ * one registry for the whole process. Thread-safe.
  */
 public final class RatisMetrics {
     private static final Logger LOGGER = LoggerFactory.getLogger(RatisMetrics.class);
@@ -33,20 +33,17 @@ public final class RatisMetrics {
 
     private final Supplier<List<String>> routerIds;
 
-    /** {@code routerIds}: Ratis has them in its names, whoever reads the figures wants them beside. */
+    /** @param routerIds supplies the ids to extract from Ratis' metric names, so that they can be exported as labels */
     public RatisMetrics(Supplier<List<String>> routerIds) {
         this.routerIds = routerIds;
     }
 
-    /**
-     * To be called once, before Ratis is used: without any reporter it registers each figure with JMX as well, where nobody reads
-     * them.
-     */
+    /** Stops Ratis from registering every metric with JMX, which it does if no reporter is set. Call it once, before using Ratis. */
     static void keepFromJmx() {
         MetricRegistries.global().addReporterRegistration(registry -> {}, registry -> {});
     }
 
-    /** All that there are now. */
+    /** Returns the current values of all metrics. */
     public List<RatisMetric> read() {
         List<String> ids = routerIds.get();
         List<RatisMetric> measures = new ArrayList<>();
@@ -87,18 +84,18 @@ public final class RatisMetrics {
 
     private static Optional<Reading> level(Gauge<?> gauge) {
         try {
-            // Some tell a text, such as who leads.
+            // Some gauges return text, such as the leader's id.
             return gauge.getValue() instanceof Number number
                     ? Optional.of(new RatisMetric.Level(number.doubleValue()))
                     : Optional.empty();
         } catch (RuntimeException e) {
-            // It looks at a part of Ratis that ends just now, and must not take all other figures with it.
+            // The gauge may read a Ratis component that is shutting down. Its failure must not fail the whole scrape.
             LOGGER.debug("failed to read a Ratis gauge", e);
             return Optional.empty();
         }
     }
 
-    /** Takes the id of a router out of the name. */
+    /** Builds a metric, and moves any router id from its name into a separate field. */
     private static RatisMetric measure(String component, String name, List<String> ids, Reading reading) {
         for (String id : ids) {
             Matcher found =

@@ -50,11 +50,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Our state machine in Ratis' clothes. Ratis' apply thread owns it: apply, reinitialize and close run there, and checkpoints get
- * their names; {@link #prepareCheckpoint} and {@link #read} may come from any thread and shares the lock that keeps the database open under it.
+ * Adapts PeerLink's state machine to Ratis. Applying, reinitializing, closing and publishing checkpoints run on Ratis' apply thread. Any
+ * thread may call {@link #prepareCheckpoint} and {@link #read}, which hold a read lock that keeps the database open.
  *
- * <p>Anything thrown while applying means that this router cannot follow the log. Ratis would close the division and leave
- * the JVM alive, so the process is halted here instead.
+ * <p>An exception during apply means that this router cannot follow the log. Ratis would close the division and leave the JVM running, so
+ * this class halts the process instead.
  */
 public final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoints {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplicatedStateMachine.class);
@@ -74,9 +74,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final FollowerApplyBatcher applyBatcher = new FollowerApplyBatcher();
     private final PendingTruncations truncations = new PendingTruncations();
 
-    /**
-     * @param halt for a log that cannot be written or applied
-     */
+    /** @param halt called if the log cannot be written or applied */
     public ReplicatedStateMachine(Path dataDirectory, InFlightBatches inFlight, RaftListener listener, Halt halt) {
         this.liveDirectory = dataDirectory.resolve("live");
         this.nextDirectory = dataDirectory.resolve("next-checkpoint");
@@ -90,7 +88,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
         super.initialize(server, groupId, storage);
         snapshots.init(storage);
-        // What a crash left; RocksDB adds the ending while it links.
+        // Remove leftovers of a crash. RocksDB uses the .tmp suffix while it creates a checkpoint.
         CheckpointFiles.delete(nextDirectory);
         CheckpointFiles.delete(nextDirectory.resolveSibling(nextDirectory.getFileName() + ".tmp"));
         configuration = new StoredLog(storage.getStorageDir().getCurrentDir().toPath()).configuration();
@@ -100,7 +98,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private void openNewest() {
         Optional<Checkpoint> newest = snapshots.refresh();
         newest.ifPresent(Checkpoint::verify);
-        // One that came over the network is synced by nobody else, and later checkpoints count on its tables.
+        // Ratis does not sync a received checkpoint, and later checkpoints rely on its table files being durable.
         newest.ifPresent(Checkpoint::sync);
         lock.writeLock().lock();
         try {
@@ -153,21 +151,22 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             RaftServer.Division division = getServer().join().getDivision(getGroupId());
             applyBatcher.await(index, division.getInfo()::isFollower, division.getRaftLog()::getLastCommittedIndex);
         } catch (IOException e) {
-            // The division is closing, and applies what it has.
+            // The division is closing, so apply the remaining entries immediately.
             LOGGER.debug("applying without a batch delay", e);
         }
     }
 
-    /** Has what waits for company applied now: this router may soon lead. Any thread. */
+    /** Ends a follower's batch delay, because this router may soon become the leader. Any thread may call this. */
     void flushApplyBatch() {
         applyBatcher.flush();
     }
 
     /**
-     * Apply thread. Announces the checkpoint that was prepared, which ends a little before what is applied now, or, if somebody
-     * asked for everything, makes one of that.
+     * Publishes the prepared checkpoint, which is slightly behind the applied index. If none is prepared or it is too old for a request,
+     * takes a new one. Runs on the apply thread.
      *
-     * @return -1, because Ratis would purge the log up to any other index, whatever followers need; {@link DiskCleanup} purges it
+     * @return -1, because Ratis would purge the log up to any other index, regardless of what followers need; {@link DiskCleanup} purges it
+     *     instead
      */
     @Override
     public long takeSnapshot() throws IOException {
@@ -204,14 +203,17 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         return applied;
     }
 
-    /** Called at the end of an installed snapshot, on a gRPC thread, under Ratis' locks; again if that could not be put in place. */
+    /**
+     * Ratis calls this on a gRPC thread, holding its locks, after it has received a snapshot. It may call it again if the installation
+     * failed.
+     */
     @Override
     public void pause() {
         getLifeCycle().transitionIfValid(LifeCycle.State.PAUSING);
         getLifeCycle().transitionIfNotEqual(LifeCycle.State.PAUSED);
     }
 
-    /** Apply thread, after Ratis put a received snapshot in place. */
+    /** Reopens the state on the apply thread after Ratis has installed a received snapshot. */
     @Override
     public void reinitialize() throws IOException {
         try {
@@ -248,7 +250,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         }
     }
 
-    /** Makes a checkpoint while apply goes on; {@link #takeSnapshot} gives it its name. One thread at a time, any. */
+    /** Writes a checkpoint without pausing apply. {@link #takeSnapshot} publishes it later. Only one thread at a time may call this. */
     void prepareCheckpoint() {
         lock.readLock().lock();
         try {
@@ -272,7 +274,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         }
     }
 
-    /** The size of the table files that these checkpoints hold and the open database no longer uses. */
+    /** Returns the size of the table files that these checkpoints hold and the open database no longer uses. */
     long obsoleteTableBytes(List<Checkpoint> checkpoints) {
         return checkpoints.stream()
                 .flatMap(checkpoint -> checkpoint.tables().stream())
@@ -282,17 +284,17 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
                 .sum();
     }
 
-    /** Bytes of commands applied since the start. */
+    /** Returns the bytes of commands applied since startup. */
     long bytesApplied() {
         return prepared.bytesApplied();
     }
 
-    /** What was done since the process began. */
+    /** Returns the counters since startup. */
     RaftCounts counts() {
         return counts;
     }
 
-    /** What the tables take; empty while they are closed. */
+    /** Returns the resource usage of the tables, or empty while they are closed. */
     Optional<StoreUsage> storeUse() {
         lock.readLock().lock();
         try {
@@ -307,7 +309,6 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         return prepared.bytesSince();
     }
 
-    /** Index of the last entry that was applied. */
     public long appliedIndex() {
         return getLastAppliedTermIndex().getIndex();
     }
@@ -318,7 +319,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         return latest == null ? 0 : latest.getIndex();
     }
 
-    /** The newest finished checkpoint; some seconds later it may be cleaned up. */
+    /** Returns the newest complete checkpoint, which is protected from deletion for only a few seconds. */
     Optional<Checkpoint> newestCheckpoint() {
         return snapshots.newest();
     }
@@ -338,11 +339,11 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
 
     @Override
     public CompletableFuture<Message> query(Message request) {
-        // Only asked to prove the read index; the caller reads by itself, on a thread of its own.
+        // The query only establishes the read index. The caller then reads the state on its own thread.
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    /** After Ratis has written a configuration. Apply thread, or a gRPC thread while a snapshot is installed. */
+    /** Ratis calls this after it has written a configuration, on the apply thread or, while installing a snapshot, on a gRPC thread. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
         keepConfiguration(newestCheckpoint()
@@ -350,7 +351,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
                 .orElse(StoredLog.NOTHING));
     }
 
-    /** Ratis logs that it could not write it, and goes on. */
+    /** Backs up the Raft configuration, and halts if it is incomplete. Ratis only logs a failure to write it. */
     private synchronized void keepConfiguration(long checkpointIndex) {
         Path written = configuration;
         if (written == null || !Files.exists(written)) {
@@ -359,14 +360,14 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         try {
             configBackup.save(written, checkpointIndex);
         } catch (ClosedByInterruptException e) {
-            // By Ratis, of the call that it gave up; the disk is not at fault, and the copy before still stands.
+            // Ratis interrupted a call that it abandoned. The disk is fine, and the previous backup is intact.
             LOGGER.info("failed to back up {}", written, e);
         } catch (IOException e) {
             halt.halt(FatalFault.LOG_NOT_WRITTEN, written + " or its copy cannot be written: " + e, e);
         }
     }
 
-    /** Ratis closes the division after this; there is nothing to wait for. Any of its threads. */
+    /** Halts immediately, because Ratis closes the division after this call. Runs on any Ratis thread. */
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
         halt.halt(FatalFault.LOG_NOT_WRITTEN, "the log cannot be written: " + cause, cause);

@@ -11,9 +11,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the election that a follower would start by itself after the election time-out, for a caller who has proof that the
- * leader is gone. It is Ratis' own election with its pre-vote: it needs a majority, and an up-to-date log, as ever. The proof
- * only replaces the wait, so a wrong proof costs a round of pre-votes and no leadership.
+ * Starts a follower's election without waiting for the election timeout, when the caller has evidence that the leader is gone. This is
+ * Ratis' normal election with pre-vote, so it still needs a majority and an up-to-date log. Wrong evidence therefore costs one round of
+ * pre-votes, and does not depose a leader.
  */
 public final class EarlyElection {
     private static final String RUN = "run";
@@ -21,20 +21,20 @@ public final class EarlyElection {
     /** The methods of {@link LeaderElection} that this class looks for in stack traces. */
     public static final List<String> METHODS_FOUND_BY_NAME = List.of(RUN, WAIT);
 
-    /** Longer than an election waits. */
+    /** Longer than an election waits for votes. */
     private static final long LOST_MAX_MS = 3_000;
-    /** An election's thread runs by then. */
+    /** An election's thread has started by this time. */
     private static final long BEGUN_MS = 1_000;
-    /** More than a division has. */
+    /** More threads than a division has. */
     private static final int THREADS_MAX = 256;
 
     private EarlyElection() {}
 
     /**
-     * Forgets the leader of a term, so that this follower answers the pre-vote of another without waiting out the time-out.
-     * Any thread; takes the division's lock.
+     * Forgets the leader of a term, so that this follower grants pre-votes without waiting for the timeout. Thread-safe; acquires the
+     * division's lock.
      *
-     * @return whether it followed that leader in that term
+     * @return true if this router was following that leader in that term
      */
     public static boolean forget(RaftServer.Division division, RaftPeerId leader, long term) {
         RaftServerImpl server = (RaftServerImpl) division;
@@ -48,10 +48,10 @@ public final class EarlyElection {
     }
 
     /**
-     * Stands for election if this is still a follower in that term, of that leader. Any thread; takes the division's lock.
+     * Starts an election if this router still follows that leader in that term. Thread-safe; acquires the division's lock.
      *
-     * @param leader whom it follows; null: nobody (any more)
-     * @return whether it stood
+     * @param leader the expected leader, or null for none
+     * @return true if an election was started
      */
     public static boolean stand(RaftServer.Division division, @Nullable RaftPeerId leader, long term) {
         RaftServerImpl server = (RaftServerImpl) division;
@@ -65,10 +65,9 @@ public final class EarlyElection {
     }
 
     /**
-     * Ends the wait of an election that this router has lost: it follows again, and its election still waits for a silent router's
-     * answer. Ratis (3.3.0) gives its vote to another candidate only when that wait is over, up to a whole time-out after the vote
-     * was written ({@code RaftServerImpl.requestVote} joins the loser's thread). To be called often; any thread; takes the
-     * division's lock.
+     * Interrupts a lost election that still waits for a silent router's reply, although this router is a follower again. Ratis 3.3.0 sends
+     * its vote to another candidate only after that wait, which can take a full timeout ({@code RaftServerImpl.requestVote} joins the
+     * election's thread). Call it frequently. Thread-safe; acquires the division's lock.
      */
     // Ratis workaround: withheld-vote
     public static void endLost(RaftServer.Division division) {
@@ -81,11 +80,11 @@ public final class EarlyElection {
     }
 
     /**
-     * Lets a candidate follow again whose election died, so that it stands anew after a time-out. An election of Ratis (3.3.0) ends
-     * for good when it cannot write its vote, for example on a full disk, and leaves the router a candidate that asks nobody: with
-     * the longest log, no other can win either. To be called from time to time; any thread; takes the division's lock.
+     * Turns a candidate whose election thread has died back into a follower, so that it runs again after a timeout. In Ratis 3.3.0, that
+     * thread exits if it cannot write its vote, for example on a full disk. The router then stays a candidate without requesting votes, and
+     * if it has the longest log, no other router can win. Call it periodically. Thread-safe; acquires the division's lock.
      *
-     * @return whether there was such a one
+     * @return true if a dead election was reset
      */
     // Ratis workaround: dead-election
     public static boolean revive(RaftServer.Division division) throws IOException {
@@ -97,19 +96,19 @@ public final class EarlyElection {
                     || threads(server.getThreadGroup()).anyMatch(thread -> isIn(thread, RUN))) {
                 return false;
             }
-            // The term stays, and with it whom this router voted for.
+            // Keep the term, and therefore the vote.
             server.changeToFollowerAndPersistMetadata(server.getInfo().getCurrentTerm(), false, "its election died");
             return true;
         }
     }
 
     /**
-     * Lets a follower stand for election again that takes itself for busy. Ratis (3.3.0) counts what it appends as begun, and not as ended if the log
-     * refuses it ({@code RaftServerImpl.appendEntriesAsync}), as when an old connection of the leader still writes: the follower
-     * would never stand again. To be called from time to time; any thread; takes the division's lock.
+     * Resets a follower that is wrongly marked as busy, and so would never start an election. Ratis 3.3.0 does not decrement its count of
+     * outstanding appends if the log refuses one ({@code RaftServerImpl.appendEntriesAsync}), for example while an old connection of the
+     * leader is still writing. Call it periodically. Thread-safe; acquires the division's lock.
      *
-     * @param unheardMs for how long no leader has said anything: longer than one takes for the next piece of a checkpoint
-     * @return whether there was such a one
+     * @param unheardMs the required time without contact from a leader; must exceed the time between checkpoint chunks
+     * @return true if the follower was reset
      */
     // Ratis workaround: busy-follower
     public static boolean unblock(RaftServer.Division division, long unheardMs) {
@@ -133,7 +132,10 @@ public final class EarlyElection {
                         .isPresent();
     }
 
-    /** Only while no election of theirs can win: a closed one looks whether it may go on, and ends. */
+    /**
+     * Interrupts the elections that are waiting for votes. Call it only if none of them can win. An interrupted election finds that it was
+     * closed, and exits.
+     */
     static void interruptWaiting(ThreadGroup group) {
         threads(group)
                 .filter(thread -> thread.getState() == Thread.State.TIMED_WAITING && isIn(thread, WAIT))
@@ -146,14 +148,14 @@ public final class EarlyElection {
         return Arrays.stream(threads, 0, count);
     }
 
-    /** Whether it is in this method of an election. */
+    /** Returns true if the thread is inside this method of {@link LeaderElection}. */
     private static boolean isIn(Thread thread, String method) {
         return Arrays.stream(thread.getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals(LeaderElection.class.getName())
                         && frame.getMethodName().equals(method));
     }
 
-    /** In the middle of an append or of a snapshot, as Ratis' own path asks too. */
+    /** Returns true during an append or a snapshot installation. Ratis makes the same check before an election. */
     private static boolean isBusy(RaftServerImpl server) {
         return server.getRole()
                 .getFollowerState()

@@ -73,7 +73,7 @@ final class ClosedLogWatchTest {
         assertThat(halts).containsExactly("LOG_CLOSED: Ratis removed the group");
     }
 
-    /** Otherwise the timer would drop the watch, and nobody would notice a closed log any more. */
+    /** Otherwise the timer would cancel the watch, and a closed log would go unnoticed. */
     @Test
     void itsOwnUnexpectedErrorHalts() {
         watch(() -> {

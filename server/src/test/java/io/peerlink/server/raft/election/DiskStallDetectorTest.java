@@ -29,7 +29,7 @@ final class DiskStallDetectorTest {
         assertThat(lookFor(9)).as("again and again, as long as it leads").isEqualTo(3);
     }
 
-    /** Elected before the first look, and with an empty log. */
+    /** The router is elected before the first check, and its log is empty. */
     @Test
     void aNewClusterIsGivenTheSameTime() {
         nanos = Duration.ofHours(1).toNanos();

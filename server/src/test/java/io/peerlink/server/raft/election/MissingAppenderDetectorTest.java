@@ -71,7 +71,7 @@ final class MissingAppenderDetectorTest {
     @Test
     void aLeaderThatSendsToAllStays() {
         assertThat(steppedDownAfterTwoLooks()).isZero();
-        // One that is being added is served before it is a member.
+        // A joining router has an appender before it becomes a member.
         served = List.of("n2", "n3", "n4");
         assertThat(steppedDownAfterTwoLooks()).isZero();
     }

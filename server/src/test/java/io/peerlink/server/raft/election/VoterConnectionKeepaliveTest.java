@@ -28,7 +28,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The router n1 of three. */
+/** Tests router n1 in a cluster of three. */
 final class VoterConnectionKeepaliveTest {
     private static final List<RaftPeer> PEERS = List.of(peer("n1"), peer("n2"), peer("n3"));
 
@@ -51,7 +51,7 @@ final class VoterConnectionKeepaliveTest {
                 Stubs.of(RaftServerAsynchronousProtocol.class, Map.of("readIndexAsync", arguments -> {
                     ReadIndexRequestProto request = (ReadIndexRequestProto) arguments[0];
                     greeted.add(request.getServerRequest().getReplyId().toStringUtf8());
-                    // A leader reads it.
+                    // The request must be valid, because a leader parses it.
                     assertThat(ClientProtoUtils.toRaftClientRequest(request.getClientRequest())
                                     .isReadOnly())
                             .isTrue();
@@ -89,14 +89,14 @@ final class VoterConnectionKeepaliveTest {
         assertThat(greeted).containsExactly("n3");
     }
 
-    /** It may be the only one that can be elected, and needs the vote of whoever comes back. */
+    /** It may be the only electable router, and then needs the vote of the first one that returns. */
     @Test
     void whoHasNoLeaderGreetsAll() {
         greet(null);
         assertThat(greeted).containsExactly("n2", "n3");
     }
 
-    /** Its connection may have broken without a word. */
+    /** The silent follower's connection may have broken unnoticed. */
     @Test
     void aLeaderGreetsWhoHasBeenSilentForLong() {
         role = RoleInfoProto.newBuilder()

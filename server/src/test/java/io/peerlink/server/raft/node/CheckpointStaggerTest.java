@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class CheckpointStaggerTest {
-    /** Each as soon as it is due, from an empty state on. */
+    /** Starts from an empty state, and takes each checkpoint as soon as it is due. */
     @ParameterizedTest
     @CsvSource({"n1, 6 12 18", "n2, 2 8 14", "n3, 4 10 16", "joined-later, 6 12 18"})
     void routersTakeTurns(String router, String expected) {
@@ -22,7 +22,7 @@ final class CheckpointStaggerTest {
         assertThat(String.join(" ", made)).isEqualTo(expected);
     }
 
-    /** One ends before what is applied when it is named; the next is not due at once for that. */
+    /** A checkpoint is behind the applied index when it is published. That must not make the next one due immediately. */
     @ParameterizedTest
     @CsvSource({"6, 11, false", "6, 12, true", "5, 6, true", "11, 12, true", "12, 12, false", "7, 30, true"})
     void countsFromWhatTheNewestHolds(long newest, long applied, boolean due) {

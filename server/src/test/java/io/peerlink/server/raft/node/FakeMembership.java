@@ -16,11 +16,11 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
-/** For tests of those that ask {@link Membership}, which may not see Ratis. */
+/** Builds a {@link Membership} for tests that must not depend on Ratis. */
 public final class FakeMembership {
     private FakeMembership() {}
 
-    /** Whose checkpoints hold everything. */
+    /** Checkpoints that always cover the required index. */
     static final Checkpoints AT_ONCE = new Checkpoints() {
         @Override
         public long demand() {
@@ -33,7 +33,7 @@ public final class FakeMembership {
         }
     };
 
-    /** The router n1, which can only make checkpoints. */
+    /** Returns a membership for router n1 that supports only checkpoints. */
     public static Membership makingCheckpoints(Runnable onCheckpoint) {
         return makingCheckpoints(onCheckpoint, AT_ONCE);
     }

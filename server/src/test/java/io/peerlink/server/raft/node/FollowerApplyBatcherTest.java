@@ -12,7 +12,7 @@ final class FollowerApplyBatcherTest {
 
     private final FollowerApplyBatcher runs = new FollowerApplyBatcher();
 
-    /** Those of the entries 8 to 14 that begin a run, if two more than the one in hand are always committed. */
+    /** Returns the entries from 8 to 14 that start a batch, when the commit index is always two entries ahead. */
     private Set<Long> beginnings(boolean follower) {
         Set<Long> looked = new TreeSet<>();
         LongStream.rangeClosed(8, 14)

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Ratis with our settings and appenders: two of three routers, so that each confirmation counts. */
+/** Runs Ratis with PeerLink's settings and appenders. Only two of three routers run, so every acknowledgement is needed. */
 final class LostReplyTest {
     @TempDir
     private Path directory;
@@ -61,7 +61,7 @@ final class LostReplyTest {
         }
     }
 
-    /** Before that entry is committed a leader takes no other, so none can make up for the answer. */
+    /** A leader accepts no entry until its first one is committed, so no later reply can replace the lost one. */
     @Test
     void aNewLeaderIsReadyAlthoughTheAnswerToItsFirstEntryWasLost() throws IOException {
         startTwoOfThree(new Losing());
@@ -79,7 +79,7 @@ final class LostReplyTest {
         try {
             startTwoOfThree(new RejectingLate());
             RaftServer leader = servers.stream().filter(this::isReady).findAny().orElseThrow();
-            // Its confirmation follows the rejection on the same stream.
+            // This entry's acknowledgement follows the rejection on the same stream.
             RaftClientReply reply = leader.submitClientRequest(RaftClientRequest.newBuilder()
                     .setClientId(ClientId.randomId())
                     .setServerId(leader.getId())
@@ -157,7 +157,7 @@ final class LostReplyTest {
         }
     }
 
-    /** Follows the first confirmation with a rejection of the same request. */
+    /** Sends a rejection after the first acknowledgement, for the same request. */
     private final class RejectingLate implements ServerInterceptor {
         @Override
         public <Q, R> ServerCall.Listener<Q> interceptCall(
@@ -183,7 +183,7 @@ final class LostReplyTest {
         }
     }
 
-    /** Ends a stream in place of the first answer that confirms anything. */
+    /** Closes the stream instead of sending the first acknowledgement. */
     private final class Losing implements ServerInterceptor {
         @Override
         public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -56,7 +56,7 @@ final class MembershipTest {
                 .build();
     }
 
-    /** The server of the leader n1, to whom n2 has said nothing for so long, and who does all that it is asked. */
+    /** Returns a stub of leader n1 that accepts every request. Follower n2 has been silent for the given time. */
     private static RaftServer leader(long silentMs) {
         return leader(
                 silentMs,
@@ -126,7 +126,7 @@ final class MembershipTest {
                         MembershipOutcome.Reason.NO_PROGRESS, "no follower is reachable"));
     }
 
-    /** Ratis answers whoever asks while one is being made with that one. */
+    /** Ratis answers a request with the checkpoint that is already in progress. */
     @Test
     void aCheckpointThatBeganBeforeItWasAskedForIsNotEnough() {
         AtomicLong made = new AtomicLong(7);
@@ -150,7 +150,7 @@ final class MembershipTest {
         assertThat(made).hasValue(9);
     }
 
-    /** Ratis remembers where it was. */
+    /** Ratis still stores the old address. */
     @Test
     void aMemberThatMovedLeavesItsAddressToOthers() {
         RouterAddresses now =
@@ -161,7 +161,7 @@ final class MembershipTest {
         assertThat(now.isSame(peer("n2"), new Member("n2", "n2:1", "n2:11"))).isFalse();
     }
 
-    /** Ratis 3.3.0 would refuse to write until another router leads. */
+    /** Otherwise Ratis 3.3.0 would refuse writes until the next election. */
     @Test
     void stepsDownIfTheSuccessorCouldNotEvenBeAsked() {
         List<RaftPeerId> successors = new ArrayList<>();
@@ -195,7 +195,7 @@ final class MembershipTest {
         return members;
     }
 
-    /** So that any majority of before and after each step have a router in common, also for a leader that is elected meanwhile. */
+    /** The majorities before and after each step must overlap, even for a leader that is elected during the change. */
     @Test
     void whoStillAnswersIsReplacedInTwoSteps() {
         MembershipChange replace = new MembershipChange.Replace("n2", new Member("n4", "m4:1", "m4:11"));
@@ -220,7 +220,7 @@ final class MembershipTest {
                 new ElectionTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(1)));
     }
 
-    /** Ratis lets the clock of each request run on when that is done, and takes it for the one under way. */
+    /** Ratis does not cancel the timer of a finished request, so that timer fails a later one. */
     @Test
     void anOldClockEndsNoCheckpoint() {
         AtomicInteger asked = new AtomicInteger();

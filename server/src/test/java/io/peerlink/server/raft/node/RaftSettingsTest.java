@@ -16,13 +16,13 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.junit.jupiter.api.Test;
 
-/** What the settings of several routers have to do with each other. */
+/** Tests the relationships between Ratis settings. */
 final class RaftSettingsTest {
     private static final String THREE = IntStream.rangeClosed(1, 3)
             .mapToObj(i ->
                     "{ id = n%d, client = \"127.0.0.1:%d\", raft = \"127.0.0.1:%d\" }".formatted(i, 7400 + i, 7410 + i))
             .collect(Collectors.joining(",", "[", "]"));
-    /** Votes of routers that have just started take about so long. */
+    /** The approximate duration of an election among routers that have just started. */
     private static final long ELECTION_MS = 300;
 
     private static RaftProperties of(String router) {
@@ -31,7 +31,7 @@ final class RaftSettingsTest {
                 CorruptionPolicy.EXCEPTION);
     }
 
-    /** With the longest log it is the only one that can be elected when another router is back. */
+    /** If it has the longest log, it is the only electable router when another one returns. */
     @Test
     void whoLostItsMajorityStandsAgainSoon() {
         RaftProperties settings = of("n1");
@@ -42,7 +42,7 @@ final class RaftSettingsTest {
                         3 * Rpc.timeoutMax(settings).toLong(TimeUnit.MILLISECONDS));
     }
 
-    /** What Ratis takes no more sends all sessions away. */
+    /** A write that Ratis refuses would disconnect all sessions. */
     @Test
     void ratisTakesAsMuchAsMayBeUnderWay() {
         int batches = 64;

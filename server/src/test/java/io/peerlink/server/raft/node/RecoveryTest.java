@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is made of the data of a stopped router, when it has all that is left of a cluster. */
+/** Tests recovery from the data of a cluster's last surviving router. */
 final class RecoveryTest {
     @TempDir
     private Path directory;
@@ -45,7 +45,7 @@ final class RecoveryTest {
         stored = new StoredData(group, RaftConfigBackup.in(group));
     }
 
-    /** In Ratis' form; commands register {@code peerINDEX}. */
+    /** Encodes an entry in Ratis' segment format. Its command, if any, registers {@code peerINDEX}. */
     private static byte[] entry(long term, long index, boolean commands) throws IOException {
         LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(term).setIndex(index);
         if (commands) {

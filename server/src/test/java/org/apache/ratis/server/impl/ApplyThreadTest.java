@@ -61,7 +61,7 @@ final class ApplyThreadTest {
     }
 
     private long millisToApplyMissedCommit(RaftServer server, RaftServerImpl division, Consumer<RaftServerImpl> poll) {
-        // The second request is made on the apply thread, which then finds it after its next check of the commit index.
+        // The second request is made on the apply thread, which processes it after its next check of the commit index.
         CompletableFuture<RaftClientReply> first = snapshot(division);
         entered.acquireUninterruptibly();
         CompletableFuture<RaftClientReply> second = first.thenCompose(reply -> snapshot(division));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class EarlyElectionTest {
-    /** Ratis' own election, whose requests for votes a silent router never answers. */
+    /** A candidate for Ratis' own election, whose vote requests are never answered. */
     private final UnansweredCandidate candidate = new UnansweredCandidate();
 
     @Test
@@ -53,7 +53,7 @@ final class EarlyElectionTest {
         });
     }
 
-    /** What Ratis leaves behind if the log refuses an append. */
+    /** Ratis leaves a follower in this state if the log refuses an append. */
     @Test
     void aFollowerThatOnlySeemsBusyStandsAgain(@TempDir Path directory) throws IOException {
         RaftProperties properties = new RaftProperties();
