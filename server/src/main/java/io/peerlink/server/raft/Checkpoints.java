@@ -1,10 +1,10 @@
 package io.peerlink.server.raft;
 
-/** What a router holds of its state on disk. Any thread. */
+/** The checkpoints of this router's state. Thread-safe. */
 public interface Checkpoints {
-    /** The next checkpoint that is begun holds all that is applied now. Returns the index of the last entry of that. */
+    /** Requires the next checkpoint to include everything that is applied now. Returns the last applied index. */
     long demand();
 
-    /** Index of the newest finished checkpoint; 0 if there is none. */
+    /** Returns the index of the newest complete checkpoint, or 0 if there is none. */
     long newestIndex();
 }

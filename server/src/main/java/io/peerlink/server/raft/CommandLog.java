@@ -6,36 +6,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The replicated log as its writer sees it. One thread appends; entries are ordered as appended. */
+/** The write interface of the replicated log. One thread appends, and entries keep the order of the appends. */
 public interface CommandLog {
     /**
-     * Proposes one entry. Returns once the entry has its place in this router's log or was refused; blocks while Ratis' own
-     * write queue is full.
+     * Proposes one entry. Returns once the entry is in this router's log or was refused. Blocks while Ratis' write queue is full.
      *
-     * @return completes on the apply thread or a Ratis thread, never exceptionally: hand off before doing any work
+     * @return a future that never fails. It completes on the apply thread or a Ratis thread, so callbacks must hand off any work.
      */
     CompletableFuture<AppendResult> append(Batch batch);
 
-    /** What became of an entry. */
+    /** The result of an append. */
     sealed interface AppendResult {
         /**
-         * Completes when this router has done with the entry. If its outcomes are known, that is a little after they are told: on
-         * the apply thread, when the tables have it.
+         * Completes when this router has finished with the entry. For an applied entry, that happens on the apply thread once the tables
+         * are updated, which may be shortly after the outcomes are reported.
          */
         CompletableFuture<Void> done();
 
         /**
-         * On the disks of a majority.
+         * The entry is durable on a majority of routers.
          *
          * @param outcomes one per command, in order
          */
         record Applied(List<Outcome> outcomes, CompletableFuture<Void> done) implements AppendResult {}
 
         /**
-         * This router cannot tell: the entry may still be applied under another leader, or never. Repeating it is safe only
-         * for commands that the state machine dedups.
+         * The outcome is unknown: another leader may or may not apply the entry. A retry is safe only for commands that the state machine
+         * deduplicates.
          *
-         * @param leaderAddress where the leader listens for clients, if known
+         * @param leaderAddress the leader's client address, if known
          */
         record Unknown(String reason, Optional<String> leaderAddress) implements AppendResult {
             @Override

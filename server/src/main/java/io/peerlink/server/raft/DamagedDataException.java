@@ -1,8 +1,8 @@
 package io.peerlink.server.raft;
 
-/** What lies on the disk is damaged in a way that may have hit what was acknowledged; the message names the file. */
+/** Thrown if data on disk is damaged and acknowledged writes may be lost. The message names the file. */
 public final class DamagedDataException extends RuntimeException {
-    /** What is always the way back. */
+    /** The recovery procedure that works for any damage. */
     public static final String WAY_BACK = "keep the data directory for analysis, and rejoin with an empty one"
             + " and a new id: bin/peerlink-server -c FILE --join, then bin/peerlink cluster replace";
 

@@ -3,9 +3,9 @@ package io.peerlink.server.raft;
 import java.time.Duration;
 
 /**
- * After which silence followers stand for election.
+ * The range of silence after which a follower starts an election.
  *
- * @param min the shortest; twice the time between heartbeats
- * @param max the longest
+ * @param min the shortest timeout, which is twice the heartbeat interval
+ * @param max the longest timeout
  */
 public record ElectionTimeouts(Duration min, Duration max) {}

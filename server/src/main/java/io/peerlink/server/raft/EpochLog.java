@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A log whose first entries say that a history of the cluster begins with them, as it does when it is founded or restored from a
- * backup. Whoever remembers sequences of another history can tell by it that they mean something else now. Submit thread only.
+ * Stamps an epoch on the first entries of a new or restored cluster. A client can then detect that its stored sequences belong to another
+ * history. Only the submit thread may use it.
  */
 public final class EpochLog implements CommandLog {
     private final CommandLog log;
@@ -17,9 +17,9 @@ public final class EpochLog implements CommandLog {
     private boolean begun;
 
     /**
-     * @param applied the last entry in this router's state
-     * @param begin index of the last entry in the state that this router's data began with; 0 for none
-     * @param epoch names the history that begins, if one does: a time
+     * @param applied supplies the last applied position
+     * @param begin the log index of the restored backup; 0 if there was none
+     * @param epoch the timestamp that identifies the new history, if one begins
      */
     public EpochLog(CommandLog log, Supplier<LogPosition> applied, long begin, long epoch) {
         this.log = log;
@@ -30,7 +30,7 @@ public final class EpochLog implements CommandLog {
 
     @Override
     public CompletableFuture<AppendResult> append(Batch batch) {
-        // A leader has applied all before its term: with nothing new there, nobody has begun.
+        // A leader has applied all earlier terms. If no entry follows the initial state, no epoch has been written yet.
         begun = begun || applied.get().index() > begin;
         return log.append(begun ? batch : batch.toBuilder().setEpoch(epoch).build());
     }

@@ -5,20 +5,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Crash-only stop: a router that cannot follow the log must not live on as a zombie. Restarting it is the supervisor's
- * work; everything acknowledged is in the log. Each kind has an exit status of its own, for scripts. (A JVM out of memory
- * ends with 3 by itself.)
+ * A fault that halts the router. A router that cannot follow the log must not keep running, and the supervisor restarts it. No acknowledged
+ * data is lost, because it is in the log. Each fault has its own exit status for scripts. A JVM that runs out of memory exits with status
+ * 3.
  */
 public enum FatalFault {
-    /** The cluster does not know this router, does not know it any more, or knows another one by its id. */
+    /** This router is not a member, was removed, or has the id of a different router. */
     NOT_WELCOME(4),
-    /** An entry cannot be applied: a fault of the state's disk, of this version, or a newer version's command. */
+    /** An entry cannot be applied, because of a disk fault, a bug, or a command from a newer version. */
     CANNOT_APPLY(70),
-    /** Ratis closed the log for a reason of its own, such as a pause of a minute. */
+    /** Ratis closed the log, for example after a process pause of a minute. */
     LOG_CLOSED(71),
-    /** The log cannot be written: a failed fsync or a full disk. Never retried: the kernel may have dropped the data. */
+    /**
+     * The log cannot be written, because an fsync failed or the disk is full. The write is never retried, because the kernel may have
+     * dropped the data.
+     */
     LOG_NOT_WRITTEN(72),
-    /** The state differs from what a majority of routers have. A restart alone does not cure it. */
+    /** This router's state differs from the majority's. A restart does not fix it. */
     DIVERGED(StartRefusedException.DIVERGED);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(FatalFault.class);
@@ -32,7 +35,7 @@ public enum FatalFault {
     /** Logs the reason as the last line and halts the JVM at once, without shutdown hooks. */
     public void halt(String reason, Throwable cause) {
         if (this != NOT_WELCOME) {
-            // Who was removed is told why in a sentence, and nothing is broken.
+            // Removal from the cluster is not a failure, so it needs no stack trace.
             LOGGER.error("router halts", cause);
         }
         LOGGER.error("router halts with exit status {} ({}): {}", exitStatus, name(), reason);

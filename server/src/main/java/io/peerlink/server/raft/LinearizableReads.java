@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Reads of the applied state. Any thread but an event loop. */
+/** Read access to the applied state. Thread-safe, but do not call it on an event loop. */
 public interface LinearizableReads {
     /**
      * Confirms that this router is still the leader and has applied everything that was acknowledged before the call (Raft
@@ -17,7 +17,7 @@ public interface LinearizableReads {
     CompletableFuture<Void> awaitReadIndex();
 
     /**
-     * Reads what this router has applied, whatever that is. The view must not escape the function.
+     * Reads this router's applied state, which may be stale. The view must not escape the function.
      *
      * @throws LogUnavailableException if the state is closed
      */

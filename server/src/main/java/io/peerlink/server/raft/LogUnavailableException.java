@@ -1,6 +1,6 @@
 package io.peerlink.server.raft;
 
-/** The log or the state cannot be used now: starting, stopping, no majority, or overloaded. */
+/** Thrown if the log or the state is unavailable: the router is starting, stopping or overloaded, or has no quorum. */
 public final class LogUnavailableException extends RuntimeException {
     public LogUnavailableException(String message) {
         super(message);

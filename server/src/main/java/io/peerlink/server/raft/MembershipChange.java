@@ -2,14 +2,14 @@ package io.peerlink.server.raft;
 
 import io.peerlink.server.raft.RouterStatus.Member;
 
-/** What operators may do to the set of routers. */
+/** A change to the cluster's membership. */
 public sealed interface MembershipChange {
-    /** One more. */
+    /** Adds a router. */
     record Add(Member router) implements MembershipChange {}
 
-    /** One less. */
+    /** Removes a router. */
     record Remove(String routerId) implements MembershipChange {}
 
-    /** One goes as another comes, in one step. */
+    /** Replaces one router with another in a single request. */
     record Replace(String oldRouterId, Member router) implements MembershipChange {}
 }

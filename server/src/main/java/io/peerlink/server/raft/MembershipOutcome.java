@@ -2,35 +2,35 @@ package io.peerlink.server.raft;
 
 import java.util.Optional;
 
-/** How an administrative request ended. */
+/** The result of an administrative request. */
 public sealed interface MembershipOutcome {
     /**
-     * Done and committed.
+     * The request succeeded.
      *
-     * @param routerId the router that it is about: the leader after a transfer, else this one
+     * @param routerId the new leader after a transfer, and otherwise this router
      */
     record Done(String routerId) implements MembershipOutcome {}
 
-    /** Nothing was done: another router leads. */
+    /** The request had no effect, because this router is not the leader. */
     record NotLeader(Optional<String> leaderAddress) implements MembershipOutcome {}
 
-    /** Nothing was changed. */
+    /** The request was refused and had no effect. */
     record Refused(Reason reason, String detail) implements MembershipOutcome {}
 
-    /** Leadership changed in the middle: it may or may not be done. */
+    /** The request may or may not have taken effect, for example because leadership changed. */
     record Unknown(String detail) implements MembershipOutcome {}
 
-    /** Why not. */
+    /** The reason for a refusal. */
     enum Reason {
         /** No router of the cluster has this id. */
         UNKNOWN_ROUTER,
         /** The cluster has a router with this id or one of these addresses. */
         ROUTER_EXISTS,
-        /** A majority of what would be left does not answer now. */
+        /** No majority of the resulting membership is reachable. */
         NO_MAJORITY,
-        /** Another change is under way, or the members changed meanwhile. */
+        /** Another change is in progress, or the membership changed concurrently. */
         BUSY,
-        /** The new router, or the new leader, does not keep up or does not answer. */
+        /** The new router or the new leader is unreachable or does not catch up. */
         NO_PROGRESS
     }
 }

@@ -2,7 +2,7 @@ package io.peerlink.server.raft;
 
 import java.util.Optional;
 
-/** This router does not lead. */
+/** Thrown if this router is not the leader. */
 public final class NotLeaderException extends RuntimeException {
     private final transient Optional<String> leaderAddress;
 
@@ -12,7 +12,7 @@ public final class NotLeaderException extends RuntimeException {
         this.leaderAddress = leaderAddress;
     }
 
-    /** Where the leader listens for clients, if known. */
+    /** Returns the leader's client address, if known. */
     public Optional<String> leaderAddress() {
         return leaderAddress;
     }

@@ -1,6 +1,6 @@
 package io.peerlink.server.raft;
 
-/** Halts, until the router is being stopped: what fails from then on was cut short by that. Thread-safe. */
+/** Forwards halts until shutdown begins. Later faults are ignored, because the shutdown itself causes them. Thread-safe. */
 public final class OrderlyHalt implements Halt {
     private final Halt halt;
     private volatile boolean stopping;
@@ -9,7 +9,7 @@ public final class OrderlyHalt implements Halt {
         this.halt = halt;
     }
 
-    /** From now on nothing halts. */
+    /** Ignores all further faults. */
     public void stop() {
         stopping = true;
     }

@@ -2,7 +2,7 @@ package io.peerlink.server.raft;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What this router's member of the Raft group has done since the process began. Reading is for any thread. */
+/** The counters of this router's Raft node since startup. Any thread may read them. */
 public final class RaftCounts {
     private final LongAdder entries = new LongAdder();
     private final LongAdder commands = new LongAdder();
@@ -26,32 +26,32 @@ public final class RaftCounts {
         leaderChanges.increment();
     }
 
-    /** Log entries with commands that were applied. */
+    /** Returns the number of applied entries that contained commands. */
     public long entries() {
         return entries.sum();
     }
 
-    /** Commands in them. */
+    /** Returns the number of applied commands. */
     public long commands() {
         return commands.sum();
     }
 
-    /** How long the apply thread took for them. */
+    /** Returns the total time spent applying entries. */
     public long applyNanos() {
         return applyNanos.sum();
     }
 
-    /** Checkpoints made. */
+    /** Returns the number of checkpoints taken. */
     public long checkpoints() {
         return checkpoints.sum();
     }
 
-    /** How long the apply thread stood still for them. */
+    /** Returns the total time for which checkpoints paused the apply thread. */
     public long checkpointNanos() {
         return checkpointNanos.sum();
     }
 
-    /** How often another router than before was heard to lead. */
+    /** Returns the number of leader changes that this router has seen. */
     public long leaderChanges() {
         return leaderChanges.sum();
     }

@@ -4,19 +4,19 @@ import io.peerlink.statemachine.Effect;
 import java.util.List;
 
 /**
- * What the log tells the rest of the router. Called on Ratis' threads, some of them under Ratis' locks: implementations
- * only signal, they never block, submit or write to streams.
+ * Receives events from the Raft node. Ratis calls it on its own threads, sometimes while holding locks. Implementations must only signal
+ * other threads, and never block, submit commands or write to streams.
  */
 public interface RaftListener {
-    /** An entry was applied (leader or follower); a leader's tables hold it. Apply thread. */
+    /** Called on the apply thread of leaders and followers after an entry was applied. On a leader, the tables already contain it. */
     void onApplied(List<Effect> effects);
 
-    /** This router leads and has applied everything that earlier leaders committed: it may serve. Apply thread. */
+    /** Called on the apply thread when this router is the leader and has applied all entries of earlier terms, so that it may serve. */
     void onLeaderReady();
 
-    /** It became known who leads, this router or another. */
+    /** Called when a leader becomes known, which may be this router. */
     void onLeaderKnown();
 
-    /** This router no longer leads. */
+    /** Called when this router loses leadership. */
     void onNotLeader();
 }

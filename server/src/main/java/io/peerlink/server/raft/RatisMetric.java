@@ -3,24 +3,22 @@ package io.peerlink.server.raft;
 import java.util.Optional;
 
 /**
- * The value of one Ratis metric at one moment.
+ * A reading of one Ratis metric.
  *
- * @param component the part of Ratis that it is of, such as {@code log_worker}
- * @param name what it measures, in Ratis' words
- * @param router the other router that it is about, if it is about one
+ * @param component the Ratis component, such as {@code log_worker}
+ * @param name Ratis' name for the metric
+ * @param router the other router that the metric refers to, if any
  */
 public record RatisMetric(String component, String name, Optional<String> router, Reading reading) {
-    /** What kind of figure it is. */
+    /** A metric's type and value. */
     public sealed interface Reading {}
 
-    /** A number that goes up and down. */
+    /** A gauge. */
     public record Level(double value) implements Reading {}
 
-    /** A number that only grows. */
+    /** A monotonic counter. */
     public record Count(long value) implements Reading {}
 
-    /**
-     * How long something took: how often it happened since the start, and what the latest ones took, in seconds.
-     */
+    /** A timer: the number of events since startup, and the durations of recent ones in seconds. */
     public record Timing(long count, double median, double p99, double max) implements Reading {}
 }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How this router stands in its cluster, at one moment.
+ * A snapshot of this router's Raft status.
  *
  * @param leaderId empty while no leader is known
- * @param leaderAddress where the leader listens for clients
- * @param knownCommitIndex the highest commit index that this router has heard of, also from others
- * @param checkpointIndex index of the newest finished checkpoint; 0 = none
+ * @param leaderAddress the leader's client address
+ * @param knownCommitIndex the highest commit index known from any router
+ * @param checkpointIndex the index of the newest complete checkpoint; 0 if there is none
  * @param members all routers of the current configuration
  */
 public record RouterStatus(
@@ -23,12 +23,12 @@ public record RouterStatus(
         long checkpointIndex,
         List<Member> members) {
 
-    /** Whether a leader is known. One that no majority answers steps down within two election time-outs. */
+    /** Returns true if a leader is known. A leader that loses its majority steps down within two election timeouts. */
     public boolean isLed() {
         return leaderId.isPresent();
     }
 
-    /** How many entries that are known to be committed are not applied here yet. */
+    /** Returns the number of entries that are known to be committed but are not yet applied here. */
     public long lag() {
         return Math.max(0, knownCommitIndex - appliedIndex);
     }

@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /** Looks up the other routers of the cluster. Thread-safe and cheap enough for an event loop. */
 public interface Routers {
-    /** The leader, if one is known and it is not this router. */
+    /** Returns the leader, if one is known and it is not this router. */
     Optional<Member> otherLeader();
 
-    /** The router with this id in the current configuration. */
+    /** Returns the router with this id in the current configuration. */
     Optional<Member> member(String id);
 }

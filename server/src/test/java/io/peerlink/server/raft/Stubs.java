@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** For Ratis' wide interfaces: answers the methods that a test names, and the default ones that build on these. */
+/** Stubs Ratis' large interfaces. It implements the methods that a test names, and runs default methods unchanged. */
 public final class Stubs implements InvocationHandler {
     private final Map<String, Function<Object[], Object>> answers;
 
@@ -15,7 +15,7 @@ public final class Stubs implements InvocationHandler {
         this.answers = answers;
     }
 
-    /** Answers by the name of the method, from its arguments. */
+    /** Creates a stub. {@code answers} maps each method name to a function of the call's arguments. */
     public static <T> T of(Class<T> type, Map<String, Function<Object[], Object>> answers) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Stubs(answers)));
     }

@@ -10,24 +10,27 @@ import java.util.concurrent.TimeUnit;
  * from {@link System#nanoTime}.
  */
 final class DeferredAppendPolicy {
-    /** Short beside an election, long beside what it takes to commit an entry. */
+    /** Short compared with an election, but long compared with a commit. */
     static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
-    /** Well below a segment of the log, which the leader has in memory. Estimated: exceeded once when entries grow at a stroke. */
+    /**
+     * Well below the segment size, so the leader still has the entries in memory. It is an estimate, which one request may exceed if
+     * entries suddenly grow.
+     */
     static final long BYTES_MAX = 256 * 1024;
-    /** Who lacks as many is catching up. */
+    /** A follower that lacks this many entries is catching up. */
     static final long ENTRIES_MAX = 100;
 
     private long sentNanos;
-    /** In the mean of the last request, which stands for those that wait; 0: there was none. */
+    /** The mean entry size of the last request, used to estimate the pending entries; 0 before the first request. */
     private long entryBytes;
 
-    /** A request with at least one entry was made. */
+    /** Records a request with at least one entry. */
     void sent(long nowNanos, int entries, int bytes) {
         sentNanos = nowNanos;
         entryBytes = bytes / entries;
     }
 
-    /** Whether so many entries that are not sent yet may wait for more. */
+    /** Returns true if this many unsent entries may be deferred further. */
     boolean mayWait(long nowNanos, long entries) {
         return entryBytes > 0
                 && nowNanos - sentNanos < WAIT_NANOS_MAX

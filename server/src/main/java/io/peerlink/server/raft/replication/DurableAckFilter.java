@@ -14,20 +14,18 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 public final class DurableAckFilter {
     private final LongSupplier syncedIndex;
 
-    /**
-     * @param syncedIndex of the last entry that the disk has; any thread
-     */
+    /** @param syncedIndex supplies the index of the last entry on disk; called on any thread */
     public DurableAckFilter(LongSupplier syncedIndex) {
         this.syncedIndex = syncedIndex;
     }
 
-    /** An answer to another router, with what it may confirm. */
+    /** Returns the reply to send, with its match index capped at the flushed index. */
     public Object onReply(Object message) {
         return message instanceof AppendEntriesReplyProto reply ? synced(reply) : message;
     }
 
     private AppendEntriesReplyProto synced(AppendEntriesReplyProto reply) {
-        // Heartbeats confirm nothing: -1. Looked up only where something is confirmed.
+        // Heartbeat replies have a match index of -1 and need no lookup.
         if (reply.getMatchIndex() < 0) {
             return reply;
         }

@@ -51,11 +51,14 @@ import org.slf4j.LoggerFactory;
 // Ratis workaround: short-follower-log
 public final class FollowerAppender extends GrpcLogAppender implements LeadershipProof.Follower {
     private static final Logger LOGGER = LoggerFactory.getLogger(FollowerAppender.class);
-    /** How much later than another one a resting appender notices that it is needed. */
+    /** The polling interval of a deferring appender, which bounds how late it notices that the quorum needs it. */
     private static final long POLL_MS = 5;
-    /** Who has not answered for longer does not keep up, or there is so little to send that nothing is won. */
+    /** A follower that has been silent for longer is not keeping up, or the load is too low for deferral to help. */
     private static final long ANSWER_MS = 10;
-    /** An answer is neither awaited nor taken note of for some microseconds: other threads than the heartbeats' see to it. */
+    /**
+     * A reply counts as lost after this long. For a few microseconds, a reply that another thread is processing is neither pending nor
+     * recorded.
+     */
     private static final long LOST_MS = 20;
 
     /** The pause after a failed checkpoint transfer. */
@@ -72,28 +75,30 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private final CheckpointSender sender;
     private final DeferredAppendPolicy deferral = new DeferredAppendPolicy();
     private final StickySignal signal = new StickySignal();
-    /** Set by the appender thread before it looks at the log for the last time and waits. */
+    /** True while the appender defers entries. The appender thread sets it before its last check of the log. */
     private volatile boolean resting;
-    /** The number of the first request whose answer somebody waits for. */
+    /** The id of the first request whose reply a leadership proof is waiting for. */
     private volatile long asked;
-    /** The last entry that was sent, if it is not confirmed and no answer to it is awaited; else {@link #NONE}. As of the last heartbeat. */
+    /**
+     * The index of the last sent entry if, at the last heartbeat, it was unacknowledged and no reply was pending; otherwise {@link #NONE}.
+     */
     private volatile long unanswered = NONE;
-    /** Since when. */
+    /** When {@link #unanswered} last changed. */
     private volatile long unansweredNanos;
-    /** The number of the request that is being sent. Appender thread. */
+    /** The id of the request being sent. Confined to the appender thread. */
     private long sending;
-    /** Whether the follower needs a checkpoint before it can take entries. */
+    /** True if the follower needs a checkpoint before it can accept entries. */
     private volatile boolean needsCheckpoint;
     /** The index of the checkpoint that is being sent or was last sent, until the follower has caught up; else {@link #NONE}. */
     private volatile long sentCheckpoint = NONE;
-    /** The earliest time for the next transfer. Appender thread. */
+    /** The earliest time for the next transfer. Confined to the appender thread. */
     private long nextTransferNanos = System.nanoTime();
 
     private final AtomicReference<Confirmation> confirmation = new AtomicReference<>(new Confirmation(NONE, 0));
     /** The first entry that the follower has confirmed and then lost, until it is sent again; else {@link #NONE}. */
     private final AtomicLong firstLost = new AtomicLong(NONE);
 
-    /** What all appenders of a router use. */
+    /** The dependencies that all appenders of a router share. */
     public record Shared(LeadershipProof proof, FollowerPositions positions, CheckpointSender sender) {}
 
     /** The highest index that the follower has confirmed, and the id of the first request built after the confirmation. */
@@ -120,7 +125,10 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         }
     }
 
-    /** A follower that was sent a checkpoint may be silent for longer, because losing its position repeats the transfer. */
+    /**
+     * Returns the position for log retention, or empty if the follower is silent. A follower that was sent a checkpoint may be silent for
+     * longer, because dropping its position would repeat the transfer.
+     */
     private OptionalLong position() {
         long checkpoint = sentCheckpoint;
         long silenceMaxMs = checkpoint == NONE
@@ -198,7 +206,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         return asked;
     }
 
-    /** Something is sent. If it was built before the question, something else has to follow. */
+    /** Called when a request is sent. Triggers another heartbeat if the request was built before the leadership check began. */
     @Override
     protected void resetHeartbeatTrigger() {
         super.resetHeartbeatTrigger();
@@ -207,7 +215,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         }
     }
 
-    /** The follower answered. On the network's thread, after Ratis has taken note of it and before it wakes the appender. */
+    /** Handles a reply on the network thread, after Ratis has processed it and before Ratis wakes the appender. */
     void onReply(AppendEntriesReplyProto reply) {
         if (reply.getResult() == AppendResult.INCONSISTENCY && reply.getIsHearbeat()) {
             detectLostEntries(reply);
@@ -230,7 +238,10 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         confirmation.updateAndGet(highest -> index > highest.index() ? new Confirmation(index, getCallId()) : highest);
     }
 
-    /** The rejection of a heartbeat that was built before the confirmation proves nothing: it may only have arrived late. */
+    /**
+     * Detects that the follower lost acknowledged entries. Ignores a heartbeat built before the acknowledgement, which may just have
+     * arrived late.
+     */
     private void detectLostEntries(AppendEntriesReplyProto rejection) {
         Confirmation confirmed = Objects.requireNonNull(confirmation.get());
         if (rejection.getNextIndex() <= confirmed.index()
@@ -245,7 +256,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     }
 
     private long lastUnanswered() {
-        // In this order: the appender notes a request before it counts its entries as sent.
+        // Read the next index first: the appender registers a request as pending before it advances that index.
         long last = getFollower().getNextIndex() - 1;
         return last > getFollower().getMatchIndex()
                         && last > getRaftLog().getLastCommittedIndex()
@@ -277,7 +288,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         }
     }
 
-    /** Null: there is nothing to send now. */
+    /** Returns the next request, or null if there is nothing to send now. */
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
@@ -306,7 +317,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private AppendEntriesRequestProto repeatUnanswered(long callId) throws RaftLogIOException {
         long last = unanswered;
         unanswered = NONE;
-        // Its answer confirms everything before it, too. What Ratis counts as sent stays as it is.
+        // The reply also acknowledges all earlier entries. Ratis' next index does not change.
         return getLeaderState()
                 .newAppendEntriesRequestProto(
                         getFollower(), List.of(getRaftLog().get(last)), getPrevious(last), callId);
@@ -327,14 +338,14 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         List<String> voters = routers.getCurrentPeers().stream()
                 .map(peer -> peer.getId().toString())
                 .toList();
-        // While routers are exchanged, two majorities count.
+        // Never defer during joint consensus, which needs two majorities.
         return routers.getPreviousPeers().isEmpty()
                 && quorum.isSpare(getFollowerId().toString(), voters);
     }
 
     /**
-     * Without a stream Ratis takes it that there is something to send. If there is not, it would look again at once: a
-     * processor spent, until a heartbeat is due, just when a router is gone.
+     * Returns the time until the appender's next check. Without a stream, Ratis assumes that there is something to send. It would then spin
+     * until the next heartbeat, and waste a CPU just when a router is down.
      */
     @Override
     public long getWaitTimeMs() {

@@ -17,14 +17,14 @@ public final class FollowerPositions {
         followers.put(follower, position);
     }
 
-    /** Called when an appender stops. */
+    /** Removes the position of an appender that has stopped. */
     void remove(String follower, Supplier<OptionalLong> position) {
         followers.remove(follower, position);
     }
 
     /**
-     * The lowest position from which a follower can continue with the log, or {@link Long#MAX_VALUE}. A follower further behind needs a
-     * checkpoint in any case.
+     * Returns the lowest position from which a follower can continue with the log, or {@link Long#MAX_VALUE}. A follower further behind
+     * needs a checkpoint in any case.
      */
     public long lowest(long firstLogIndex) {
         return followers.values().stream()

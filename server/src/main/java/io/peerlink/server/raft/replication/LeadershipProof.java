@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this router still leads: it does if a majority accepts something that it sent after the question (Ongaro, Consensus: Bridging
- * Theory and Practice, section 6.4). Ratis 3.3.0 has this too, but takes an answer for good until more is committed: a leader that others had
- * replaced went on answering queries from its old state.
+ * Confirms that this router is still the leader. Leadership is proven once a majority accepts a request that was sent after the check began
+ * (Ongaro, Consensus: Bridging Theory and Practice, section 6.4). Ratis 3.3.0 has such a check, but reuses its result until the commit
+ * index advances, so a deposed leader kept serving stale reads.
  *
- * <p>Thread-safe. Whoever asks while others wait for answers shares the next round with all who do, so there are two at most.
+ * <p>Checks that arrive during a round share the next round, so at most two rounds exist. Thread-safe.
  */
 // Ratis workaround: stale-read
 public final class LeadershipProof {
-    /** Longer than an election: by then a leader without a majority has stepped down. */
+    /** Longer than an election, so a leader without a majority has stepped down by then. */
     static final long LIMIT_MS = 5_000;
 
     private final Predicate<Set<String>> isMajority;
@@ -29,13 +29,13 @@ public final class LeadershipProof {
     private @Nullable Round current;
     private @Nullable Round next;
 
-    /** One follower, for as long as requests to it are numbered in one row. */
+    /** The appender of one follower. Its request ids increase monotonically. */
     interface Follower {
-        /** Has it sent something at once; the number of the first request that is built from now on. Waits for nothing. */
+        /** Triggers a heartbeat without blocking. Returns the id of the first request that is built after this call. */
         long ask();
     }
 
-    /** What was asked together. Guarded by the proof. */
+    /** One round of heartbeats, shared by concurrent checks. Guarded by the enclosing instance. */
     private static final class Round {
         private final CompletableFuture<Void> proven = new CompletableFuture<>();
         private long sinceNanos;
@@ -44,15 +44,15 @@ public final class LeadershipProof {
     }
 
     /**
-     * @param isMajority whether these followers are one, together with this router
-     * @param nanoTime as {@link System#nanoTime}
+     * @param isMajority tests whether a set of followers and this router form a majority
+     * @param nanoTime like {@link System#nanoTime}
      */
     public LeadershipProof(Predicate<Set<String>> isMajority, LongSupplier nanoTime) {
         this.isMajority = isMajority;
         this.nanoTime = nanoTime;
     }
 
-    /** Takes a follower in, in place of the one that had its id. */
+    /** Adds a follower, and replaces any previous one with the same id. */
     synchronized void add(String id, Follower follower) {
         followers.put(id, follower);
         Round round = current;
@@ -61,7 +61,7 @@ public final class LeadershipProof {
         }
     }
 
-    /** Completes once this router is known to have led after the call; fails after {@value #LIMIT_MS} ms. */
+    /** Completes once this router is proven to have been the leader after the call. Fails after {@value #LIMIT_MS} ms. */
     public CompletableFuture<Void> ask() {
         return round().proven.copy().orTimeout(LIMIT_MS, TimeUnit.MILLISECONDS).exceptionally(timeout -> {
             throw new LogUnavailableException("a majority of routers is not reachable");
@@ -71,7 +71,7 @@ public final class LeadershipProof {
     private synchronized Round round() {
         Round joined = next == null ? new Round() : next;
         Round underWay = current;
-        // After that nobody waits for it any more. It may never end: a follower that was asked may have been removed.
+        // Abandon a round after the timeout, when all its callers have failed. It may never finish if a follower was removed.
         if (underWay != null && nanoTime.getAsLong() - underWay.sinceNanos < TimeUnit.MILLISECONDS.toNanos(LIMIT_MS)) {
             next = joined;
         } else {
@@ -83,7 +83,7 @@ public final class LeadershipProof {
 
     private void begin(Round round) {
         if (isMajority.test(round.accepted)) {
-            // Of one router.
+            // A single-router cluster is its own majority.
             round.proven.complete(null);
             return;
         }
@@ -92,7 +92,7 @@ public final class LeadershipProof {
         followers.values().forEach(follower -> round.asked.put(follower, follower.ask()));
     }
 
-    /** The follower accepted the request with this number as one of its leader. */
+    /** Records that the follower accepted the request with this id from its current leader. */
     void accepted(String id, Follower follower, long number) {
         Round proven;
         synchronized (this) {
@@ -115,7 +115,7 @@ public final class LeadershipProof {
         proven.proven.complete(null);
     }
 
-    @SuppressWarnings("ReferenceEquality") // another one with its id numbers requests anew
+    @SuppressWarnings("ReferenceEquality") // a replacement with the same id restarts its request ids
     private boolean isCurrent(String id, Follower follower) {
         return followers.get(id) == follower;
     }

@@ -7,8 +7,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
 
 /**
- * Truncations of the Raft log that the log worker has not carried out yet. Ratis truncates its cache at once, but lowers its flush index
- * only when the worker has truncated the files. Until then the flush index counts entries that were overwritten. Thread-safe.
+ * Tracks the truncations of the Raft log that the log worker has not executed yet. Ratis truncates its cache at once, but lowers its flush
+ * index only when the worker has truncated the files. Until then the flush index counts entries that were overwritten. Thread-safe.
  */
 // Ratis workaround: stale-flush-index
 public final class PendingTruncations {
@@ -38,17 +38,17 @@ public final class PendingTruncations {
         return truncation;
     }
 
-    /** The worker is about to sync new entries, so the flush index reflects every truncation that it has executed. */
+    /** Drops the executed truncations. The worker is about to sync new entries, so the flush index reflects all of them. */
     public void flushing() {
         pending.removeIf(truncation -> truncation.executed);
     }
 
-    /** An installed checkpoint has replaced the log up to this index. Ratis then drops the worker's queue. */
+    /** Drops the truncations that an installed checkpoint covers, because Ratis discards the worker's queue. */
     public void checkpointInstalled(long index) {
         pending.removeIf(truncation -> truncation.index <= index + 1);
     }
 
-    /** The last entry of the current log that is on disk. */
+    /** Returns the last entry of the current log that is on disk. */
     public long syncedIndex(LongSupplier flushIndex) {
         long limit = Long.MAX_VALUE;
         for (Truncation truncation : pending) {

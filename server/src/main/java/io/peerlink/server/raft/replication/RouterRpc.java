@@ -16,11 +16,13 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
-/** Ratis' gRPC with {@link FollowerAppender}s, which hear of their followers' answers. Ratis makes it by its name. */
+/**
+ * Ratis' gRPC transport with {@link FollowerAppender}s, which also receive their followers' replies. Ratis instantiates it by class name.
+ */
 public final class RouterRpc implements RpcType {
     private static final String SHARED = "peerlink.appenders";
 
-    /** Gives it what its appenders serve. */
+    /** Stores the appenders' shared dependencies in the parameters. */
     public static void serve(FollowerAppender.Shared shared, Parameters parameters) {
         parameters.put(SHARED, shared, FollowerAppender.Shared.class);
     }
@@ -44,7 +46,7 @@ public final class RouterRpc implements RpcType {
             this.shared = parameters.getNonNull(SHARED, FollowerAppender.Shared.class);
         }
 
-        /** One time of leading. */
+        /** The state of one term as leader. */
         private record Lead(LeaderState state, ThriftyQuorum quorum) {}
 
         @Override
@@ -60,7 +62,7 @@ public final class RouterRpc implements RpcType {
         }
     }
 
-    /** Ratis' own, which an appender tells of each answer; this tells the appender. */
+    /** Delegates to Ratis' leader state, and also passes each reply to the appender. */
     private record Heard(LeaderState state) implements LeaderState {
         @Override
         public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {

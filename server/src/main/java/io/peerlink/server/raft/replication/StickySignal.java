@@ -30,7 +30,7 @@ final class StickySignal extends AwaitForSignal {
 
     @Override
     public void signal() {
-        // One that is not taken yet stands for this one, too.
+        // A pending signal also covers this one.
         if (signals.availablePermits() == 0) {
             signals.release();
         }

@@ -16,15 +16,18 @@ import java.util.function.BooleanSupplier;
 final class ThriftyQuorum {
     private final Map<String, BooleanSupplier> keepUp = new ConcurrentHashMap<>();
 
-    /** Adds a follower; asked on any thread whether it has all that is committed and answers at once. */
+    /**
+     * Adds a follower. {@code keepsUp} is called on any thread, and returns true if the follower has all committed entries and responds
+     * promptly.
+     */
     void add(String id, BooleanSupplier keepsUp) {
         keepUp.put(id, keepsUp);
     }
 
     /**
-     * Whether enough others keep up.
+     * Returns true if enough followers with lower ids keep up to form the quorum without this one.
      *
-     * @param voters all of them, with the leader
+     * @param voters all voters, including the leader
      */
     boolean isSpare(String id, Collection<String> voters) {
         long before = voters.stream()

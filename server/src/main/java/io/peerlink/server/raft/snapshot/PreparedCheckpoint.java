@@ -6,23 +6,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoint that was made beside the apply thread and waits for its name, whether it is enough for those who ask, and how
- * much was applied that no checkpoint holds. {@link #begin} and {@link #offer} belong to one thread, the one that makes it; all
- * else may come from any.
+ * Holds a checkpoint that was written in the background until the apply thread publishes it. It also tracks the minimum index that callers
+ * require, and the bytes applied since the last checkpoint. Only the thread that writes checkpoints may call {@link #begin} and {@link
+ * #offer}. Any thread may call the other methods.
  */
 public final class PreparedCheckpoint {
-    /** Of commands, since the start. */
+    /** The bytes of commands applied since startup. */
     private long bytesApplied;
-    /** How many of these the newest checkpoint holds at least. */
+    /** A lower bound of how many of those bytes the newest checkpoint covers. */
     private long bytesHeld;
 
     private long bytesAtBegin;
-    /** The highest entry that somebody wants to be held. */
+    /** The index that the next checkpoint must cover. */
     private long demanded;
 
     private @Nullable Checkpoint waiting;
 
-    /** Commands of so many bytes were applied. */
+    /** Records the size of applied commands. */
     public synchronized void applied(long bytes) {
         bytesApplied += bytes;
     }
@@ -31,32 +31,32 @@ public final class PreparedCheckpoint {
         return bytesApplied;
     }
 
-    /** Bytes of commands that the newest checkpoint may lack. */
+    /** Returns an upper bound of the command bytes applied since the newest checkpoint. */
     public synchronized long bytesSince() {
         return bytesApplied - bytesHeld;
     }
 
-    /** What ends below this entry is not enough any more. */
+    /** Requires the next checkpoint to cover this index. */
     public synchronized void demand(long index) {
         demanded = Math.max(demanded, index);
     }
 
-    /** One is about to be made at the place of the last one, which is not taken after this. Waits while it is being named. */
+    /** Discards the prepared checkpoint, because a new one is about to overwrite it. Blocks while it is being published. */
     public synchronized void begin() {
         waiting = null;
         bytesAtBegin = bytesApplied;
     }
 
-    /** It is complete but for its name. */
+    /** Offers a complete checkpoint for publication. */
     public synchronized void offer(Checkpoint made) {
         waiting = made;
     }
 
     /**
-     * Gives the waiting one its name, if it holds more than the newest one and what was demanded; it waits no longer either way.
+     * Publishes the prepared checkpoint if it is newer than the newest one and covers the required index. Otherwise discards it.
      *
-     * @param newestIndex of the newest finished checkpoint
-     * @param finished where they lie
+     * @param newestIndex the index of the newest published checkpoint
+     * @param finished the directory of the published checkpoints
      */
     public synchronized Optional<Checkpoint> take(long newestIndex, Path finished) {
         Checkpoint ready = waiting;
@@ -69,7 +69,7 @@ public final class PreparedCheckpoint {
         return Optional.of(named);
     }
 
-    /** A checkpoint of all that is applied was made by the apply thread. */
+    /** Records that the apply thread took a checkpoint of everything applied. */
     public synchronized void madeOfAll() {
         bytesHeld = bytesApplied;
     }

@@ -28,14 +28,14 @@ import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our checkpoints as Ratis' snapshots. Names only finished checkpoints, one stable object each; Ratis may ask from any
- * thread. Written by the apply thread; old ones are set aside by another one.
+ * Presents checkpoints to Ratis as snapshots. It reports only complete checkpoints, each as one stable object. Ratis may query it from any
+ * thread. The apply thread adds checkpoints, and the checkpoint thread retires old ones.
  */
 // Ratis workaround: unsynced-snapshot
 public final class SnapshotStorage implements StateMachineStorage {
     /**
-     * Ratis takes no lease on a checkpoint that it is sending, but asks for its files before each piece. {@code CheckpointSender}
-     * also asks for them while it waits for a reply.
+     * How long a checkpoint is protected after its files were requested. Ratis takes no lease on a checkpoint that it is sending, but
+     * requests its files before each chunk. {@code CheckpointSender} also requests them while it waits for a reply.
      */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
@@ -43,33 +43,33 @@ public final class SnapshotStorage implements StateMachineStorage {
     private static final Duration TRANSFER_SILENCE_MAX = Duration.ofMinutes(1);
 
     private final LongSupplier nanoTime;
-    /** What comes in from other routers, by its directory. Thread that sets aside. */
+    /** The incoming transfers by directory. Confined to the checkpoint thread. */
     private final Map<Path, Incoming> incoming = new HashMap<>();
 
-    /** When a checkpoint was last asked for, by its directory. Bound: those on disk at the last cleaning, and newer ones. */
+    /** The last access time of each checkpoint, by directory. Each cleanup removes the entries of deleted checkpoints. */
     private final Map<Path, Long> askedFor = new ConcurrentHashMap<>();
 
     private final AtomicReference<@Nullable SnapshotInfo> latest = new AtomicReference<>();
-    /** Set when old ones are to be deleted. */
+    /** The retention policy while a cleanup is pending, and otherwise null. */
     private final AtomicReference<@Nullable SnapshotRetentionPolicy> cleaning = new AtomicReference<>();
 
     private volatile @Nullable Path directory;
     private volatile @Nullable Path temporary;
 
-    /** {@code nanoTime}: as {@link System#nanoTime}. */
+    /** @param nanoTime like {@link System#nanoTime} */
     public SnapshotStorage(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    /** How much had come, and since when it is so much. */
+    /** The size of an incoming transfer, and the time at which it last changed. */
     private record Incoming(long bytes, long sinceNanos) {}
 
-    /** One that remembers that somebody reads it. */
+    /** A snapshot that records when its files are requested. */
     private final class WatchedSnapshot extends FileListSnapshotInfo {
         private final Path home;
 
         WatchedSnapshot(Checkpoint checkpoint) {
-            // No digest: Ratis computes it while it sends.
+            // Omit the digest, which Ratis computes while sending.
             super(
                     checkpoint.files().stream()
                             .map(file -> new FileInfo(file.toAbsolutePath(), null))
@@ -85,7 +85,7 @@ public final class SnapshotStorage implements StateMachineStorage {
             return super.getFiles();
         }
 
-        /** Ratis logs it, and it has hundreds of files. */
+        /** Omits the hundreds of files, because Ratis logs this object. */
         @Override
         public String toString() {
             return getTermIndex() + " in " + home;
@@ -97,12 +97,14 @@ public final class SnapshotStorage implements StateMachineStorage {
         directory = storage.getStorageDir().getStateMachineDir().toPath();
         temporary = storage.getStorageDir().getTmpDir().toPath();
         Files.createDirectories(directory());
-        // Ratis never removes what a broken transfer left; old checkpoints may lie there, too.
+        // Ratis never removes the leftovers of a failed transfer. Retired checkpoints may be there too.
         CheckpointFiles.recreate(temporary);
         refresh();
     }
 
-    /** Where finished checkpoints lie: Ratis' {@code sm} directory, which an installed snapshot replaces as a whole. */
+    /**
+     * Returns the directory of complete checkpoints. It is Ratis' {@code sm} directory, which an installed snapshot replaces as a whole.
+     */
     public Path directory() {
         Path path = directory;
         if (path == null) {
@@ -111,26 +113,29 @@ public final class SnapshotStorage implements StateMachineStorage {
         return path;
     }
 
-    /** For what is on its way out, and for Ratis what is on its way in; emptied at each start. */
+    /** Returns the directory for files awaiting deletion and for Ratis' incoming transfers. It is emptied at each start. */
     public Path temporary() {
         return Objects.requireNonNull(temporary, "snapshot storage is not initialised");
     }
 
-    /** Looks at the directory again and returns the newest finished checkpoint. */
+    /** Rescans the directory and returns the newest complete checkpoint. */
     public Optional<Checkpoint> refresh() {
         Optional<Checkpoint> newest = Checkpoint.list(directory()).stream().findFirst();
         latest.set(newest.map(WatchedSnapshot::new).orElse(null));
         return newest;
     }
 
-    /** The newest finished checkpoint, for who links or reads its files within some seconds: so long it stays. */
+    /**
+     * Returns the newest complete checkpoint, and protects it from deletion for a few seconds so that the caller can link or read its
+     * files.
+     */
     public Optional<Checkpoint> newest() {
         Optional<Checkpoint> newest = Checkpoint.list(directory()).stream().findFirst();
         newest.ifPresent(checkpoint -> askedFor.put(checkpoint.directory(), nanoTime.getAsLong()));
         return newest;
     }
 
-    /** Announces a checkpoint that was just finished. */
+    /** Publishes a newly completed checkpoint. */
     public void announce(Checkpoint checkpoint) {
         latest.set(new WatchedSnapshot(checkpoint));
     }
@@ -142,19 +147,20 @@ public final class SnapshotStorage implements StateMachineStorage {
 
     @Override
     public void format() {
-        // A new group starts without snapshots; there is nothing to lay out.
+        // A new group has no snapshots, so there is nothing to create.
     }
 
-    /** Apply thread, which would stand still for up to a quarter of a second while large tables go: {@link #setOldAside}. */
+    /** Only schedules the cleanup for {@link #setOldAside}. Deleting large tables here would pause the apply thread for up to 250 ms. */
     @Override
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
         cleaning.set(policy);
     }
 
     /**
-     * Moves old checkpoints to where nobody looks for any, if there is a newer one since the last call or one was in use then. One thread at a time.
+     * Moves surplus checkpoints to the temporary directory if a cleanup is pending. A checkpoint that is in use is retried on the next
+     * call. Only one thread at a time may call this.
      *
-     * @param deletion gets their new places; what is left there goes at the next start
+     * @param deletion receives each new path; anything that it leaves is deleted at the next start
      */
     public void setOldAside(Consumer<Path> deletion) {
         SnapshotRetentionPolicy policy = cleaning.getAndSet(null);
@@ -166,7 +172,7 @@ public final class SnapshotStorage implements StateMachineStorage {
                 .toList();
         for (Checkpoint old : surplus) {
             if (isBeingSent(old)) {
-                // On an idle router the next checkpoint may be an hour away.
+                // Retry on the next call, because an idle router's next checkpoint may be an hour away.
                 cleaning.set(policy);
             } else {
                 deletion.accept(setAside(old.directory()));
@@ -179,10 +185,10 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
 
     /**
-     * Moves away what transfers from another router left that broke off: Ratis begins each anew in a directory of its own, and a disk
-     * would fill with them. One thread at a time.
+     * Removes the leftovers of failed incoming transfers. Ratis starts each attempt in a new directory, so they would fill the disk. Only
+     * one thread at a time may call this.
      *
-     * @param deletion as for {@link #setOldAside}
+     * @param deletion see {@link #setOldAside}
      */
     public void setBrokenAside(Consumer<Path> deletion) {
         Map<Path, Long> sizes = new HashMap<>();
@@ -208,7 +214,7 @@ public final class SnapshotStorage implements StateMachineStorage {
         try (Stream<Path> tree = Files.walk(directory)) {
             return tree.mapToLong(path -> path.toFile().length()).sum();
         } catch (IOException | UncheckedIOException e) {
-            // Ratis puts it in place just now.
+            // Ratis is moving the directory into place.
             return -1;
         }
     }

@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices a disk that syncs no more while the log has nothing to write: a follower that receives a checkpoint only answers
- * Ratis' leader that a piece failed and is sent it again, for ever. So when the log was not flushed since the last look, a
- * block of a small file is written and synced in its place; always the same one, which needs no more room once it is there.
+ * Detects a failed disk while the log is idle. A follower that fails to store a checkpoint chunk only reports the error to the leader,
+ * which resends it forever. If the log was not flushed since the last run, this class therefore writes and syncs one block of a small file.
+ * It overwrites the same block, which needs no additional space.
  *
- * <p>To be run from time to time, on a thread of its own: a sick disk can hold a sync for minutes.
+ * <p>Run it periodically on a dedicated thread, because a failing disk can block a sync for minutes.
  */
 // Ratis workaround: unnoticed-disk-fault
 public final class DiskProbe implements Runnable {
@@ -26,12 +26,12 @@ public final class DiskProbe implements Runnable {
     private final Path file;
     private final LongSupplier flushIndex;
     private final Halt halt;
-    /** As of the last look. Own thread. */
+    /** The flush index at the last run. Confined to the probe's thread. */
     private long flushed = Long.MIN_VALUE;
 
     /**
-     * @param file on the disk in question; nobody else's
-     * @param flushIndex of the log now; what it throws is taken for a log that does not move
+     * @param file a file on the monitored disk that only this probe uses
+     * @param flushIndex supplies the log's flush index; an exception counts as no progress
      */
     public DiskProbe(Path file, LongSupplier flushIndex, Halt halt) {
         this.file = file;
@@ -56,13 +56,13 @@ public final class DiskProbe implements Runnable {
         try {
             return flushIndex.getAsLong();
         } catch (RuntimeException e) {
-            // Whether the log lives is the other watch's question; the disk can be asked without it.
+            // ClosedLogWatch handles a closed log. The disk can be probed regardless.
             LOGGER.debug("no flush index", e);
             return Long.MIN_VALUE;
         }
     }
 
-    /** Opened anew each time: a disk that can only be read by now refuses that, too. */
+    /** Reopens the file each time, which also detects a disk that has become read-only. */
     private void sync() throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.allocate(BLOCK_BYTES), 0);

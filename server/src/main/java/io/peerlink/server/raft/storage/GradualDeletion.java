@@ -16,15 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes directories with large files in pieces, with pauses, on a thread of its own. Where the file system tells the disk of freed blocks (ext4
- * with {@code discard}, as some cloud images have it), a table of 64 MB that goes at once holds up the syncs of the log for 20 to 35 ms, and
- * a checkpoint has many. RocksDB can do the same with its own. Small files, as of the log, go without pauses:
- * hundreds of them hold up no sync, while with pauses between them they keep the file system's journal busy for seconds.
+ * Deletes directories on a background thread, and shrinks large files in steps with pauses, as RocksDB can for its own files.
+ *
+ * <p>On a file system that discards freed blocks (ext4 with {@code discard}, as in some cloud images), deleting a 64 MB table at once
+ * stalls log syncs for 20 to 35 ms, and a checkpoint has many tables. Small files such as log segments are deleted without pauses. Hundreds
+ * of them stall no sync, whereas pauses would keep the file system's journal busy for seconds.
  */
 public final class GradualDeletion implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(GradualDeletion.class);
     static final long PIECE_BYTES = 4 << 20;
-    /** With the pieces above some 300 MB a second: more than a router writes. */
+    /** Limits deletion to about 300 MB/s, which is more than a router writes. */
     private static final long PAUSE_MS = 10;
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
@@ -33,12 +34,12 @@ public final class GradualDeletion implements AutoCloseable {
         return created;
     });
 
-    /** Waits between two pieces. */
+    /** Waits between two deletion steps. */
     interface Pause {
         void take() throws InterruptedException;
     }
 
-    /** Deletes a directory of which nobody else knows any more, after those before it. What cannot be deleted stays. */
+    /** Queues an unused directory for deletion. Files that cannot be deleted remain. */
     public void begin(Path directory) {
         thread.execute(() -> delete(directory, () -> Thread.sleep(PAUSE_MS)));
     }
@@ -47,7 +48,7 @@ public final class GradualDeletion implements AutoCloseable {
         try {
             boolean known = knowsLinks(directory);
             for (Path file : files(directory)) {
-                // One with other names stays whole: the open database, or a newer checkpoint, may use it.
+                // Never truncate a file with other hard links: the open database or a newer checkpoint may use it.
                 boolean gradual = known && links(file) == 1 && Files.size(file) > PIECE_BYTES;
                 while (gradual && Files.size(file) > PIECE_BYTES) {
                     shorten(file);
@@ -74,7 +75,7 @@ public final class GradualDeletion implements AutoCloseable {
         }
     }
 
-    /** Some file systems, such as mounted shares, count one name of every file. */
+    /** Returns true if the file system reports link counts. Some, such as network shares, always report 1. */
     private static boolean knowsLinks(Path directory) {
         try {
             Path file = Files.createFile(directory.resolve("one-name"));

@@ -30,17 +30,17 @@ public record LogRetention(long keepEntries, long keepBytes, long catchUpEntries
     public record Segment(long last, long bytes) {}
 
     /**
-     * Log indexes that decide a purge.
+     * The log indexes that decide a purge.
      *
-     * @param last of the log
-     * @param checkpoint of the newest checkpoint; this entry and all later ones always stay
-     * @param needed from this entry on a follower that is catching up needs the log; {@link Long#MAX_VALUE} if none does
-     * @param reclaimable entries below it may go regardless of {@code keepEntries}; 0 if none may
+     * @param last the index of the last entry
+     * @param checkpoint the index of the newest checkpoint; this entry and all later ones are always kept
+     * @param needed the first entry that a follower needs to catch up; {@link Long#MAX_VALUE} if none is catching up
+     * @param reclaimable entries below this index may be purged regardless of {@code keepEntries}; 0 if there are none
      */
     public record Indexes(long last, long checkpoint, long needed, long reclaimable) {}
 
     /**
-     * The index of the last entry to purge, or -1.
+     * Returns the index of the last entry to purge, or -1.
      *
      * @param segments oldest first
      */
@@ -60,14 +60,14 @@ public record LogRetention(long keepEntries, long keepBytes, long catchUpEntries
         return purge;
     }
 
-    /** Beyond the caps the leader retains nothing for the follower: a part of what it needs is of no use to it. */
+    /** Returns true if a follower needs the segment. Beyond the caps nothing is retained, because part of the needed log is useless. */
     private boolean isRetained(Segment segment, List<Segment> segments, Indexes indexes) {
         return segment.last() >= indexes.needed()
                 && indexes.last() - indexes.needed() <= catchUpEntries
                 && bytesFrom(segments, indexes.needed()) <= catchUpBytes;
     }
 
-    /** The size of the segments that hold this entry or later ones. */
+    /** Returns the size of the segments that hold this entry or later ones. */
     public static long bytesFrom(List<Segment> segments, long index) {
         return segments.stream()
                 .filter(segment -> segment.last() >= index)

@@ -11,16 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the work out of Ratis' purges. Ratis deletes the oldest files of the log, all at once, on the thread that
- * writes the log. After full load these are several hundred, and everybody waited for them for 100 ms and more. So they get a second
- * name first: Ratis then only takes names away, and the files go on another thread. One thread at a time.
+ * Moves the cost of a log purge off the log writer's thread. Ratis deletes all purged segments at once on that thread. After heavy load
+ * there are several hundred, which stalled all writes for 100 ms or more. This class hard-links the segments first, so Ratis only removes
+ * directory entries, and another thread frees the data. Not thread-safe.
  */
 // Ratis workaround: blocking-purge
 public final class PurgedSegments {
     private static final Logger LOGGER = LoggerFactory.getLogger(PurgedSegments.class);
 
     private final StoredLog log;
-    /** Has the second names. */
+    /** The directory that holds the links. */
     private @Nullable Path place;
 
     private long heldBelow;
@@ -30,10 +30,10 @@ public final class PurgedSegments {
     }
 
     /**
-     * To be called before a purge.
+     * Links the segments that are about to be purged. Call it before a purge.
      *
-     * @param index what ends below this entry is about to be purged
-     * @param parent gets a directory with the second names; on the same file system
+     * @param index segments that end below this index will be purged
+     * @param parent the directory in which to create the links' directory; must be on the same file system
      */
     public void hold(long index, Path parent) {
         try {
@@ -45,7 +45,7 @@ public final class PurgedSegments {
                 link(segment, place);
             }
         } catch (IOException | RuntimeException e) {
-            // No reason to skip the purge.
+            // The purge can proceed without the links.
             LOGGER.debug("cannot link log segments; Ratis will delete them during the purge", e);
         }
     }
@@ -54,13 +54,13 @@ public final class PurgedSegments {
         try {
             Files.createLink(place.resolve(segment.getFileName()), segment);
         } catch (NoSuchFileException e) {
-            // Purged already, with a checkpoint that another router sent.
+            // Installing a checkpoint from another router has already purged it.
         } catch (FileAlreadyExistsException e) {
-            // Held since an earlier purge.
+            // An earlier purge already linked it.
         }
     }
 
-    /** Hands over what was held, once the log has it no more. */
+    /** Passes the links' directory to {@code deletion} once Ratis has purged the segments. */
     public void release(Consumer<Path> deletion) {
         Path released = place;
         if (released != null && log.segmentsBelow(heldBelow).isEmpty()) {

@@ -27,12 +27,12 @@ public record RaftConfigBackup(Path file) {
     private static final Logger LOGGER = LoggerFactory.getLogger(RaftConfigBackup.class);
     private static final String NAME = "configuration.kept";
 
-    /** The copy in this data directory. */
+    /** Returns the copy in this data directory. */
     public static RaftConfigBackup in(Path dataDirectory) {
         return new RaftConfigBackup(dataDirectory.resolve(NAME));
     }
 
-    /** Whether a file holds a configuration as Ratis writes it. */
+    /** Returns true if the file holds a complete Ratis configuration. */
     static boolean isIntact(Path configuration) {
         try {
             return isConfiguration(Files.readAllBytes(configuration));
@@ -50,10 +50,10 @@ public record RaftConfigBackup(Path file) {
     }
 
     /**
-     * Keeps this configuration. A failure leaves the old copy.
+     * Backs up a configuration file. A failure leaves the previous backup intact.
      *
-     * @param checkpointIndex of the newest checkpoint, or less than 0
-     * @throws IOException also if the configuration is not whole
+     * @param checkpointIndex the index of the newest checkpoint; negative if there is none
+     * @throws IOException if the backup fails or the configuration is incomplete
      */
     public void save(Path configuration, long checkpointIndex) throws IOException {
         byte[] bytes = Files.readAllBytes(configuration);
@@ -68,7 +68,7 @@ public record RaftConfigBackup(Path file) {
                         .flip());
     }
 
-    /** The copy, if it is good beside a newest checkpoint of this index. */
+    /** Returns the backup if it is intact and not older than the checkpoint at this index. */
     Optional<ByteBuffer> validFor(long checkpointIndex) {
         try {
             ByteBuffer copy = ByteBuffer.wrap(Files.readAllBytes(file));
@@ -81,7 +81,7 @@ public record RaftConfigBackup(Path file) {
         }
     }
 
-    /** Puts the copy in the place of a configuration that is not whole, if it is good. */
+    /** Replaces an incomplete configuration with the backup, if that is valid. */
     void restore(Path configuration, long checkpointIndex) {
         validFor(checkpointIndex).ifPresent(bytes -> {
             LOGGER.warn("{} is incomplete; restoring it from the backup copy", configuration);

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The directories in which Ratis finds a member that has a snapshot and no log: it goes on behind the snapshot, with the
- * routers that the configuration names.
+ * Creates the Ratis directories of a member that has a snapshot but no log. Ratis continues after the snapshot, with the configured routers
+ * as members.
  */
 public final class RestoredLog {
     private final Path raftDirectory;
@@ -20,7 +20,7 @@ public final class RestoredLog {
         this.group = group;
     }
 
-    /** Of this configuration's Raft group; makes nothing yet. */
+    /** Returns the layout for the configured Raft group, without creating anything. */
     public static RestoredLog in(Path raftDirectory, ServerConfig config) {
         return new RestoredLog(
                 raftDirectory,
@@ -28,13 +28,13 @@ public final class RestoredLog {
                         RaftMembers.group(config).getGroupId().getUuid().toString()));
     }
 
-    /** Makes the directories, empty. */
+    /** Creates the empty directories. */
     public void layOut() throws IOException {
         Files.createDirectories(checkpoints());
         Files.createDirectories(current());
     }
 
-    /** Where a checkpoint is to be put. */
+    /** Returns the directory for the checkpoint. */
     public Path checkpoints() {
         return group.resolve("sm");
     }
@@ -44,9 +44,9 @@ public final class RestoredLog {
     }
 
     /**
-     * Makes it a member that Ratis will start, safe on disk; without this file it would clear the directories.
+     * Writes the metadata file and syncs the directories. Without this file, Ratis would clear them.
      *
-     * @param term the checkpoint's: the first leader's is greater
+     * @param term the checkpoint's term; the first leader's term will be higher
      */
     public void finish(long term) throws IOException {
         Path meta = current().resolve("raft-meta");

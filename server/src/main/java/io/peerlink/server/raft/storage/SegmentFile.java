@@ -12,44 +12,45 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * Looks at a segment of the Raft log before Ratis does. A router killed in the middle of a write leaves a last entry that
- * breaks off into the zeros Ratis preallocates: normal, it was never acknowledged, and it may be cut off. Any other damage
- * may have hit acknowledged entries. {@link StoredLog} decides what follows.
+ * Validates a segment of the Raft log before Ratis opens it.
  *
- * <p>The pages of one sync reach the disk in any order. If the power is cut then, the zeros of before are left in some, and
- * whole entries behind them. No sync can have ended since, or they would be there, so all from the first such entry on was never
- * acknowledged either. etcd's log knows it by the same sign (torn entries).
+ * <p>A router that is killed during a write leaves a last entry that ends in Ratis' preallocated zeros. That entry was never acknowledged
+ * and can be truncated. Any other damage may affect acknowledged entries. {@link StoredLog} decides what to do.
  *
- * <p>Format (Ratis 3.3.0, SegmentedRaftLogFormat): header {@code RaftLog1}, then entries of varint length, bytes, and
- * CRC-32C over both as 4 bytes big-endian; zeros to the end of the file. One damage stays unseen: a last entry that was
- * whole, and whose length now points beyond what was written, looks like an unfinished one.
+ * <p>The pages of one sync reach the disk in any order. A power failure can therefore leave zeroed pages that are followed by complete
+ * entries. That sync never finished, so no entry from the first torn one onwards was acknowledged. etcd's log detects torn entries in the
+ * same way.
+ *
+ * <p>The format is Ratis 3.3.0's SegmentedRaftLogFormat: the header {@code RaftLog1}, the entries, and zeros to the end of the file. Each
+ * entry has a varint length, its bytes, and a big-endian CRC-32C over both. One kind of damage is undetectable: a complete last entry whose
+ * corrupted length points beyond the written data looks unfinished.
  */
 final class SegmentFile {
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final int CHECKSUM_BYTES = 4;
-    /** What the system writes to the disk as a whole. */
+    /** The unit in which the kernel writes to the disk. */
     private static final int PAGE_BYTES = 4096;
-    /** So many zeros may well stand at the end of a page, or at its beginning. */
+    /** Valid data may have up to this many zeros next to a page boundary by chance. */
     private static final int CHANCE_BYTES = 16;
 
     private static final int VARINT_BYTES_MAX = 5;
     private static final byte TERM_TAG = 1 << 3;
     private static final byte INDEX_TAG = 2 << 3;
 
-    /** What a segment is like. */
+    /** The state of a segment. */
     enum Tail {
-        /** Every entry is whole. */
+        /** Every entry is complete. */
         CLEAN,
-        /** Only what was written last is unfinished. */
+        /** Only the last write is incomplete. */
         UNFINISHED,
-        /** Something else is wrong. */
+        /** The segment has other damage. */
         DAMAGED
     }
 
     /**
-     * @param file the segment looked at
-     * @param offset where the first bad entry starts; the end of the entries if there is none
-     * @param entries how many whole ones come before that
+     * @param file the inspected segment
+     * @param offset the start of the first bad entry, or the end of the entries if there is none
+     * @param entries the number of complete entries before that offset
      */
     record Finding(Path file, Tail tail, long offset, long entries) {}
 
@@ -59,12 +60,12 @@ final class SegmentFile {
         this.bytes = bytes;
     }
 
-    /** Reads the whole file. */
+    /** Validates the whole file. */
     static Finding inspect(Path file) {
         return read(file, entry -> {});
     }
 
-    /** Reads the whole file; {@code entries} is given each whole entry before the first bad one, as Ratis wrote it. */
+    /** Validates the whole file, and passes the bytes of each complete entry before the first bad one to {@code entries}. */
     static Finding read(Path file, Consumer<ByteBuffer> entries) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(channel.size()));
@@ -102,19 +103,19 @@ final class SegmentFile {
     }
 
     /**
-     * Whether a bad entry is one that was never finished: what was written ends inside it. A finished entry ends with a
-     * checksum, which is not zero but for one in four billion.
+     * Returns true if the written data ends inside a bad entry. A complete entry ends with a checksum, which is zero in only one of four
+     * billion cases.
      *
-     * @param entryEnd where the entry should end; negative if even its length makes no sense
-     * @param end where the bytes that were written end
+     * @param entryEnd the expected end of the entry; negative if its length is invalid
+     * @param end the end of the written data
      */
     private static boolean breaksOff(int entryEnd, int end) {
         return end < entryEnd;
     }
 
     /**
-     * Whether a bad entry has a hole that only an unwritten page leaves: zeros from the entry's first byte, which is never one, or
-     * from where a page begins, up to where another page begins. Messages may hold zeros, too, but hardly ever just there.
+     * Returns true if a bad entry contains an unwritten page. That is a run of zeros that ends at a page boundary, and starts at another
+     * one or at the entry's first byte, which is never zero. Messages may contain zeros too, but rarely with this alignment.
      */
     private boolean isPageMissing(int offset, int entryEnd, int end) {
         int from = offset;
@@ -134,8 +135,8 @@ final class SegmentFile {
     }
 
     /**
-     * Whether a whole entry lies behind a bad one: then the bad one is not the last, and its length was damaged. Every entry
-     * starts with the fields term (1) and index (2), so almost no place needs its checksum computed.
+     * Returns true if a complete entry follows a bad one, which means that the bad entry's length is corrupt. Every entry starts with the
+     * fields term (1) and index (2), so few offsets need a checksum computation.
      */
     private boolean wholeEntryFollows(int badOffset, int end) {
         for (int offset = badOffset + 1; offset < end; offset++) {
@@ -167,7 +168,7 @@ final class SegmentFile {
         return next + 1;
     }
 
-    /** Where the entry at this offset ends by its own length, or -1 if the length is not a sane number. */
+    /** Returns the end of the entry at this offset according to its length prefix, or -1 if the length is invalid. */
     private int entryEnd(int offset) {
         int length = 0;
         for (int i = 0; i < VARINT_BYTES_MAX && offset + i < bytes.length; i++) {

@@ -26,22 +26,22 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A router's log and checkpoints, looked at while the router does not run. */
+/** Inspects and repairs a stopped router's log and checkpoints. */
 public final class StoredData {
     private static final Logger LOGGER = LoggerFactory.getLogger(StoredData.class);
-    /** How the name begins that Ratis gives to the checkpoints which it replaces; a date follows. */
+    /** The prefix of the name to which Ratis renames the checkpoint directory that it replaces. A date follows it. */
     private static final String ASIDE = "sm.tmp";
 
     private final Path group;
     private final RaftConfigBackup configBackup;
 
-    /** For the directory of one Raft group. */
+    /** @param group the directory of one Raft group */
     public StoredData(Path group, RaftConfigBackup configBackup) {
         this.group = group;
         this.configBackup = configBackup;
     }
 
-    /** Where this configuration keeps them; there may be nothing yet. */
+    /** Returns the data at the configured location, which may not exist yet. */
     public static StoredData of(ServerConfig config) {
         Path group = DataDirectory.log(config.dataDir())
                 .resolve(RaftMembers.group(config).getGroupId().getUuid().toString());
@@ -49,9 +49,9 @@ public final class StoredData {
     }
 
     /**
-     * In the data directory of a router that may belong to another cluster than this machine's configuration.
+     * Returns the data in a router's directory, which may belong to a different cluster than the configured one.
      *
-     * @throws DamagedDataException if there is no log, or more than one
+     * @throws DamagedDataException unless there is exactly one log
      */
     public static StoredData in(Path dataDirectory) {
         Path logs = DataDirectory.log(dataDirectory);
@@ -68,12 +68,12 @@ public final class StoredData {
     }
 
     /**
-     * A checkpoint of all that lies here. A router that has stopped does not know how far its log was committed, so every entry counts:
-     * what was acknowledged is among them, and what nobody has heard of may have been done or not. Whoever asks for this has nothing
-     * else, so damage ends it and does not prevent it.
+     * Replays the log into a checkpoint of all recoverable state. A stopped router does not know its commit index, so every entry is
+     * applied. That includes all acknowledged entries, and the others had an unknown outcome anyway. This is a last resort, so damage ends
+     * the replay instead of failing it.
      *
-     * @param scratch an empty directory, to be deleted with the checkpoint
-     * @throws DamagedDataException if nothing can be made of it
+     * @param scratch an empty directory, which the caller deletes with the checkpoint
+     * @throws DamagedDataException if nothing can be recovered
      */
     public Checkpoint recover(Path scratch) throws IOException {
         refuseOtherFormat();
@@ -84,7 +84,7 @@ public final class StoredData {
         try (StateMachine machine = StateMachine.open(scratch.resolve("live"), newest)) {
             LogPosition[] last = {newest == null ? LogPosition.NONE : newest.position()};
             long left = log().read(last[0].index(), entry -> {
-                // An older term: the leader of a newer one was about to cut this off.
+                // An entry of an older term was about to be truncated by a newer leader.
                 if (entry.getIndex() != last[0].index() + 1 || entry.getTerm() < last[0].term()) {
                     return false;
                 }
@@ -123,12 +123,12 @@ public final class StoredData {
         return group.resolve("sm");
     }
 
-    /** Whether there is anything. */
+    /** Returns true if the Raft group's directory exists. */
     public boolean exists() {
         return Files.isDirectory(group);
     }
 
-    /** Whether a router has it open, by Ratis' lock. */
+    /** Returns true if a running router holds Ratis' lock on the data. */
     public boolean isInUse() throws IOException {
         Path lock = group.resolve("in_use.lock");
         if (!Files.isRegularFile(lock)) {
@@ -140,14 +140,17 @@ public final class StoredData {
         }
     }
 
-    /** Ratis refuses, too, but begins after what a start puts right here, which would be half of what the other router is at. */
+    /**
+     * Throws if another process uses the data. Ratis checks this too, but only after the startup repairs, which would interfere with that
+     * process.
+     */
     public void refuseInUse() throws IOException {
         if (isInUse()) {
             throw new IOException(group + " is in use: this router is already running");
         }
     }
 
-    /** What is wrong with the log, by file, the newest checkpoint and its connection to the log included. */
+    /** Returns the problems of the log by file, including a gap between the newest checkpoint and the log. */
     public List<String> logDamage() {
         List<String> damage = new ArrayList<>(log().damage(checkpointIndex()));
         if (configBackup.validFor(checkpointIndex()).isEmpty()) {
@@ -157,7 +160,7 @@ public final class StoredData {
         return damage;
     }
 
-    /** What is wrong with the checkpoints from which the next start goes on, by file. */
+    /** Returns the problems of the checkpoints that the next start would use, by file. */
     public List<String> checkpointDamage() {
         List<String> damage = new ArrayList<>();
         for (Checkpoint checkpoint : Checkpoint.list(startsFrom())) {
@@ -171,9 +174,9 @@ public final class StoredData {
     }
 
     /**
-     * Refuses to start from the newest checkpoint if it is not what was written.
+     * Verifies the newest checkpoint.
      *
-     * @throws DamagedDataException naming the file
+     * @throws DamagedDataException naming the damaged file
      */
     public void refuseDamagedCheckpoint() {
         try {
@@ -184,10 +187,10 @@ public final class StoredData {
     }
 
     /**
-     * Refuses state that this version reads differently from the one that wrote it: it would part from the others' later.
+     * Refuses a checkpoint in a format that this version does not support, because the state would later diverge.
      *
      * @throws StartRefusedException naming both formats
-     * @throws DamagedDataException if the newest checkpoint does not tell its format
+     * @throws DamagedDataException if the newest checkpoint's format is unreadable
      */
     public void refuseOtherFormat() {
         Optional<Checkpoint> newest = Checkpoint.list(checkpoints()).stream().findFirst();
@@ -204,7 +207,7 @@ public final class StoredData {
         }
     }
 
-    /** Removes what a purge left behind that a kill cut short; only under a checkpoint that is whole. */
+    /** Completes a purge that a crash interrupted, after verifying the checkpoint that covers the segments. */
     public void finishPurge() {
         if (log().hasGap()) {
             refuseDamagedCheckpoint();
@@ -217,11 +220,11 @@ public final class StoredData {
     }
 
     /**
-     * Ratis puts a received checkpoint in place by setting {@code sm} aside and renaming the new one to it. After a kill
-     * between the two, what was set aside comes back: it fits the log, and the leader sends the new one again. After a kill
-     * behind the two, what was set aside goes.
+     * Recovers from an interrupted checkpoint installation. Ratis installs a received checkpoint by renaming {@code sm} aside and then
+     * renaming the new directory to {@code sm}. After a crash between the renames, this method restores the old directory, which matches
+     * the log, and the leader resends the checkpoint. After a crash following both renames, it deletes the old directory.
      *
-     * @throws DamagedDataException if it is not clear what to bring back
+     * @throws DamagedDataException if the directory to restore is ambiguous
      */
     public void finishInstall() {
         Path source = startsFrom();
@@ -244,9 +247,9 @@ public final class StoredData {
     }
 
     /**
-     * What the next start puts right, if a checkpoint was being replaced when this router stopped.
+     * Describes the repair that the next start will make, if a checkpoint installation was interrupted.
      *
-     * @throws DamagedDataException if it is not clear what to bring back
+     * @throws DamagedDataException if the directory to restore is ambiguous
      */
     public Optional<String> interruptedInstall() {
         if (setAside().isEmpty()) {
@@ -257,7 +260,7 @@ public final class StoredData {
                 + (source.equals(checkpoints()) ? setAside() + " is deleted" : source + " is restored"));
     }
 
-    /** The directory of the checkpoints from which the next start goes on: what was set aside, if nothing took its place. */
+    /** Returns the checkpoint directory that the next start will use. That is the renamed one if no new directory replaced it. */
     private Path startsFrom() {
         List<Path> aside = setAside();
         if (aside.isEmpty() || !Checkpoint.list(checkpoints()).isEmpty()) {
@@ -296,19 +299,19 @@ public final class StoredData {
         }
     }
 
-    /** Repairs a configuration that a full disk kept Ratis from writing, if that is safe. */
+    /** Restores a configuration that Ratis failed to write on a full disk, if the backup is valid. */
     public void restoreConfiguration() {
         if (!log().configurationDamage().isEmpty()) {
             configBackup.restore(log().configuration(), checkpointIndex());
         }
     }
 
-    /** How many finished checkpoints there are to start from. */
+    /** Returns the number of complete checkpoints that the next start can use. */
     public int checkpointCount() {
         return Checkpoint.list(startsFrom()).size();
     }
 
-    /** Without this, a router whose checkpoints are gone would wait for ever for entries that its log has no more. */
+    /** Refuses a gap between the newest checkpoint and the log. The router would wait forever for the purged entries. */
     public void refuseHole() {
         hole().ifPresent(hole -> {
             throw new DamagedDataException(hole);

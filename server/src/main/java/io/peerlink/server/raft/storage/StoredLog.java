@@ -25,9 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What lies in Ratis' log directory before Ratis opens it: is it fit to start from? Ratis knows only "refuse any damage", an
- * unfinished last entry included, and "cut off at any damage", acknowledged entries included. A missing vote or an unreadable
- * configuration it passes over in silence.
+ * Validates Ratis' log directory before Ratis opens it. Ratis can only reject all damage, including an unfinished last entry, or truncate
+ * at any damage, including acknowledged entries. It silently ignores a missing vote or an unreadable configuration.
  *
  * @param directory Ratis' {@code current} directory; may be missing
  */
@@ -37,10 +36,10 @@ public record StoredLog(Path directory) {
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_([0-9]+)|([0-9]+)-([0-9]+))");
     private static final String VOTE = "raft-meta";
     private static final String CONFIGURATION = "raft-meta.conf";
-    /** The index of a checkpoint that is not there. */
+    /** The checkpoint index that means that there is no checkpoint. */
     public static final long NOTHING = -1;
 
-    /** A segment by its name. */
+    /** A segment file and the index range in its name. */
     private record Segment(Path file, long first, OptionalLong last) {
         boolean isOpen() {
             return last.isEmpty();
@@ -48,10 +47,10 @@ public record StoredLog(Path directory) {
     }
 
     /**
-     * Finishes a purge that a kill cut short: Ratis deletes the segments under a checkpoint newest first, so what is left of
-     * them ends in a gap, at which it would refuse to start.
+     * Completes a purge that a crash interrupted. Ratis deletes the covered segments newest first, so the remaining ones end in a gap,
+     * which would prevent it from starting.
      *
-     * @param checkpointIndex of the newest checkpoint, which was verified
+     * @param checkpointIndex the index of the newest checkpoint, which the caller has verified
      */
     void finishPurge(long checkpointIndex) {
         List<Segment> segments = segments();
@@ -70,9 +69,9 @@ public record StoredLog(Path directory) {
     }
 
     /**
-     * Whether the last entry is older than a checkpoint. So it is after a kill between the installing of a checkpoint and the
-     * purge behind it. Ratis would open the last segment and append the entry behind the checkpoint to it: a hole in a file.
-     * Not so if that segment is damaged, which is for others to refuse.
+     * Returns true if the log ends before the checkpoint. This happens after a crash between installing a checkpoint and purging the log.
+     * Ratis would append the entry after the checkpoint to the last segment, and leave a gap inside that file. Returns false if that
+     * segment is damaged, which other checks report.
      */
     boolean endsBelow(long checkpointIndex) {
         List<Segment> segments = segments();
@@ -88,20 +87,20 @@ public record StoredLog(Path directory) {
     }
 
     /**
-     * Removes all segments of a log that {@link #endsBelow} a checkpoint: the log then goes on behind it.
+     * Deletes all segments of a log that {@link #endsBelow} a checkpoint, so that the log continues after the checkpoint.
      *
-     * @throws DamagedDataException if the vote is lost, which nobody would notice without segments
+     * @throws DamagedDataException if the vote is lost, which would be undetectable once the segments are gone
      */
     void removeCovered(long checkpointIndex) {
         refuseFirst(voteDamage());
-        // Oldest first: what a kill leaves has no gap, and the next start goes on.
+        // Delete the oldest first, so that a crash leaves no gap and the next start can continue.
         for (Segment covered : segments()) {
             LOGGER.warn("deleted {}, which ends before checkpoint {}", covered.file, checkpointIndex);
             delete(covered.file);
         }
     }
 
-    /** Whether entries are missing before this segment. */
+    /** Returns true if entries are missing before this segment. */
     private static boolean isGap(List<Segment> segments, int i) {
         OptionalLong end = segments.get(i - 1).last;
         return end.isEmpty() || segments.get(i).first != end.getAsLong() + 1;
@@ -116,8 +115,8 @@ public record StoredLog(Path directory) {
     }
 
     /**
-     * The policy that Ratis may be started with: to cut off only if nothing but the last entry is unfinished. Reads the open
-     * segment, and the others only if something is to be cut off: Ratis reads them all anyway.
+     * Returns the corruption policy for Ratis, which allows truncation only if the sole damage is an unfinished last entry. It reads the
+     * closed segments only if truncation is needed, because Ratis reads them all anyway.
      *
      * @throws DamagedDataException if anything else is damaged or missing
      */
@@ -140,13 +139,13 @@ public record StoredLog(Path directory) {
             }
         }
         if (policy == CorruptionPolicy.WARN_AND_RETURN) {
-            // The policy holds for every segment, so every other one must be whole.
+            // The policy applies to every segment, so all the others must be intact.
             refuseDamagedSegments();
         }
         return policy;
     }
 
-    /** Reads every closed segment. */
+    /** Reads every closed segment, and throws if one is damaged. */
     public void refuseDamagedSegments() {
         segments().stream()
                 .filter(segment -> !segment.isOpen())
@@ -154,10 +153,9 @@ public record StoredLog(Path directory) {
     }
 
     /**
-     * All that is wrong with the log and the vote, by file; an unfinished last entry is not. Reads everything.
+     * Reads the whole log and the vote, and returns the problems by file. An unfinished last entry is not a problem.
      *
-     * @param checkpointIndex of the newest checkpoint that is whole, or {@link #NOTHING}: what is missing under it is missed
-     *     by nobody
+     * @param checkpointIndex the index of the newest intact checkpoint, or {@link #NOTHING}; gaps that it covers are ignored
      */
     List<String> damage(long checkpointIndex) {
         List<String> damage = new ArrayList<>(missingSegments(checkpointIndex));
@@ -192,7 +190,7 @@ public record StoredLog(Path directory) {
                 + "; acknowledged entries may be lost";
     }
 
-    /** Whether entries are missing between two segments. */
+    /** Returns true if entries are missing between two segments. */
     boolean hasGap() {
         return !missingSegments(NOTHING).isEmpty();
     }
@@ -209,7 +207,7 @@ public record StoredLog(Path directory) {
         return damage;
     }
 
-    /** Without its vote a router could vote twice in a term. */
+    /** Checks the vote file. Without it, a router could vote twice in a term. */
     private List<String> voteDamage() {
         Path vote = directory.resolve(VOTE);
         if (!segments().isEmpty() && !Files.isRegularFile(vote)) {
@@ -220,7 +218,7 @@ public record StoredLog(Path directory) {
                 : List.of();
     }
 
-    /** Without its configuration a router could count a wrong majority. */
+    /** Checks the configuration file. Without it, a router could compute the wrong majority. */
     List<String> configurationDamage() {
         Path configuration = configuration();
         return Files.isRegularFile(configuration) && !RaftConfigBackup.isIntact(configuration)
@@ -228,7 +226,7 @@ public record StoredLog(Path directory) {
                 : List.of();
     }
 
-    /** Where Ratis writes who the members are; may be missing. */
+    /** Returns the file in which Ratis stores the membership. It may not exist. */
     public Path configuration() {
         return directory.resolve(CONFIGURATION);
     }
@@ -244,15 +242,15 @@ public record StoredLog(Path directory) {
         }
     }
 
-    /** Index of the first entry, or empty if there is no segment. */
+    /** Returns the index of the first entry, or empty if there is no segment. */
     OptionalLong firstIndex() {
         return segments().stream().mapToLong(Segment::first).min();
     }
 
     /**
-     * Gives {@code reader} the whole entries behind one, in order, until it takes one no more.
+     * Passes the complete entries after an index to {@code reader} in order, until it returns false.
      *
-     * @return how many it was not given, or did not take; what damage hides counts as one
+     * @return the number of entries that were skipped or rejected; the rest of a damaged segment counts as one
      */
     public long read(long after, Predicate<LogEntryProto> reader) {
         long[] left = new long[1];
@@ -278,7 +276,7 @@ public record StoredLog(Path directory) {
         }
     }
 
-    /** Finished files all of whose entries are below this one. */
+    /** Returns the closed segments that end below this index. */
     List<Path> segmentsBelow(long index) {
         return segments().stream()
                 .filter(segment -> segment.last.orElse(index) < index)
@@ -286,7 +284,7 @@ public record StoredLog(Path directory) {
                 .toList();
     }
 
-    /** The closed segments, oldest first. */
+    /** Returns the closed segments, oldest first. */
     public List<LogRetention.Segment> closedSegments() {
         return segments().stream()
                 .filter(segment -> !segment.isOpen())
@@ -295,7 +293,7 @@ public record StoredLog(Path directory) {
                 .toList();
     }
 
-    /** In the order of their entries. */
+    /** Returns the segments in log order. */
     private List<Segment> segments() {
         if (!Files.isDirectory(directory)) {
             return List.of();

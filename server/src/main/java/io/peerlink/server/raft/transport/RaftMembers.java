@@ -21,7 +21,7 @@ import org.apache.ratis.server.RaftServer;
 public final class RaftMembers {
     private RaftMembers() {}
 
-    /** The configured routers, all with equal priority: a candidate would wait for a dead router of higher priority. */
+    /** Returns the configured routers, all with equal priority: a candidate would wait for a dead router of higher priority. */
     public static RaftGroup group(ServerConfig config) {
         UUID id = UUID.nameUUIDFromBytes(("peerlink/" + config.clusterId()).getBytes(StandardCharsets.UTF_8));
         List<RaftPeer> peers = config.routers().stream().map(RaftMembers::peer).toList();
@@ -45,7 +45,7 @@ public final class RaftMembers {
         return Stream.concat(peers.stream(), Stream.of(added)).toList();
     }
 
-    /** To whom a leader sends, if they answered within this time; nobody, if this router does not lead. */
+    /** Returns the followers that replied within this time. The set is empty unless this router is the leader. */
     public static Set<RaftPeerId> heard(RaftServer.Division leader, long withinMs) {
         return leader.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
                 .filter(follower -> follower.getLastRpcElapsedTimeMs() < withinMs)

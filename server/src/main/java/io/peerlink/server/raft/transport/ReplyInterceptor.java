@@ -11,7 +11,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 public final class ReplyInterceptor implements ServerInterceptor {
     private final UnaryOperator<Object> passing;
 
-    /** {@code passing} gives what is sent instead, of the same kind; any thread. */
+    /** @param passing returns the reply to send instead, which must have the same type; called on any thread */
     public ReplyInterceptor(UnaryOperator<Object> passing) {
         this.passing = passing;
     }
@@ -22,7 +22,7 @@ public final class ReplyInterceptor implements ServerInterceptor {
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
                     @Override
-                    @SuppressWarnings("unchecked") // an answer of its own kind
+                    @SuppressWarnings("unchecked") // the function preserves the reply's type
                     public void sendMessage(RespT message) {
                         super.sendMessage((RespT) passing.apply(message));
                     }

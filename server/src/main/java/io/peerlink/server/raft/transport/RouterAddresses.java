@@ -18,17 +18,17 @@ public record RouterAddresses(List<RouterAddress> routers) {
                 .findFirst();
     }
 
-    /** For clients. */
+    /** Returns the router's client address. */
     public String client(RaftPeer peer) {
         return inFile(peer).map(router -> router.client().toString()).orElse(peer.getClientAddress());
     }
 
-    /** For other routers. */
+    /** Returns the router's Raft address. */
     public String raft(RaftPeer peer) {
         return inFile(peer).map(router -> router.raft().toString()).orElse(peer.getAddress());
     }
 
-    /** Whether the member is this router, by its name and where it listens. */
+    /** Returns true if the peer and the router have the same id and addresses. */
     public boolean isSame(RaftPeer peer, Member router) {
         return peer.getId().toString().equals(router.id())
                 && raft(peer).equals(router.raftAddress())

@@ -72,7 +72,7 @@ public final class TargetIdInterceptor implements ServerInterceptor {
                 : Status.FAILED_PRECONDITION.withDescription("another router now listens at this address");
     }
 
-    /** Null for an unknown type of request, whose addressee cannot be checked. */
+    /** Returns the request's header, or null for an unknown request type, whose target cannot be checked. */
     private static @Nullable RaftRpcRequestProto header(Object message) {
         if (message instanceof AppendEntriesRequestProto append) {
             return append.getServerRequest();

@@ -31,10 +31,10 @@ public interface Tunnel {
     interface Listener {
         void onMessage(byte[] message);
 
-        /** Only on the accepting side: the opening side has finished. */
+        /** Called on the accepting side when the opening side has finished. */
         default void onFinish() {}
 
-        /** The last event. */
+        /** Called once, as the last event. */
         void onEnd(End end);
     }
 

@@ -38,7 +38,7 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
     private boolean closed;
 
     private record Connection(ManagedChannel channel, long createdNanos) {
-        /** gRPC would back off for up to two minutes; a new channel connects at once. */
+        /** Returns true if the channel has failed. gRPC would back off for up to two minutes, whereas a new channel connects at once. */
         boolean needsReplacing() {
             return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE
                     && System.nanoTime() - createdNanos > RECONNECT_NANOS;

@@ -15,7 +15,7 @@ final class LeadershipProofTest {
     private final Numbered n3 = new Numbered();
     private final Numbered n4 = new Numbered();
 
-    /** Requests to one follower. */
+    /** A follower that only assigns request ids. */
     private static final class Numbered implements LeadershipProof.Follower {
         private long next;
 
@@ -24,7 +24,7 @@ final class LeadershipProofTest {
             return next;
         }
 
-        /** Builds a request. */
+        /** Returns the id of a new request. */
         private long build() {
             return next++;
         }
@@ -97,7 +97,7 @@ final class LeadershipProofTest {
         assertThat(asked).isCompleted();
     }
 
-    /** As when routers were removed that had been asked. */
+    /** A round never finishes if its followers were removed. */
     @Test
     void aRoundThatNobodyEndsHoldsNobodyUp() {
         CompletableFuture<Void> first = proof.ask();

@@ -17,7 +17,7 @@ final class StickySignalTest {
         assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isFalse();
     }
 
-    /** With a Ratis that fails here, ours can go. */
+    /** If this fails after a Ratis upgrade, StickySignal is no longer needed. */
     @Test
     void ratisDropsThem() throws InterruptedException {
         AwaitForSignal signal = new AwaitForSignal("appender");

@@ -72,7 +72,7 @@ final class PreparedCheckpointTest {
         assertThat(take(0)).isPresent();
     }
 
-    /** The newest may have been installed, or made for somebody, meanwhile; Ratis may be sending it. */
+    /** The newest checkpoint may have been installed or taken in the meantime, and Ratis may be sending it. */
     @Test
     void doesNotTakeThePlaceOfOneThatHoldsAsMuch() throws IOException {
         Path newest = Files.createDirectory(finished.resolve("1_10"));

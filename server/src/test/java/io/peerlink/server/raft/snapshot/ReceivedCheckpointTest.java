@@ -36,8 +36,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ratis does not sync what it received, and later checkpoints do not sync tables that an earlier one holds: so it is done when a
- * checkpoint is opened, and counted here by the JVM's own events.
+ * Verifies with JFR events that a checkpoint is synced when it is opened. Ratis does not sync a received checkpoint, and later checkpoints
+ * do not sync the tables that they share with it.
  */
 final class ReceivedCheckpointTest {
     @TempDir
@@ -86,7 +86,7 @@ final class ReceivedCheckpointTest {
                 Stubs.of(RaftStorage.class, Map.of("getStorageDir", none -> place)));
     }
 
-    /** As it lies there after the last piece came: complete, and nothing of it synced. */
+    /** Creates a checkpoint as it is after the last chunk has arrived: complete, but not synced. */
     private Checkpoint receive() {
         RegisterPeer register = RegisterPeer.newBuilder()
                 .setName("alice")
@@ -104,7 +104,7 @@ final class ReceivedCheckpointTest {
         }
     }
 
-    /** What an action has synced. */
+    /** Returns the paths that an action synced. */
     private Set<Path> synced(Executable action) throws Throwable {
         Path events = directory.resolve("events.jfr");
         try (Recording recording = new Recording()) {

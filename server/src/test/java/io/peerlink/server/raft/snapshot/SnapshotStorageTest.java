@@ -86,7 +86,7 @@ final class SnapshotStorageTest {
         }
     }
 
-    /** Ratis begins each anew elsewhere, and would leave them until the next start. */
+    /** Ratis starts each transfer in a new directory, and never deletes those of failed ones. */
     @Test
     void whatABrokenTransferLeftGoes() throws IOException {
         try (RaftStorage storage = RaftStorage.newBuilder()

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DiskProbeTest {
-    /** Takes no byte. */
+    /** Every write to this device fails. */
     private static final Path SICK = Path.of("/dev/full");
 
     private final List<String> halts = new ArrayList<>();

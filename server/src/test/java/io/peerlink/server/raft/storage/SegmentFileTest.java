@@ -46,7 +46,7 @@ final class SegmentFileTest {
 
             Seen seen = inspect(torn);
 
-            // A cut in the middle of zeros, or of a checksum that ends in one, leaves nothing missing.
+            // Zeroing bytes that were already zero, such as the end of a checksum, changes nothing.
             if (!Arrays.equals(torn, whole)) {
                 assertThat(seen).as("cut at %d", cut).isEqualTo(new Seen(Tail.UNFINISHED, lastEntry));
             }
@@ -82,7 +82,7 @@ final class SegmentFileTest {
         assertThat(inspect(whole).tail()).isEqualTo(Tail.DAMAGED);
     }
 
-    /** In any order: what was synced ends with an entry, and of the pages behind only some were written. */
+    /** The synced part ends at an entry boundary. The later pages are written in any order, so any of them may be missing. */
     @Test
     void pagesThatAPowerCutLeftOutAreUnfinished() throws IOException {
         int entries = 60;
@@ -199,9 +199,7 @@ final class SegmentFileTest {
         return segment(ENTRIES, false);
     }
 
-    /**
-     * @param zeros whether the entries hold hardly anything else
-     */
+    /** @param zeros whether the entries consist mostly of zeros */
     private static byte[] segment(int entries, boolean zeros) throws IOException {
         Random random = new Random(7);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -213,7 +211,7 @@ final class SegmentFileTest {
             }
             entry[0] = (byte) ((ENTRY_BYTES & 0x7f) | 0x80);
             entry[1] = (byte) (ENTRY_BYTES >> 7);
-            // Term 3 and the index, as Ratis' LogEntryProto starts.
+            // Ratis' LogEntryProto starts with the term (3 here) and the index.
             entry[2] = 1 << 3;
             entry[3] = 3;
             entry[4] = 2 << 3;

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kills in the middle of Ratis' putting a received checkpoint in place, made by hand. */
+/** Simulates crashes while Ratis installs a received checkpoint. */
 final class StoredDataTest {
-    /** Behind the checksum and the tag of the first field. */
+    /** The format follows the checksum and the tag of the first field. */
     private static final int FORMAT_AT = Integer.BYTES + 1;
 
     @TempDir
