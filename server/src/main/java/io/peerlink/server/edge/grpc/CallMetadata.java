@@ -27,7 +27,7 @@ final class CallMetadata {
         return Objects.requireNonNullElse(headers.get(SESSION), "");
     }
 
-    /** Empty if the call has a session token, because a proxy may add an authorization header of its own. */
+    /** Returns the bearer token. Returns empty if the call has a session token, because a proxy may add its own authorization header. */
     static String bearerToken(Metadata headers) {
         String authorization = Objects.requireNonNullElse(headers.get(AUTHORIZATION), "");
         return sessionToken(headers).isEmpty() && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())

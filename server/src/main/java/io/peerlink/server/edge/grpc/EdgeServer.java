@@ -29,8 +29,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The port that clients connect to. Handlers run on gRPC's event loops ({@code directExecutor}: a fifth of the CPU of the
- * default executor) and therefore never block.
+ * The gRPC server on the client port. Handlers run directly on gRPC's event loops, which costs a fifth of the CPU time of the default
+ * executor. They must therefore never block.
  */
 public final class EdgeServer implements AutoCloseable {
     private static final int FRAME_BYTES_BESIDE_BODY = 2 * 1024 * 1024;
@@ -42,8 +42,8 @@ public final class EdgeServer implements AutoCloseable {
     private static final long AGE_GRACE_SECONDS = 10;
 
     /**
-     * A handshake is some milliseconds of computing. Strangers get half of the processors at most, so that their flood leaves the rest
-     * to those who are attached; two threads at least, so that one that has lost its processor does not keep all newcomers waiting.
+     * A TLS handshake costs a few milliseconds of CPU time. Handshakes use at most half of the CPUs, so that a flood of them cannot starve
+     * attached clients. There are at least two threads, so that one descheduled thread does not delay all new clients.
      */
     private static final int HANDSHAKE_THREADS =
             Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
@@ -51,7 +51,7 @@ public final class EdgeServer implements AutoCloseable {
     private static final int HANDSHAKE_IDLE_SECONDS = 60;
     private static final int HANDSHAKES_WAITING_MAX = 10_000;
 
-    /** Headers of answers in which a caller finds its own words again. */
+    /** The response headers that can echo client input. */
     private static final List<Metadata.Key<?>> OF_THE_CALLER = List.of(
             Metadata.Key.of("grpc-message", Metadata.ASCII_STRING_MARSHALLER),
             Metadata.Key.of("grpc-status-details-bin", Metadata.BINARY_BYTE_MARSHALLER));
@@ -63,9 +63,9 @@ public final class EdgeServer implements AutoCloseable {
     private final HealthStatusManager health = new HealthStatusManager();
 
     /**
-     * Prepares the port; binds nothing.
+     * Builds the server without binding the port.
      *
-     * @param tls empty: plain text
+     * @param tls empty for plain text
      */
     public EdgeServer(EdgeContext context, ClientApi api, BackupApi backups, Optional<RouterTls> tls) {
         this.context = context;
@@ -83,7 +83,7 @@ public final class EdgeServer implements AutoCloseable {
                 .maxConcurrentCallsPerConnection(limits.calls())
                 .maxRstFramesPerWindow(limits.resetsPerMinute(), RESET_WINDOW_SECONDS)
                 .maxInboundMetadataSize(limits.headerBytes())
-                // Each client says how large a table of headers it keeps, up to 4 GiB, and these hold what it sent.
+                // The client chooses the HPACK table size, up to 4 GiB, so it could fill the table with echoed input.
                 .neverIndexMetadataKeys(OF_THE_CALLER)
                 .handshakeTimeout(limits.handshakeTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .maxConnectionIdle(limits.idle().toMillis(), TimeUnit.MILLISECONDS)
@@ -91,7 +91,7 @@ public final class EdgeServer implements AutoCloseable {
                 .maxConnectionAgeGrace(AGE_GRACE_SECONDS, TimeUnit.SECONDS)
                 .maxInboundMessageSize(context.config().limits().bodyBytes() + FRAME_BYTES_BESIDE_BODY)
                 .flowControlWindow(WINDOW_BYTES)
-                // A client that a network cut took away must not hold its session for hours.
+                // Without keepalives, a partitioned client would hold its session for hours.
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_MIN_SECONDS, TimeUnit.SECONDS)
@@ -104,7 +104,7 @@ public final class EdgeServer implements AutoCloseable {
         setReady(false);
     }
 
-    /** A few handshakes at once, so that those who are attached have the event loops to themselves. */
+    /** Creates the small pool that keeps TLS handshakes off the event loops of attached clients. */
     private static ThreadPoolExecutor handshakeThreads() {
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
                 HANDSHAKE_THREADS,
@@ -130,19 +130,19 @@ public final class EdgeServer implements AutoCloseable {
         context.work().execute(() -> AttachProof.rehearse(context.random()));
     }
 
-    /** The health service's word on whether sessions are taken here: only by the leader. */
+    /** Sets the health status of the Router service, which is SERVING only on the leader. */
     public void setServing(boolean serving) {
         health.setStatus(RouterGrpc.SERVICE_NAME, serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
     }
 
-    /** The health service's word on the router as a whole: whether it is fit to play its part, leader or not. */
+    /** Sets the overall health status, which reflects readiness on leaders and followers alike. */
     public void setReady(boolean ready) {
         health.setStatus(
                 HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
                 ready ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
     }
 
-    /** Takes no more calls, lets those under way end, then cuts the rest. */
+    /** Stops accepting calls, waits briefly for those in progress, and then cancels the rest. */
     @Override
     public void close() {
         health.enterTerminalState();

@@ -24,13 +24,13 @@ final class MalformedRequestHandler implements ServerInterceptor {
 
     private MalformedRequestHandler() {}
 
-    /** The service, whose messages are parsed where this can see it. */
+    /** Wraps a service so that its requests are parsed inside this interceptor. */
     static ServerServiceDefinition wrap(ServerServiceDefinition service) {
         return ServerInterceptors.intercept(
                 ServerInterceptors.useMarshalledMessages(service, UNPARSED), new MalformedRequestHandler());
     }
 
-    /** Passes streams on. Not gRPC's own for that: it puts buffers around answers, which then are copied byte by byte. */
+    /** Passes streams through unchanged. gRPC's equivalent wraps responses in buffers, which are then copied byte by byte. */
     private static final class Unparsed implements MethodDescriptor.Marshaller<InputStream> {
         @Override
         public InputStream stream(InputStream message) {
@@ -50,7 +50,7 @@ final class MalformedRequestHandler implements ServerInterceptor {
             private boolean ended;
 
             @Override
-            @SuppressWarnings("unchecked") // Whatever type the method has, here messages are streams.
+            @SuppressWarnings("unchecked") // Messages are InputStreams here, regardless of the method's type.
             public void onMessage(Q message) {
                 try {
                     super.onMessage(message);
@@ -64,8 +64,7 @@ final class MalformedRequestHandler implements ServerInterceptor {
                         Metadata trailers = refusal.getTrailers();
                         call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
                     } else {
-                        // Its handler knows what has to end with the stream, and takes a message without content for a
-                        // violation.
+                        // Let the stream's handler clean up. It treats an empty message as a protocol violation.
                         super.onMessage((Q) InputStream.nullInputStream());
                     }
                 }

@@ -27,9 +27,7 @@ public final class AttachRateLimiter {
         this(limits, state, TimeMeter.SYSTEM_NANOTIME);
     }
 
-    /**
-     * @param clock monotonic
-     */
+    /** @param clock a monotonic clock */
     public AttachRateLimiter(Limits limits, LinearizableReads state, TimeMeter clock) {
         this.state = state;
         this.registrations = new KeyedRateLimiter<>(limits.registrationsPerSecond(), clock);
@@ -37,10 +35,10 @@ public final class AttachRateLimiter {
     }
 
     /**
-     * Whether an attach may go to the log, and then it is noted; or the rate that it goes beyond. What is registered is read from what
-     * this router has applied: a leader has applied all that it acknowledged.
+     * Charges an attach to its rate limit. Returns the limit that it exceeds, or empty if it is admitted. Registrations are read from the
+     * applied state, which on a leader includes everything that it has acknowledged.
      *
-     * @param remote the other end of its connection; null: not of the network, never limited
+     * @param remote the client's address; null for a connection without a socket, which is never limited
      */
     public Optional<AttachLimit> admit(@Nullable SocketAddress remote, String name, ByteString publicKey) {
         if (NetworkAddress.of(remote) == null || (registrations.isUnlimited() && sessions.isUnlimited())) {
@@ -70,7 +68,7 @@ public final class AttachRateLimiter {
                     .filter(keys -> keys.identityKey().equals(publicKey))
                     .isPresent());
         } catch (LogUnavailableException e) {
-            // Nothing can get into the log, which is what this attach will be told.
+            // The log is unavailable, so the attach will fail with that error anyway.
             return true;
         }
     }

@@ -3,16 +3,14 @@ package io.peerlink.server.edge.limits;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.LinearizableReads;
 
-/** What clients have used up of what they may: how fast they send, connect and attach. Any thread. */
+/** The limiters for clients' sends, connections, attaches and buffered requests. Thread-safe. */
 public record ClientLimits(
         PeerQuotas sends,
         ConnectionLimiter connections,
         AttachRateLimiter attaches,
         InboundBufferLimiter buffers,
         TrustedProxies proxies) {
-    /**
-     * @param state who is registered
-     */
+    /** @param state used to look up registered peers */
     public static ClientLimits of(ServerConfig config, LinearizableReads state) {
         return new ClientLimits(
                 new PeerQuotas(config.limits()),

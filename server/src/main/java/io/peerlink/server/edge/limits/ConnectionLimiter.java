@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionLimiter {
     /**
-     * For which a stranger keeps its place however many come: time to attach. It also bounds how many of those who come again as soon as
-     * they are cut off cost more than being closed.
+     * An unattached connection cannot be evicted for this long, which gives it time to attach. This also bounds the rate at which clients
+     * that reconnect after each eviction are admitted.
      */
     private static final long GRACE_NANOS = Duration.ofSeconds(4).toNanos();
 
@@ -35,15 +35,15 @@ public final class ConnectionLimiter {
     private final TrustedProxies proxies;
     private final TimeMeter clock;
     private final KeyedRateLimiter<InetAddress> rates;
-    /** Of all addresses; one that attaches was no stranger, and gives back what it took. */
+    /** The rate of unattached connections from all addresses. A connection that attaches gets its token refunded. */
     private final Bucket unattachedRate;
-    /** What an address has when those are used up: strangers of a few cannot keep out the others' newcomers. */
+    /** A per-address reserve for when that rate is exhausted, so that a few addresses cannot lock out new clients from the others. */
     private final KeyedRateLimiter<InetAddress> reservePerAddress;
 
     private final Map<InetAddress, Set<SocketAddress>> open = new HashMap<>();
-    /** The oldest first. */
+    /** Ordered oldest first. */
     private final Map<SocketAddress, Unattached> unattached = new LinkedHashMap<>();
-    /** With the first peer whose session was attached there. */
+    /** Maps each attached connection to the first peer that attached on it. */
     private final Map<InetAddress, Map<SocketAddress, String>> attached = new HashMap<>();
 
     /** The client behind each connection of a proxy that has reported one. */
@@ -56,9 +56,7 @@ public final class ConnectionLimiter {
         this(limits, TimeMeter.SYSTEM_NANOTIME);
     }
 
-    /**
-     * @param clock monotonic
-     */
+    /** @param clock a monotonic clock */
     ConnectionLimiter(Connections limits, TimeMeter clock) {
         this.limits = limits;
         this.proxies = new TrustedProxies(limits.trustedProxies());
@@ -73,10 +71,10 @@ public final class ConnectionLimiter {
     }
 
     /**
-     * Notes a new connection; or says why it may not be, and then nothing is noted. Among too many strangers it takes the place of the one
-     * that has been here for longest: who means to attach does so within moments, so newcomers get in whoever holds connections.
+     * Admits and tracks a new connection, or returns the reason to refuse it. If there are too many unattached connections, the new one
+     * evicts the oldest. Legitimate clients attach quickly, so idle connections cannot lock them out.
      *
-     * @param disconnect closes the connection, and waits for nothing
+     * @param disconnect closes the connection; must not block
      */
     public synchronized Optional<ConnectionCloseReason> admit(SocketAddress remote, Runnable disconnect) {
         InetAddress address = NetworkAddress.of(remote);
@@ -114,9 +112,9 @@ public final class ConnectionLimiter {
     }
 
     /**
-     * Moves an admitted connection of a proxy to the client that the proxy has reported, like {@link #admit}. From then
-     * on, {@link #attached} takes the client's address, and the other methods take the proxy's. A refused
-     * connection is no longer tracked, so the caller must close it.
+     * Reassigns a proxy's admitted connection to the client that the proxy reported, with the checks of {@link #admit}. Afterwards, pass
+     * the client's address to {@link #attached}, and the proxy's to the other methods. A refused connection is no longer tracked, so the
+     * caller must close it.
      */
     public synchronized Optional<ConnectionCloseReason> readmit(
             SocketAddress proxy, SocketAddress client, Runnable disconnect) {
@@ -141,12 +139,12 @@ public final class ConnectionLimiter {
         return refusal;
     }
 
-    /** The address of the client on a connection, which differs from the connection's behind a proxy. */
+    /** Returns the address of the client on a connection, which differs from the connection's behind a proxy. */
     public SocketAddress clientAddress(SocketAddress remote) {
         return proxied.getOrDefault(remote, remote);
     }
 
-    /** Refunds what the connection took from the rates of unattached connections. */
+    /** Refunds the tokens that the connection used from the rates of unattached connections. */
     private void leaveUnattached(SocketAddress remote, InetAddress address) {
         Unattached left = unattached.remove(remote);
         if (left != null && !proxies.isSourceOf(remote)) {
@@ -162,7 +160,7 @@ public final class ConnectionLimiter {
         return clock.currentTimeNanos();
     }
 
-    /** Notes that a session of the peer is attached on the connection. */
+    /** Records that a session of the peer attached on the connection. */
     public synchronized void attached(@Nullable SocketAddress remote, String peer) {
         InetAddress address = NetworkAddress.of(remote);
         if (remote != null
@@ -173,7 +171,7 @@ public final class ConnectionLimiter {
         }
     }
 
-    /** Notes that the connection is gone. */
+    /** Stops tracking a closed connection. */
     public synchronized void closed(SocketAddress connection) {
         SocketAddress remote = clientAddress(connection);
         proxied.remove(connection);
@@ -187,8 +185,8 @@ public final class ConnectionLimiter {
     }
 
     /**
-     * Notes that the connection was closed for what it brought. That costs its address half a second's worth of new connections: one
-     * that is made again at once would begin with a full allowance again.
+     * Penalizes the address of a connection that was closed for abuse, by half a second's worth of new connections. Otherwise the client
+     * could reconnect at once and get fresh per-connection limits.
      */
     public void misbehaved(SocketAddress remote) {
         InetAddress address = NetworkAddress.of(clientAddress(remote));
@@ -197,7 +195,7 @@ public final class ConnectionLimiter {
         }
     }
 
-    /** Whose connection it is: the first peer's whose session was attached on it; empty: a stranger's. */
+    /** Returns the first peer that attached on the connection, or empty if it is unattached. */
     public synchronized Optional<String> peer(SocketAddress connection) {
         SocketAddress remote = clientAddress(connection);
         InetAddress address = NetworkAddress.of(remote);
@@ -206,7 +204,7 @@ public final class ConnectionLimiter {
                 : Optional.ofNullable(attached.getOrDefault(address, Map.of()).get(remote));
     }
 
-    /** Open connections of all addresses. */
+    /** Returns the total number of open connections. */
     synchronized int size() {
         return open.values().stream().mapToInt(Set::size).sum();
     }

@@ -8,9 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the disk has room for new messages. A router that fills its disk to the last byte dies; one that stops taking
- * messages before can still confirm, expire and trim, which makes room. {@link #look} belongs to one thread, the answer to
- * any.
+ * Tracks whether the disk has room for new messages. A router crashes if its disk fills up. One that rejects messages earlier can still
+ * confirm, expire and trim them, which frees space. Only one thread may call {@link #look}. Any thread may read the result.
  */
 public final class FreeSpace {
     private static final Logger LOGGER = LoggerFactory.getLogger(FreeSpace.class);
@@ -22,20 +21,20 @@ public final class FreeSpace {
     private volatile boolean low;
 
     /**
-     * @param directory on the disk in question
-     * @param floorBytes below this it is low; 0: never
+     * @param directory a directory on the monitored disk
+     * @param floorBytes the free space below which the disk is low; 0 disables the check
      */
     public FreeSpace(Path directory, long floorBytes) {
         this(directory, () -> floorBytes);
     }
 
-    /** With a floor in bytes that changes over time. */
+    /** Creates an instance whose floor, in bytes, changes over time. */
     public FreeSpace(Path directory, LongSupplier floor) {
         this.directory = directory;
         this.floor = floor;
     }
 
-    /** Looks at the disk. Once low, a little more than the floor must be free, so that it does not flap. */
+    /** Measures the free space. To avoid flapping, the low state ends only when slightly more than the floor is free. */
     public void look() {
         try {
             long floorBytes = floor.getAsLong();
@@ -55,7 +54,7 @@ public final class FreeSpace {
         }
     }
 
-    /** Whether new messages are to be refused. */
+    /** Returns true if new messages must be refused. */
     public boolean isLow() {
         return low;
     }

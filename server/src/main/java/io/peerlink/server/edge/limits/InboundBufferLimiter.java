@@ -31,18 +31,17 @@ public final class InboundBufferLimiter {
     private final AtomicLong heldByUnattached = new AtomicLong();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param bytesMax 0: no limit
-     */
+    /** @param bytesMax the budget; 0 for no limit */
     public InboundBufferLimiter(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
     /**
-     * A new connection.
+     * Starts accounting for a connection.
      *
-     * @param peer whose session is attached on it; once there, there for good
-     * @param disconnect closes it, and hears what it held, with its peer's others that are cut off after it; any thread
+     * @param peer supplies the peer attached on the connection; once present, it never changes
+     * @param disconnect closes the connection, on any thread. It receives the total bytes of the connections evicted together, or 0 for all
+     *     but the first of them.
      */
     public Connection open(Supplier<Optional<String>> peer, LongConsumer disconnect) {
         Connection connection = new Connection(peer, disconnect);
@@ -50,7 +49,7 @@ public final class InboundBufferLimiter {
         return connection;
     }
 
-    /** Bytes that are held now. */
+    /** Returns the bytes currently held. */
     public long held() {
         return held.get();
     }
@@ -63,14 +62,14 @@ public final class InboundBufferLimiter {
         return heldByUnattached.get() > bytesMax / UNATTACHED_DIVISOR;
     }
 
-    /** Cuts off until what is left is within the limits. */
+    /** Closes connections until the usage is within the limits. */
     private synchronized void evict() {
         while (isOverLimit()) {
             List<Connection> worst = isOverUnattachedLimit() ? oldestUnattached() : ofLargestPeer();
             if (worst.isEmpty()) {
                 return;
             }
-            // Told to the first only: who shares the address pays for one, not for each.
+            // Report the total to the first connection only, so that a shared address is penalized once.
             long bytes = worst.stream().mapToLong(each -> each.bytes).sum();
             for (Connection each : worst) {
                 each.forget();
@@ -105,11 +104,11 @@ public final class InboundBufferLimiter {
                 .orElse(List.of());
     }
 
-    /** One connection's part. Guarded by itself. */
+    /** The memory account of one connection. Guarded by its own lock. */
     public final class Connection {
         private final Supplier<Optional<String>> attached;
         private final LongConsumer disconnect;
-        /** Null: a stranger's. */
+        /** Null while the connection is unattached. */
         private volatile @Nullable String peer;
 
         private volatile long bytes;
@@ -122,12 +121,12 @@ public final class InboundBufferLimiter {
         }
 
         /**
-         * Says what it holds now. On the connection's event loop.
+         * Updates the bytes that the connection holds. Call it on the connection's event loop.
          *
-         * @param since when the oldest of it began, as {@link System#nanoTime}
+         * @param since the {@link System#nanoTime} at which the oldest of these bytes arrived
          */
         public void holds(long now, long since) {
-            // A stranger may have become a peer, and is judged by since when.
+            // Always update an unattached connection that holds memory: it may have attached, and its timestamp decides the eviction order.
             if (now == bytes && (now == 0 || peer != null)) {
                 return;
             }
@@ -151,7 +150,7 @@ public final class InboundBufferLimiter {
             set(now);
         }
 
-        /** It is gone, or about to be. */
+        /** Releases the account of a connection that is closed or about to be. */
         private synchronized void forget() {
             gone = true;
             set(0);
@@ -165,7 +164,7 @@ public final class InboundBufferLimiter {
             bytes = now;
         }
 
-        /** It is gone. */
+        /** Stops accounting for a closed connection. */
         public void close() {
             connections.remove(this);
             forget();

@@ -14,7 +14,7 @@ import java.time.Duration;
  */
 public final class KeyedRateLimiter<K> {
     private static final int BURST_SECONDS = 10;
-    /** More than it takes a bucket to be full again. */
+    /** Longer than a bucket needs to refill. */
     private static final Duration IDLE_MAX = Duration.ofSeconds(2 * BURST_SECONDS);
 
     private static final int KEYS_MAX = 20_000;
@@ -24,13 +24,13 @@ public final class KeyedRateLimiter<K> {
     private final Cache<K, Bucket> byKey = Caffeine.newBuilder()
             .expireAfterAccess(IDLE_MAX)
             .maximumSize(KEYS_MAX)
-            // No thread for so little.
+            // Cache maintenance is too cheap to need another thread.
             .executor(Runnable::run)
             .build();
 
     /**
-     * @param perSecond 0: no limit
-     * @param clock monotonic
+     * @param perSecond the rate; 0 for no limit
+     * @param clock a monotonic clock
      */
     KeyedRateLimiter(int perSecond, TimeMeter clock) {
         this.perSecond = perSecond;
@@ -41,12 +41,12 @@ public final class KeyedRateLimiter<K> {
         return perSecond == 0;
     }
 
-    /** Notes one more for this key; false, and then nothing is noted, if it is too much. */
+    /** Consumes one token for the key. Returns false, and consumes nothing, if none is available. */
     boolean take(K key) {
         return isUnlimited() || byKey.get(key, any -> bucket(perSecond, clock)).tryConsume(1);
     }
 
-    /** Takes back one that was noted for this key. */
+    /** Returns one token to the key's bucket. */
     void refund(K key) {
         Bucket bucket = byKey.getIfPresent(key);
         if (bucket != null) {
@@ -55,8 +55,8 @@ public final class KeyedRateLimiter<K> {
     }
 
     /**
-     * Takes half a second's worth from this key, also what is not there: it owes then, at most as much as a full bucket holds, and
-     * has nothing until that has come in.
+     * Charges the key half a second's worth of tokens, even if that overdraws its bucket. The debt is capped at the bucket's capacity, and
+     * the key is refused until the debt is repaid.
      */
     void charge(K key) {
         if (!isUnlimited()) {
@@ -68,7 +68,7 @@ public final class KeyedRateLimiter<K> {
         }
     }
 
-    /** Keys that are remembered. */
+    /** Returns the number of tracked keys. */
     long size() {
         byKey.cleanUp();
         return byKey.estimatedSize();
@@ -78,7 +78,7 @@ public final class KeyedRateLimiter<K> {
         return bucket(perSecond, BURST_SECONDS, clock);
     }
 
-    /** So many a second, and so many seconds' worth at once. */
+    /** Creates a token bucket with the given rate and a capacity of {@code burstSeconds} at that rate. */
     public static Bucket bucket(int perSecond, int burstSeconds, TimeMeter clock) {
         return Bucket.builder()
                 .addLimit(limit ->

@@ -8,17 +8,17 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Whom limits for an address hold for. */
+/** Maps a socket address to the key of the per-address limits. */
 final class NetworkAddress {
     private NetworkAddress() {}
 
-    /** Of the other end of a connection; null if that is none of the internet, as in simulations. */
+    /** Returns the key for a remote address, or null if it is not an IP address, as in simulations. */
     static @Nullable InetAddress of(@Nullable SocketAddress remote) {
         InetAddress address = remote instanceof InetSocketAddress internet ? internet.getAddress() : null;
         return address instanceof Inet6Address ? network(address) : address;
     }
 
-    /** Whoever has one IPv6 address has all of its /64, so these count as one (RFC 6177). */
+    /** Returns the /64 prefix. An IPv6 client usually controls a whole /64 (RFC 6177), so it counts as one address. */
     private static InetAddress network(InetAddress address) {
         byte[] bytes = address.getAddress();
         Arrays.fill(bytes, bytes.length / 2, bytes.length, (byte) 0);

@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
  * rejected until it falls below that. Thread-safe.
  */
 public final class PeerQuota {
-    /** Debt beyond which sends are refused, and the longest time for which a stream is not read on its account. */
+    /** The debt above which sends are refused. It is also the longest pause of a throttled stream. */
     static final long DEBT_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * In messages: consecutive ones of a session are applied together, at more than a million a second, while joining, leaving and
-     * marking read change rows one by one.
+     * The cost of other requests, in messages. A session's consecutive messages are applied together, at over a million per second, whereas
+     * joins, leaves and read marks update rows one at a time.
      */
     private static final int OTHER_REQUEST_COST = 20;
 
@@ -31,7 +31,7 @@ public final class PeerQuota {
     private final Optional<RateBudget> otherFrames;
 
     /**
-     * @param otherFrames frames without requests. Apart, so that who may not send for a while can still receive and confirm.
+     * @param otherFrames the budget for frames without requests. It is separate, so that a throttled sender can still receive and confirm.
      */
     PeerQuota(Optional<RateBudget> sends, Optional<RateBudget> deliveries, Optional<RateBudget> otherFrames) {
         this.sends = sends;
@@ -39,12 +39,12 @@ public final class PeerQuota {
         this.otherFrames = otherFrames;
     }
 
-    /** Notes what the peer asked for. */
+    /** Charges requests to the send budget. */
     public void chargeRequests(long messages, long otherRequests) {
         take(sends, messages + otherRequests * OTHER_REQUEST_COST);
     }
 
-    /** Notes what came of it: of an accepted message one delivery for each recipient. */
+    /** Charges one delivery per recipient of each accepted message. */
     public void chargeDeliveries(List<RequestRun> runs) {
         long recipients = 0;
         for (RequestRun run : runs) {
@@ -55,7 +55,7 @@ public final class PeerQuota {
         take(deliveries, recipients);
     }
 
-    /** Notes a ping, credit, a confirmation and the like; for how long its stream is to be read from no more, 0: not at all. */
+    /** Charges a frame without requests, such as a ping, credit or confirmation. Returns the nanoseconds to pause reading, or 0. */
     public long otherFrame() {
         take(otherFrames, 1);
         return Math.min(owedNanos(otherFrames), DEBT_NANOS_MAX);
@@ -65,12 +65,12 @@ public final class PeerQuota {
         budget.ifPresent(limited -> limited.take(amount));
     }
 
-    /** For how long the peer is to be read from no more, at most {@link #DEBT_NANOS_MAX}; 0: not at all. */
+    /** Returns how long to pause reading from the peer, from 0 to {@link #DEBT_NANOS_MAX}. */
     public long pauseNanos() {
         return Math.min(Math.max(owedNanos(sends), owedNanos(deliveries)), DEBT_NANOS_MAX);
     }
 
-    /** Why new messages are refused, if so much is owed. */
+    /** Returns the rejection for new messages if the debt exceeds the limit. */
     public Optional<Rejection> refusal() {
         if (owedNanos(sends) > DEBT_NANOS_MAX) {
             return Optional.of(Rejection.RATE_LIMITED);

@@ -24,15 +24,13 @@ public final class PeerQuotas {
         this(limits, TimeMeter.SYSTEM_NANOTIME);
     }
 
-    /**
-     * @param clock monotonic
-     */
+    /** @param clock a monotonic clock */
     public PeerQuotas(Limits limits, TimeMeter clock) {
         this.limits = limits;
         this.clock = clock;
         this.byPeer = Caffeine.newBuilder()
                 .expireAfterAccess(IDLE_MAX)
-                // No thread for so little.
+                // Cache maintenance is too cheap to need another thread.
                 .executor(Runnable::run)
                 .maximumSize(2L * limits.sessions())
                 .build();

@@ -6,16 +6,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * So much a second for one peer, and a second's worth at once (token bucket). It may be overdrawn, because what a frame costs is
- * known only when it is here; what is owed then has to be waited for. Any thread.
+ * A token bucket for one peer, with a burst of one second. It can be overdrawn, because a frame's cost is known only after it has been
+ * read. The peer must then wait until the debt is repaid. Thread-safe.
  */
 final class RateBudget {
     private final Bucket bucket;
     private final long perSecond;
 
-    /**
-     * @param clock monotonic
-     */
+    /** @param clock a monotonic clock */
     RateBudget(long perSecond, TimeMeter clock) {
         this.perSecond = perSecond;
         this.bucket = Bucket.builder()
@@ -30,7 +28,7 @@ final class RateBudget {
         }
     }
 
-    /** Nanoseconds until what was taken too much has come in again; 0 if nothing is owed. */
+    /** Returns the nanoseconds until the debt is repaid, or 0 if there is none. */
     long owedNanos() {
         long available = bucket.getAvailableTokens();
         return available >= 0 ? 0 : (long) ((double) -available / perSecond * TimeUnit.SECONDS.toNanos(1));

@@ -17,7 +17,7 @@ public record TrustedProxies(List<AddressRange> ranges) {
         return ranges.stream().anyMatch(range -> range.contains(address));
     }
 
-    /** Whether a connection comes from a trusted proxy. */
+    /** Returns true if a connection comes from a trusted proxy. */
     public boolean isSourceOf(@Nullable SocketAddress remote) {
         return remote instanceof InetSocketAddress socket
                 && socket.getAddress() != null

@@ -70,7 +70,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups, and invites that would be good for nothing; on the test's thread up to the sending: what did not happen when the call returns waits for the proof. */
+/**
+ * Tests backups, and invites that could never be used. Everything before the streaming runs on the test's thread, so any step that has not
+ * happened when the call returns is waiting for the read index.
+ */
 final class AdministrationServiceTest {
     private static final LogPosition POSITION = new LogPosition(3, 7);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -250,7 +253,7 @@ final class AdministrationServiceTest {
         throw new AssertionError("a backup asks for nothing of the sort");
     }
 
-    /** Proves nothing until the test says so. */
+    /** Confirms the read index only when the test completes it. */
     private static final class Proof implements LinearizableReads {
         private final CompletableFuture<Void> answer = new CompletableFuture<>();
         private final AtomicInteger asked = new AtomicInteger();
@@ -267,7 +270,7 @@ final class AdministrationServiceTest {
         }
     }
 
-    /** Runs what it is given at once. */
+    /** Runs tasks on the calling thread. */
     private static final class SameThread extends AbstractExecutorService {
         @Override
         public void execute(Runnable task) {

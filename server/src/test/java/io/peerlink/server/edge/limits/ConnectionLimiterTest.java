@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Four connections of an address, two of them strangers'. */
+/** By default, an address may have four connections, of which two may be unattached. */
 final class ConnectionLimiterTest {
     private final HandClock clock = new HandClock();
     private final ConnectionLimiter counts = new ConnectionLimiter(limits(4, 2, 0), clock);
@@ -195,7 +195,7 @@ final class ConnectionLimiterTest {
                 .as("30 - 10 * 2 were left")
                 .isTrue();
 
-        // However many misbehave at the same time, the address has to wait for ten seconds, and no longer.
+        // The penalty is capped at ten seconds, regardless of how many connections misbehave.
         for (int port = 1; port <= 100; port++) {
             wary.misbehaved(from("10.0.0.1", port));
         }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Three a second, thirty at once. */
+/** The limiter allows three per second, with a burst of thirty. */
 final class KeyedRateLimiterTest {
     private final HandClock clock = new HandClock();
     private final KeyedRateLimiter<InetAddress> rates = new KeyedRateLimiter<>(3, clock);

@@ -30,18 +30,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The event loops of the client port, which turn away connections beyond an address's limits before TLS or HTTP/2 spend anything on
- * them. gRPC has no hook for a new connection: its transport filters come after the handshake. Netty's acceptor hands each
- * connection to its event loop group, so the group is the place. Those that it lets in get a {@link FrameGuard}.
+ * The event loops of the client port. They reject connections that exceed an address's limits before any TLS or HTTP/2 work.
+ *
+ * <p>gRPC has no hook for new connections, because its transport filters run after the handshake. Netty's acceptor registers each
+ * connection with the worker group, so the check is done there. Every admitted connection gets a {@link FrameGuard}.
  */
 public final class ConnectionGate implements AutoCloseable {
-    /** Less than elsewhere: nobody has reason to save them up, and each connection begins with them. */
+    /** Shorter than other bursts: clients have no need to accumulate these tokens, and every new connection starts with a full bucket. */
     private static final int FRAMES_BURST_SECONDS = 2;
 
-    /** Of requests that have not arrived: more than somebody has who happens to be slow among many newcomers. */
+    /** An evicted connection penalizes its address only if it held this many bytes. A client that is merely slow holds less. */
     private static final int UNUSUAL_BYTES = 256 * 1024;
 
-    /** Before a connection is closed for it: more than it may have at once, with some that HTTP/2 refused. */
+    /**
+     * The number of tracked calls at which a connection is closed. It exceeds the concurrency limit, to allow for calls that HTTP/2
+     * refused.
+     */
     private static final int CALLS_MAX = 1_000;
 
     private final EventLoopGroup boss;
@@ -84,8 +88,7 @@ public final class ConnectionGate implements AutoCloseable {
         private final EdgeObserver observer;
 
         private Worker(ClientLimits clients, Connections limits, EdgeObserver observer) {
-            // Netty's own number of threads. Half of it is quicker for many senders, but less fair beside one that
-            // floods.
+            // Use Netty's default thread count. Half as many is faster with many senders, but less fair when one of them floods.
             super(0, new DefaultThreadFactory("edge", true), loops());
             this.limiter = clients.connections();
             this.headerSenders = limits.proxyProtocol() ? clients.proxies() : new TrustedProxies(List.of());
@@ -118,7 +121,7 @@ public final class ConnectionGate implements AutoCloseable {
             }
             observer.turnedAway(refusal.get());
             channel.unsafe().closeForcibly();
-            // A failure would be a line in the log for each.
+            // Report success, because Netty would log each failure.
             return new DefaultChannelPromise(channel, GlobalEventExecutor.INSTANCE).setSuccess();
         }
 
@@ -144,17 +147,17 @@ public final class ConnectionGate implements AutoCloseable {
             long since = System.nanoTime();
             channel.closeFuture().addListener(closed -> {
                 half.close();
-                // gRPC closes it then, and tells nobody.
+                // gRPC closes the connection on a handshake timeout without reporting it.
                 if (!guard.hasBegun() && System.nanoTime() - since >= handshakeNanos) {
                     observer.turnedAway(ConnectionCloseReason.HANDSHAKE_TIMEOUT);
                 }
             });
         }
 
-        /** From the front, where nothing waits for the calls to end, and everything behind hears of it. */
+        /** Closes from the head of the pipeline, which skips the graceful wait for calls and still notifies every handler. */
         private static void close(Channel channel) {
             ChannelHandlerContext first = channel.pipeline().firstContext();
-            // Its client may have closed it meanwhile.
+            // The pipeline is empty if the client has already closed the connection.
             if (first != null) {
                 first.close();
             }

@@ -16,16 +16,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads along what one connection brings, behind TLS. Counts the HTTP/2 frames that carry nothing and cost their sender next to
- * nothing: settings, window updates, priorities, pings, data of 0 bytes, kinds that nobody knows. gRPC bounds what it owes in answer to
- * them, but not how many it takes. A connection that goes beyond its bucket is closed. And says what memory the connection's requests
- * take until they are whole and read ({@link InboundBufferTracker}), and its calls beside the first while they last, and shows
- * {@link OutboundFrameMonitor} the answers. On the connection's event loop; keeps no more than a frame's header and that.
+ * Inspects one connection's HTTP/2 frames, after TLS decryption.
+ *
+ * <p>It rate-limits frames without payload, which are almost free to send: SETTINGS, WINDOW_UPDATE, PRIORITY, PING, empty DATA and unknown
+ * types. gRPC limits its queued responses to such frames, but not how many it accepts. A connection that exceeds the rate is closed.
+ *
+ * <p>It also reports the memory held by partial or unread requests ({@link InboundBufferTracker}) and by each active call beyond the first,
+ * and passes outbound frames to {@link OutboundFrameMonitor}. It runs on the connection's event loop, and buffers only one frame header.
  */
 final class FrameGuard extends ChannelDuplexHandler {
     private static final int PREFACE_BYTES = 24;
     private static final int HEADER_BYTES = 9;
-    /** RFC 9113, section 6: kinds of frames, and flags. */
+    /** Frame types and flags from RFC 9113, section 6. */
     private static final int DATA = 0;
 
     private static final int HEADERS = 1;
@@ -33,12 +35,15 @@ final class FrameGuard extends ChannelDuplexHandler {
     private static final int END_STREAM = 1;
     private static final int PADDED = 8;
 
-    /** Data frames with less cost as much as one without, but clients may confirm each message in one of their own. */
+    /**
+     * A smaller DATA frame costs as much as an empty one. Only one in eight is charged, because a client may confirm each message in a
+     * separate frame.
+     */
     private static final int SMALL_BYTES = 16;
 
     private static final int SMALL_FOR_ONE = 8;
 
-    /** What gRPC keeps of a call while it lasts, generously: with 85,000 that proved no key a heap held 230 MB. */
+    /** A generous estimate of gRPC's memory per active call. 85,000 unauthenticated calls held 230 MB of heap. */
     private static final int CALL_BYTES = 4 * 1024;
 
     private final Optional<Bucket> bucket;
@@ -55,20 +60,20 @@ final class FrameGuard extends ChannelDuplexHandler {
     private boolean passingOn;
     private boolean begun;
     private boolean closed;
-    /** Since when it has more than one call; 0: it has not. */
+    /** When the connection began to have more than one call; 0 if it has at most one. */
     private long severalSinceNanos;
 
     private @Nullable ChannelHandlerContext context;
     private @Nullable Http2ConnectionHandler http2;
 
     /**
-     * A guard for one connection.
+     * Creates the guard of one connection.
      *
-     * @param bucket of frames that carry nothing; empty: no limit
-     * @param callsMax at once; beyond, the connection is closed
-     * @param bufferAccount hears what is kept of requests
-     * @param onFlood hears of it if the connection is closed for what it brings
-     * @param outboundFrames sees what the connection is answered
+     * @param bucket limits frames without payload; empty for no limit
+     * @param callsMax the number of concurrent calls above which the connection is closed
+     * @param bufferAccount receives the memory that requests hold
+     * @param onFlood runs if the guard closes the connection
+     * @param outboundFrames receives the outbound bytes
      */
     FrameGuard(
             Optional<Bucket> bucket,
@@ -83,7 +88,7 @@ final class FrameGuard extends ChannelDuplexHandler {
         this.outboundFrames = outboundFrames;
     }
 
-    /** Stands in front of everything until the first bytes come: then it is known whether there is TLS to stand behind. */
+    /** A placeholder at the head of the pipeline. On the first read, it inserts the guard after the TLS handler, if there is one. */
     static final class Entry extends ChannelInboundHandlerAdapter {
         private final FrameGuard guard;
 
@@ -134,17 +139,17 @@ final class FrameGuard extends ChannelDuplexHandler {
         context.write(message, promise);
     }
 
-    /** Whether a first frame of HTTP/2 has come. */
+    /** Returns true once the first HTTP/2 frame has arrived. */
     boolean hasBegun() {
         return begun;
     }
 
-    /** gRPC flushes whenever it has read something, also if nothing comes and nothing goes. */
+    /** Updates the memory accounting. gRPC flushes whenever it has consumed data, even if there is no network traffic. */
     @Override
     public void flush(ChannelHandlerContext context) {
-        // May let gRPC read what was waiting.
+        // The flush may let gRPC consume buffered data.
         context.flush();
-        // While bytes are passed on, gRPC knows less of them than is counted.
+        // During a read, this guard has counted bytes that gRPC has not seen yet.
         if (!passingOn) {
             settle();
         }
@@ -155,7 +160,7 @@ final class FrameGuard extends ChannelDuplexHandler {
             requests.settle();
         }
         Http2Connection connection = connection();
-        // Any client needs one.
+        // The first call is free, because every client needs one.
         int further = connection == null ? 0 : Math.max(0, connection.numActiveStreams() - 1);
         if (further == 0) {
             severalSinceNanos = 0;
@@ -173,7 +178,7 @@ final class FrameGuard extends ChannelDuplexHandler {
         return http2 == null ? null : http2.connection();
     }
 
-    /** As {@link InboundBufferTracker} asks for it. */
+    /** Returns a stream's unread bytes, or -1 if it has ended. See {@link InboundBufferTracker}. */
     private int unreadBytes(int stream) {
         Http2Connection connection = connection();
         if (connection == null) {
@@ -187,7 +192,7 @@ final class FrameGuard extends ChannelDuplexHandler {
         return unread == 0 && !call.state().remoteSideOpen() ? -1 : unread;
     }
 
-    /** How many of them begin here; the bytes stay as they are. */
+    /** Returns the number of frames without payload whose header ends in this buffer. Does not consume the buffer. */
     private int hollowFrames(ByteBuf bytes) {
         requests.buffer(bytes.capacity());
         int count = 0;
@@ -214,7 +219,7 @@ final class FrameGuard extends ChannelDuplexHandler {
         return count;
     }
 
-    /** Takes note of the frame whose header is there; 1 if it is hollow. */
+    /** Processes a complete frame header. Returns 1 if the frame counts against the rate limit, and 0 otherwise. */
     private int begin() {
         begun = true;
         int length = (header[0] & 0xff) << 16 | (header[1] & 0xff) << 8 | (header[2] & 0xff);
@@ -230,14 +235,13 @@ final class FrameGuard extends ChannelDuplexHandler {
             case HEADERS -> requests.headers(stream());
             default -> {}
         }
-        // Bounded otherwise: calls at once, bytes of headers. Not so RST_STREAM: of a call that is over nobody counts
-        // it.
+        // The limits on concurrent calls and header size cover these two. RST_STREAM is charged, because gRPC ignores it for ended calls.
         return type == HEADERS || type == CONTINUATION ? 0 : 1;
     }
 
     private int beginData(int length, boolean ends) {
         if ((header[4] & PADDED) != 0) {
-            // No client of gRPC pads.
+            // gRPC clients never pad frames.
             requests.padded(stream(), length);
             return 1;
         }

@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
  * arrived. Runs on the connection's event loop.
  */
 final class InboundBufferTracker {
-    /** From here on, those that are over are looked for whenever one begins. */
+    /** With this many tracked calls, each new call triggers a sweep for ended ones. */
     private static final int CALLS_USUAL = 200;
 
     private static final int PREFIX_BYTES = 5;
-    /** What a call takes until its first request is there: its headers, and gRPC's objects. */
+    /** The memory of a call until its first request arrives: its headers and gRPC's objects. */
     private static final int CALL_BYTES = 8 * 1024;
-    /** What gRPC and Netty keep with each piece of a request, generously: what is thrown away takes its time to be collected. */
+    /** The overhead of gRPC and Netty per DATA frame. The estimate is generous, because garbage is not collected immediately. */
     private static final int PIECE_BYTES = 512;
-    /** What is kept here for each buffer. */
+    /** This class's own overhead per buffer. */
     private static final int PART_BYTES = 64;
 
     private final LongSupplier nanoTime;
     private final IntUnaryOperator unreadBytes;
     private final Map<Integer, Call> calls = new HashMap<>();
-    /** Those of which something is kept. */
+    /** The calls that currently hold memory. */
     private final Set<Call> keeping = new HashSet<>();
 
     private @Nullable Call current;
@@ -42,21 +42,21 @@ final class InboundBufferTracker {
     private long held;
 
     /**
-     * @param nanoTime as {@link System#nanoTime}
-     * @param unreadBytes by a call's stream: how many bytes of its frames are there and were not asked for; negative: it is over, and
-     *     nothing of it is left. Only HTTP/2 knows: a client need not say so, and what it says may come before the rest of a frame
+     * @param nanoTime like {@link System#nanoTime}
+     * @param unreadBytes returns the received but unconsumed bytes of a stream, or a negative value if the stream has ended and holds
+     *     nothing. Only the HTTP/2 layer knows this: a client need not signal the end, and its signal may precede the rest of a frame.
      */
     InboundBufferTracker(LongSupplier nanoTime, IntUnaryOperator unreadBytes) {
         this.nanoTime = nanoTime;
         this.unreadBytes = unreadBytes;
     }
 
-    /** What one buffer brought of a call. */
+    /** The data of one call in one network buffer. */
     private static final class Part {
         private final long buffer;
         private final long sinceNanos;
         private long bytes;
-        /** Where it ends in the call's data. */
+        /** The offset in the call's data at which this part ends. */
         private long end;
 
         private Part(long buffer, long sinceNanos, long bytes) {
@@ -66,7 +66,7 @@ final class InboundBufferTracker {
         }
     }
 
-    /** Places are counted in bytes of its data. */
+    /** The framing state of one call. Offsets count bytes of the call's data. */
     private static final class Call {
         private final int stream;
         private final ArrayDeque<Part> parts = new ArrayDeque<>();
@@ -74,28 +74,28 @@ final class InboundBufferTracker {
         private int prefixBytes;
         private long length;
         private long arrived;
-        /** Up to the end of the last frame that is whole: flow control knows of no other. */
+        /** The offset after the last complete frame. Flow control counts only complete frames. */
         private long framed;
-        /** Up to the end of the last message that is whole. */
+        /** The offset after the last complete message. */
         private long whole;
 
         private Call(int stream) {
             this.stream = stream;
         }
 
-        /** Up to where nothing is kept. */
+        /** Returns the offset up to which gRPC has released the data. */
         private long done(long unread) {
             return unread < 0 ? Long.MAX_VALUE : Math.min(framed - unread, whole);
         }
     }
 
-    /** A buffer came, in which all is that is told until the next one. */
+    /** Starts a new network buffer. The frames reported until the next call belong to it. */
     void buffer(int capacity) {
         buffer++;
         bufferBytes = capacity;
     }
 
-    /** Headers came: of a new call, or trailers of one that is known. */
+    /** Records a HEADERS frame, which starts a new call or carries the trailers of a known one. */
     void headers(int stream) {
         if (calls.size() >= CALLS_USUAL) {
             calls.values().removeIf(call -> call.parts.isEmpty() && unreadBytes.applyAsInt(call.stream) < 0);
@@ -103,12 +103,12 @@ final class InboundBufferTracker {
         if (!calls.containsKey(stream)) {
             Call call = new Call(stream);
             calls.put(stream, call);
-            // Headers are copied out of their buffer; kept until the first request is done.
+            // Headers are copied out of their buffer, and are charged until the first request has been read.
             add(call, new Part(0, nanoTime.getAsLong(), CALL_BYTES)).end = 1;
         }
     }
 
-    /** A frame of data begins; {@link #data} brings it. */
+    /** Records the start of a DATA frame. {@link #data} reports its payload. */
     void piece(int stream) {
         current = calls.get(stream);
         if (current != null) {
@@ -119,7 +119,7 @@ final class InboundBufferTracker {
         }
     }
 
-    /** A frame of data that is padded: what such a call brings is not followed, so that it stays under way until it ends. */
+    /** Records a padded DATA frame. The call's messages are no longer parsed, so its memory is charged until it ends. */
     void padded(int stream, int bytes) {
         piece(stream);
         if (current != null) {
@@ -130,9 +130,9 @@ final class InboundBufferTracker {
     }
 
     /**
-     * So many bytes of that frame.
+     * Records payload bytes of the current DATA frame.
      *
-     * @param last whether it ends with them
+     * @param last whether these bytes end the frame
      */
     void data(ByteBuf bytes, int at, int count, boolean last) {
         Call call = current;
@@ -154,7 +154,7 @@ final class InboundBufferTracker {
         while (next < end) {
             if (call.prefixBytes < PREFIX_BYTES) {
                 int one = bytes.getByte(next++) & 0xff;
-                // The first is the flag.
+                // The first byte is the compression flag.
                 call.length = call.prefixBytes++ == 0 ? 0 : call.length << Byte.SIZE | one;
             } else {
                 int taken = (int) Math.min(call.length, end - next);
@@ -168,7 +168,7 @@ final class InboundBufferTracker {
         }
     }
 
-    /** The call's part of this buffer, which is kept as a whole for it. */
+    /** Returns the call's part of the current buffer. The call is charged for the whole buffer, which it pins. */
     private Part part(Call call) {
         Part last = call.parts.peekLast();
         return last != null && last.buffer == buffer
@@ -183,7 +183,7 @@ final class InboundBufferTracker {
         return part;
     }
 
-    /** Forgets what has been read since, as whole requests. */
+    /** Releases the parts whose requests gRPC has read completely. */
     void settle() {
         for (Iterator<Call> each = keeping.iterator(); each.hasNext(); ) {
             Call call = each.next();
@@ -205,17 +205,17 @@ final class InboundBufferTracker {
         }
     }
 
-    /** Calls that are followed. */
+    /** Returns the number of tracked calls. */
     int calls() {
         return calls.size();
     }
 
-    /** What is kept, in bytes, as of {@link #settle}. */
+    /** Returns the retained bytes as of the last {@link #settle}. */
     long held() {
         return held;
     }
 
-    /** Since when the oldest of it is kept; 0 if there is none. */
+    /** Returns the arrival time of the oldest retained part, or 0 if there is none. */
     long sinceNanos() {
         long now = nanoTime.getAsLong();
         long age = -1;

@@ -15,17 +15,17 @@ import java.util.function.Consumer;
 final class OutboundFrameMonitor {
     private static final int HEADER_BYTES = 9;
     private static final int CODE_BYTES = 4;
-    /** Kinds of frames. */
+    /** Frame types. */
     private static final int HEADERS = 1;
 
     private static final int RST_STREAM = 3;
     private static final int GOAWAY = 7;
-    /** Error codes, section 7. */
+    /** Error codes from RFC 9113, section 7. */
     private static final int PROTOCOL_ERROR = 1;
 
     private static final int REFUSED_STREAM = 7;
     private static final int ENHANCE_YOUR_CALM = 11;
-    /** Behind the code gRPC says why it ends a connection: so much of that tells the reasons apart. */
+    /** The prefix of gRPC's GOAWAY debug data that suffices to distinguish the reasons. */
     private static final int REASON_BYTES = 10;
 
     private final Consumer<ConnectionCloseReason> onEnd;
@@ -37,17 +37,17 @@ final class OutboundFrameMonitor {
     private int answeredStream;
 
     /**
-     * A reader for one connection.
+     * Creates the monitor of one connection.
      *
-     * @param onEnd hears why the connection is ended
-     * @param onRefusal hears why one of its calls is refused
+     * @param onEnd receives the reason why the connection is closed
+     * @param onRefusal receives the reason why a call is refused
      */
     OutboundFrameMonitor(Consumer<ConnectionCloseReason> onEnd, Consumer<CallRefusalReason> onRefusal) {
         this.onEnd = onEnd;
         this.onRefusal = onRefusal;
     }
 
-    /** Takes the next bytes, cut anywhere; they stay as they are. */
+    /** Parses the next outbound bytes without consuming them. Frames may be split at any point. */
     void read(ByteBuf bytes) {
         int at = bytes.readerIndex();
         int end = bytes.writerIndex();
@@ -71,7 +71,7 @@ final class OutboundFrameMonitor {
         }
     }
 
-    /** Of a frame's payload: its error code and what comes before, and what a farewell says behind it. */
+    /** Returns how many payload bytes to buffer: up to the error code and, for GOAWAY, the start of the debug data. */
     private static int bytesOfInterest(int type) {
         return switch (type) {
             case RST_STREAM -> CODE_BYTES;
@@ -93,7 +93,7 @@ final class OutboundFrameMonitor {
         if (code == REFUSED_STREAM) {
             onRefusal.accept(CallRefusalReason.TOO_MANY);
         } else if (code == PROTOCOL_ERROR && stream == answeredStream) {
-            // Netty answers a call whose headers are too large with 431 before it resets it, and no other.
+            // Netty sends a response (431) before the reset only if the call's headers are too large.
             onRefusal.accept(CallRefusalReason.HEADERS_TOO_LARGE);
         }
     }
@@ -110,7 +110,7 @@ final class OutboundFrameMonitor {
         } else if (code == PROTOCOL_ERROR) {
             onEnd.accept(ConnectionCloseReason.PROTOCOL_ERROR);
         } else if (number(HEADER_BYTES) == Integer.MAX_VALUE) {
-            // The first of two farewells; the second names the last call.
+            // This is the first GOAWAY of a graceful shutdown. The second one carries the last stream id.
             switch (reason()) {
                 case "max_idle" -> onEnd.accept(ConnectionCloseReason.IDLE);
                 case "max_age" -> onEnd.accept(ConnectionCloseReason.AGE);

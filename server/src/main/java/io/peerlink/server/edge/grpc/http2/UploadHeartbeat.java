@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class UploadHeartbeat extends ChannelDuplexHandler {
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** More than a client's pings, which must not make a stuck session look alive. */
+    /** The minimum upload that triggers a heartbeat. It exceeds a client's pings, which must not make a stuck session look alive. */
     private static final int BYTES_MIN = 512;
 
     /** The payload of gRPC's own keepalive pings. It logs a warning for the acknowledgement of any other. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** One hollow frame a second, ten at once. */
+/** The guard allows one empty frame per second, with a burst of ten. */
 final class FrameGuardTest {
     private static final int DATA = 0;
     private static final int HEADERS = 1;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What connections hold of requests that are not whole, frame by frame, and who is cut off for it. */
+/** Tests the frame-by-frame accounting of partial requests, and the choice of connections to evict. */
 final class InboundBufferLimiterTest {
     private static final int DATA = 0;
     private static final int HEADERS = 1;
@@ -55,7 +55,7 @@ final class InboundBufferLimiterTest {
             return frame(HEADERS, 0, stream, new byte[30]);
         }
 
-        /** The start of a message of so many bytes. */
+        /** Sends the length prefix of a message of this size. */
         private Client begin(int stream, int bytes) {
             ByteBuf prefix = Unpooled.buffer().writeByte(0).writeInt(bytes);
             byte[] payload = new byte[5];
@@ -68,7 +68,7 @@ final class InboundBufferLimiterTest {
         return new Client(name, Optional.empty());
     }
 
-    /** What is kept with a frame that came alone. */
+    /** Returns the bytes charged for a frame that arrives in its own buffer. */
     private static int kept(int payload) {
         return PIECE + HEADER + payload;
     }
@@ -90,7 +90,7 @@ final class InboundBufferLimiterTest {
         Client client = stranger("a").call(1).begin(1, 1).frame(DATA, 0, 1, new byte[] {7});
         assertThat(limiter.held()).isZero();
 
-        // The rest of one message, another, and the start of a third.
+        // Send one complete message and the first two bytes of the next.
         client.begin(1, 10).frame(DATA, 0, 1, new byte[10]).frame(DATA, 0, 1, (byte) 0, (byte) 0);
         assertThat(limiter.held()).isEqualTo(kept(2));
 

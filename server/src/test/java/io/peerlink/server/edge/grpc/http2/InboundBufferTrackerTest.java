@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is kept of requests that are whole, as long as nobody reads them. Buffers of 1,000 bytes, messages of 7 with their prefix. */
+/** Tests the memory charged for complete but unread requests. Buffers have 1,000 bytes, and messages have 7 including the prefix. */
 final class InboundBufferTrackerTest {
     private static final int CALL = 8 * 1024;
     private static final int PIECE = 512;
@@ -20,7 +20,7 @@ final class InboundBufferTrackerTest {
     private final InboundBufferTracker requests =
             new InboundBufferTracker(System::nanoTime, stream -> unread.getOrDefault(stream, 0));
 
-    /** So many messages in frames of their own, in one buffer. */
+    /** Sends messages in one buffer, each in its own frame. */
     private void send(int stream, int messages) {
         requests.buffer(CAPACITY);
         for (int i = 0; i < messages; i++) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a connection is answered tells why gRPC refused something, wherever the frames are cut. */
+/** Verifies that outbound frames reveal why gRPC refused a call or a connection, however the frames are split. */
 final class OutboundFrameMonitorTest {
     private static final int DATA = 0;
     private static final int HEADERS = 1;
