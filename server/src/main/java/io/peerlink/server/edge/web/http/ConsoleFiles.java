@@ -56,7 +56,7 @@ public final class ConsoleFiles {
         this.urls = List.copyOf(urls);
     }
 
-    /** The class path resource for a request path, which need not exist; empty if no file can have this path. */
+    /** Returns the class path resource for a request path, which need not exist; empty if no file can have this path. */
     static Optional<String> resource(String path) {
         if (path.equals("/")) {
             return Optional.of(PAGE);

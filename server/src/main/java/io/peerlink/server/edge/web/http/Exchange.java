@@ -94,7 +94,7 @@ public final class Exchange {
         return body;
     }
 
-    /** The value of a header that may appear only once. */
+    /** Returns the value of a header that may appear only once. */
     public Optional<String> header(String name) {
         return header(request(), name);
     }
@@ -109,15 +109,15 @@ public final class Exchange {
     }
 
     /**
-     * Whether the request may go to the operator gate without a token. A proxy on the same host connects from loopback
-     * and need not add a header, so only development mode allows this.
+     * Returns true if the request may go to the operator gate without a token. A proxy on the same host connects from loopback and need not
+     * add a header, so only development mode allows this.
      */
     public static boolean mayAdministerWithoutToken(ServerConfig config, HttpServerRequest request) {
         return config.development()
                 && Stream.of("X-Forwarded-For", "Forwarded", "X-Real-IP").noneMatch(request.headers()::contains);
     }
 
-    /** The client's address, behind any trusted proxies. */
+    /** Returns the client's address, as reported by any trusted proxies. */
     public InetSocketAddress client() {
         return client;
     }
@@ -126,7 +126,7 @@ public final class Exchange {
         return connection.channelBinding();
     }
 
-    /** The caller's name, once a call has authenticated it. */
+    /** Returns the caller's name, once a call has authenticated it. */
     public String peer() {
         return peer;
     }
@@ -146,7 +146,7 @@ public final class Exchange {
         }
     }
 
-    /** The caller's credential; empty if there is none. */
+    /** Returns the caller's credential; empty if there is none. */
     public String token() {
         return bearerToken;
     }
@@ -156,7 +156,7 @@ public final class Exchange {
         bearerToken = token;
     }
 
-    /** Calls the core. While there is no leader, it repeats a call that was certainly not executed. */
+    /** Calls the core. While there is no leader, it retries a call that is known not to have been executed. */
     public <Q extends Message, R extends Message> CompletableFuture<R> call(Operation<Q, R> operation, Q request) {
         return new Call<>(operation, () -> request, false).start();
     }

@@ -75,7 +75,7 @@ public final class JsonFields {
         });
     }
 
-    /** A number for a 32-bit field of the protocol. */
+    /** Reads a number, capped for a 32-bit field of the protocol. */
     public Optional<Integer> count(String name) {
         return number(name).map(value -> (int) Math.min(value, Integer.MAX_VALUE));
     }

@@ -111,7 +111,7 @@ public final class JsonInput {
         }
     }
 
-    /** UTF-8 cannot represent half of a surrogate pair, so it would silently become a question mark. */
+    /** Rejects unpaired surrogates. UTF-8 cannot represent them, so they would silently become question marks. */
     private static void requireWholeCharacters(String text) {
         if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
             throw Problem.badRequest(

@@ -51,7 +51,7 @@ public final class Parameters {
         return text(name).map(value -> parseNumber(name, value));
     }
 
-    /** The parameter {@code limit}, capped at the largest page; 0 selects the default. */
+    /** Returns the parameter {@code limit}, capped at the largest page; 0 selects the default. */
     public int pageSize() {
         return (int) Math.min(number("limit").orElse(0L), PAGE_MAX);
     }

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes one request from its head to its response: the browser checks, the route, the body, the handler, and the JSON
- * or problem document. Runs on the connection's event loop.
+ * Processes one request: the browser checks, routing, reading the body, the handler, and the JSON or problem response. Runs on the
+ * connection's event loop.
  */
 final class RequestCycle {
     private static final Logger LOGGER = LoggerFactory.getLogger(RequestCycle.class);
@@ -52,7 +52,7 @@ final class RequestCycle {
         response.putHeader("Cache-Control", "no-store")
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
-        // A client that disconnects is no error.
+        // A client disconnect is not an error.
         request.exceptionHandler(failure -> {});
     }
 
@@ -189,7 +189,7 @@ final class RequestCycle {
         return request.headers().contains("Transfer-Encoding") || declaredLength() > 0;
     }
 
-    /** The decoder has already refused a length that is not a number. */
+    /** Returns the Content-Length, or 0. The decoder has already refused a value that is not a number. */
     private long declaredLength() {
         return Long.parseLong(Objects.requireNonNullElse(request.getHeader("Content-Length"), "0"));
     }

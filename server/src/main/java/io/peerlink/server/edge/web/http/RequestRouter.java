@@ -26,7 +26,7 @@ public final class RequestRouter {
     private final Router router;
 
     /**
-     * What every request needs.
+     * The dependencies that all requests share.
      *
      * @param registration the mode in force, never {@code AUTO}
      */
@@ -91,7 +91,7 @@ public final class RequestRouter {
             router.handle(request);
             return;
         }
-        // A proxy would take a dropped connection for a dead router, and stop sending anyone's requests to it.
+        // Respond instead of closing. A proxy would treat a dropped connection as a dead router and stop routing to it.
         request.response().putHeader("Connection", "close");
         cycle(request)
                 .refuse(new Problem(

@@ -24,13 +24,13 @@ public record Route(
 
     /** The credential that a route requires. The core verifies the credential; the adapter only refuses a missing one early. */
     public enum Access {
-        /** Anyone, or the handler decides. */
+        /** No credential is required, or the handler checks it. */
         PUBLIC,
         PEER,
         OPERATOR
     }
 
-    /** A route for peers, without parameters. {@code operation} is the method and the path, as in {@code GET /v1/me}. */
+    /** Creates a route for peers, without parameters. {@code operation} is the method and the path, as in {@code GET /v1/me}. */
     public static Route of(String operation, Function<Exchange, CompletableFuture<Reply>> handler) {
         int space = operation.indexOf(' ');
         HttpMethod method = HttpMethod.valueOf(operation.substring(0, space));

@@ -41,7 +41,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
     /** How long the rest of a refused request is discarded. Closing at once could destroy the response in transit. */
     private static final Duration LINGER = Duration.ofSeconds(5);
-    /** Three heartbeats. */
+    /** The duration of three heartbeats. */
     private static final Duration STREAM_SILENCE_MAX = Duration.ofMinutes(1);
     /** Each byte of a body or a stream postpones the deadline by this much, so 1,000 bytes per second keep it open. */
     private static final long NANOS_PER_RECEIVED_BYTE = 1_000_000;
@@ -123,7 +123,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
                 remote,
                 request.headers().getAll("X-Forwarded-For"),
                 context.limits().proxies()::contains);
-        // The proxy's port tells this connection from the client's others.
+        // The proxy's port distinguishes this connection from the client's other connections.
         InetSocketAddress next = new InetSocketAddress(reported.getAddress(), remote.getPort());
         if (next.equals(client) || !channel.isOpen()) {
             return Optional.empty();
@@ -176,7 +176,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
             writeProgressed();
         }
         handler.fireChannelWritabilityChanged();
-        // Later, because a write in progress can cause this event.
+        // Defer the task, because a write in progress can trigger this event.
         execute(() -> onWritabilityChanged.run());
     }
 
@@ -207,7 +207,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         return buffer == null ? 0 : buffer.totalPendingWriteBytes() - buffer.currentProgress();
     }
 
-    /** The client is reading a response or a stream. */
+    /** Extends the deadline, because the client is reading a response or a stream. */
     private void writeProgressed() {
         if (phase == Phase.IDLE || phase == Phase.STREAMING) {
             deadlineNanos = System.nanoTime() + limitNanos;
@@ -237,7 +237,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         consumed();
     }
 
-    /** A stream has shown that its client is alive. */
+    /** Extends a stream's deadline, because its client has shown that it is alive. */
     public void streamProgressed() {
         streamProgressed(Duration.ZERO);
     }
@@ -247,7 +247,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         enter(Phase.STREAMING, STREAM_SILENCE_MAX.plus(allowance));
     }
 
-    /** The bytes received so far are no longer buffered. */
+    /** Releases the bytes received so far from the budget. */
     public void consumed() {
         receivedBytes = 0;
         account();
@@ -273,7 +273,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         budget.holds(bytes, holdingSinceNanos);
     }
 
-    /** A credential was verified, so the limits for unattached connections no longer apply. Any thread. */
+    /** Marks the connection as authenticated, which lifts the limits for unattached connections. Any thread may call this. */
     public void authenticated(String name) {
         if (!clientAuthenticated) {
             clientAuthenticated = true;
@@ -300,12 +300,12 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         channel.config().setAutoRead(reading);
     }
 
-    /** The client's address, behind any trusted proxies. */
+    /** Returns the client's address, as reported by any trusted proxies. */
     InetSocketAddress client() {
         return Objects.requireNonNullElse(client, remote);
     }
 
-    /** The SHA-256 of the certificate that this connection presented; empty without TLS. */
+    /** Returns the SHA-256 of the certificate that this connection presented; empty without TLS. */
     ByteString channelBinding() {
         if (channelBinding == null) {
             SslHandler tls = channel.pipeline().get(SslHandler.class);
@@ -323,7 +323,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         return channelBinding;
     }
 
-    /** Runs a task on the event loop, or drops it if the router is stopping. Any thread. */
+    /** Runs a task on the event loop, or drops it if the router is stopping. Any thread may call this. */
     @Override
     public void execute(Runnable task) {
         try {
@@ -339,7 +339,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         return elapsed;
     }
 
-    /** Closes the socket without waiting for pending writes. Any thread. */
+    /** Closes the socket without waiting for pending writes. Any thread may call this. */
     public void abort(ConnectionCloseReason reason) {
         context.observer().turnedAway(reason);
         if (channel.isRegistered()) {

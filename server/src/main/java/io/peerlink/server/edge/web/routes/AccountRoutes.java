@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** Registration, tokens, keys and the block list. */
+/** The routes for registration, tokens, keys and the block list. */
 final class AccountRoutes {
     private static final String SCOPE_PREFIX = "SCOPE_";
     private static final List<String> SCOPES = List.of("send", "receive", "manage");

@@ -31,7 +31,7 @@ final class ChatJson {
                 "last_seen", Json.time(presence.getLastSeenMs()));
     }
 
-    /** One event for each sent message, none for a signal of an unknown kind, and one otherwise. */
+    /** Returns the events for a signal: one per sent message, none for an unknown kind, and otherwise one. */
     static List<JsonObject> events(Signal signal) {
         List<JsonObject> events = switch (signal.getKindCase()) {
             case SENT -> MessageJson.messages(signal.getSent());

@@ -15,7 +15,7 @@ import io.peerlink.server.edge.web.http.Route;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The conversation list, typing, presence and the stream of signals. */
+/** The routes for the conversation list, typing, presence and the stream of signals. */
 final class ChatRoutes {
     private static final int PEERS_MAX = 1_000;
 

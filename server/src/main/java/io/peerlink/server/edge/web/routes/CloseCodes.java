@@ -9,7 +9,7 @@ import io.peerlink.protocol.v1.RouterFrame;
 final class CloseCodes {
     private CloseCodes() {}
 
-    /** The code if this frame is the last one. */
+    /** Returns the close code to use if this frame is the last one. */
     static WebSocketCloseStatus after(RouterFrame frame) {
         if (frame.hasGoingAway()) {
             return WebSocketCloseStatus.ENDPOINT_UNAVAILABLE;

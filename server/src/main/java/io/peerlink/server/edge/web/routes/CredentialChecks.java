@@ -49,7 +49,7 @@ final class CredentialChecks {
         return exchange.call(Operations.GET_SELF, GetSelfRequest.getDefaultInstance());
     }
 
-    /** URLs end up in logs and histories, so a credential in one must be weak and short-lived. */
+    /** Requires a receive-only, short-lived token, because URLs end up in logs and browser histories. */
     private static void requireTicket(GetSelfResponse credential) {
         long latestMs = System.currentTimeMillis() + TICKET_LIFETIME_MAX.toMillis();
         if (!credential.getScopesList().equals(List.of(TokenScope.SCOPE_RECEIVE))

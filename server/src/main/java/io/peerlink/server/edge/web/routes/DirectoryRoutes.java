@@ -14,7 +14,7 @@ import io.peerlink.server.edge.web.http.Route;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Profiles and the peer directory. */
+/** The routes for profiles and the peer directory. */
 final class DirectoryRoutes {
     private DirectoryRoutes() {}
 

@@ -27,7 +27,7 @@ final class EventStream {
         this.writer = new EventWriter(exchange, () -> {});
     }
 
-    /** The first poll does not wait, so that a bad token or cursor gets an error status. */
+    /** Opens the stream. The first poll does not wait, so that a bad token or cursor gets an error status. */
     static CompletableFuture<Reply> open(Exchange exchange, ReceiveRequest.Builder request) {
         return exchange.callIdempotent(Operations.RECEIVE, request::build).thenApply(first -> {
             if (!exchange.isClosed()) {

@@ -37,12 +37,12 @@ final class EventWriter {
         exchange.connection().consumed();
     }
 
-    /** JSON escapes line breaks, so a message cannot end its event. */
+    /** Formats an event. JSON escapes line breaks, so a message cannot end its event. */
     static String event(JsonObject data) {
         return "data: " + data + "\n\n";
     }
 
-    /** Completes once the socket has taken the text. */
+    /** Writes text. The result completes once the socket has accepted it. */
     Future<Void> write(String text) {
         Buffer bytes = Buffer.buffer(text);
         exchange.connection().streamProgressed();

@@ -9,7 +9,7 @@ import java.util.List;
  * cannot tell a slow link from a dead one.
  */
 final class FramePieces {
-    /** Half a second at 64 kbit/s. */
+    /** A piece of this size takes half a second at 64 kbit/s. */
     private static final int CHARACTERS_MAX = 4096;
 
     /** The request is part of the agent, because routers of release 0.2.0 refuse unknown fields and parameters. */
@@ -22,8 +22,8 @@ final class FramePieces {
     }
 
     /**
-     * The last piece starts with "." and the others with "+". A short frame stays as it is, except for {@code Attached},
-     * which tells the client that this router has understood its request.
+     * Splits a frame. The last piece starts with "." and the others with "+". A short frame is unchanged, except for {@code Attached},
+     * whose prefix confirms that this router supports pieces.
      */
     static List<String> split(String json, boolean attached) {
         if (json.length() <= CHARACTERS_MAX && !attached) {

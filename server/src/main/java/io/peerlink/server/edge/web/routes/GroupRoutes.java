@@ -12,7 +12,7 @@ import io.peerlink.server.edge.web.http.Route;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Creating groups, and the caller's groups and invitations. */
+/** The routes that create groups, and list the caller's groups and invitations. */
 final class GroupRoutes {
     private GroupRoutes() {}
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Long polls, event streams, acknowledgements and rejections. */
+/** The routes for long polls, event streams, acknowledgements and rejections. */
 final class InboxRoutes {
     private InboxRoutes() {}
 

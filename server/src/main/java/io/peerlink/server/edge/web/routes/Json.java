@@ -17,7 +17,7 @@ import java.util.function.Function;
 final class Json {
     private Json() {}
 
-    /** An object from alternating names and values. An empty {@link Optional} omits its field. */
+    /** Builds an object from alternating names and values. An empty {@link Optional} omits its field. */
     static JsonObject object(Object... namesAndValues) {
         JsonObject object = new JsonObject();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -32,7 +32,7 @@ final class Json {
         return object;
     }
 
-    /** One object with the fields of all parts. */
+    /** Returns one object with the fields of all parts. */
     static JsonObject merge(JsonObject... parts) {
         JsonObject merged = new JsonObject();
         for (JsonObject part : parts) {
@@ -41,7 +41,7 @@ final class Json {
         return merged;
     }
 
-    /** A page of a list that continues at an opaque cursor, which is empty on the last page. */
+    /** Returns a page of a list that continues at an opaque cursor, which is empty on the last page. */
     static JsonObject page(String name, JsonArray entries, String cursor) {
         return object(name, entries, "more", !cursor.isEmpty(), "cursor", ifNotEmpty(cursor));
     }
@@ -62,7 +62,7 @@ final class Json {
         return array;
     }
 
-    /** An ISO 8601 time, or null for 0. */
+    /** Returns an ISO 8601 time, or null for 0. */
     static JsonElement time(long epochMs) {
         return epochMs == 0
                 ? JsonNull.INSTANCE

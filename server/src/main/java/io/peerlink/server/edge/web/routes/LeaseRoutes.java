@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
-/** What a worker calls: leasing jobs, extending the lease and settling the jobs. */
+/** The routes for workers: leasing jobs, extending a lease and settling jobs. */
 final class LeaseRoutes {
     private static final String LEASE = "POST /v1/queues/{queue}/leases/{lease}/";
     private static final Pattern LEASE_ID = Pattern.compile("[0-9a-f]{16}");
@@ -62,8 +62,8 @@ final class LeaseRoutes {
     }
 
     /**
-     * The id is fixed before the first attempt, so that a repeat finds the same lease. It is no secret, because the core
-     * checks who holds a lease. It is odd, because 0 would let the core choose.
+     * Chooses the lease id before the first attempt, so that a retry finds the same lease. The id need not be secret, because the core
+     * checks who holds a lease. It is an odd number, because 0 would let the core choose.
      */
     private static long newLeaseId(Exchange exchange) {
         return SendRequest.idempotencyKey(exchange)
@@ -139,7 +139,7 @@ final class LeaseRoutes {
         });
     }
 
-    /** The caller must name its jobs, because the core can report only a named job as lost. */
+    /** Returns the sequences of the listed jobs. The list is required, because the core can report only a named job as lost. */
     private static List<Long> sequences(Exchange exchange, String queue) {
         String prefix = queue + "/";
         List<String> ids = exchange.fields().texts("jobs").orElse(List.of());

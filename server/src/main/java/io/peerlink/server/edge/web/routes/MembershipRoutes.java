@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** Members, invitations, bans and deletion, which groups and queues have in common. */
+/** The routes for members, invitations, bans and deletion, which groups and queues have in common. */
 final class MembershipRoutes {
     private static final List<String> ROLES = List.of("reader", "member", "admin", "owner");
 
@@ -27,7 +27,7 @@ final class MembershipRoutes {
         this.kind = kind;
     }
 
-    /** The routes below {@code /v1/groups/{group}} or {@code /v1/queues/{queue}}, for the kind "group" or "queue". */
+    /** Returns the routes below {@code /v1/groups/{group}} or {@code /v1/queues/{queue}}, for the kind "group" or "queue". */
     static List<Route> of(String kind) {
         return new MembershipRoutes(kind).all();
     }

@@ -31,14 +31,14 @@ final class MessageJson {
         return stored.isEmpty() ? TEXT : stored;
     }
 
-    /** One object for each message of a run. */
+    /** Returns one object for each message of a run. */
     static List<JsonObject> messages(Messages run) {
         return IntStream.range(0, run.getBodiesCount())
                 .mapToObj(index -> message(Optional.empty(), run, index))
                 .toList();
     }
 
-    /** The only message of a run. */
+    /** Returns the only message of a run. */
     static JsonObject single(Messages run) {
         return message(Optional.empty(), run, 0);
     }

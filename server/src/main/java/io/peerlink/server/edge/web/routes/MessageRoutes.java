@@ -27,12 +27,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Sending, history, status and read marks. */
+/** The routes for sending, history, status and read marks. */
 final class MessageRoutes {
     static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(30);
     /** The longest wait that a request may ask for. The core has the same limit for long polls. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
-    /** Every wait ends by then, because nginx and many load balancers give up after 60 s. */
+    /** Every wait is capped at this, because nginx and many load balancers time out after 60 s. */
     private static final Duration WAIT_END = Duration.ofSeconds(55);
 
     private MessageRoutes() {}
@@ -75,12 +75,12 @@ final class MessageRoutes {
         return time;
     }
 
-    /** The path parameter {@code n}. */
+    /** Returns the path parameter {@code n}. */
     static long sequence(Exchange exchange) {
         return Parameters.parseNumber("the message number", exchange.path("n"));
     }
 
-    /** Only a send with an idempotency key is repeated after an unknown outcome. */
+    /** Submits a send. After an unknown outcome, it is retried only if it has an idempotency key. */
     static CompletableFuture<AcceptedSends> send(Exchange exchange, SubmitRequest request) {
         CompletableFuture<SubmitResponse> submitted =
                 request.getIdempotencyKey().isEmpty()

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Work queues and their dead letters. */
+/** The routes for work queues and their dead letters. */
 final class QueueRoutes {
     private QueueRoutes() {}
 
@@ -144,7 +144,10 @@ final class QueueRoutes {
                 });
     }
 
-    /** The core changes a bounded number per call. A failure after the first call must not hide the earlier changes. */
+    /**
+     * Changes all dead letters with repeated calls, because the core changes a bounded number per call. A later failure must not hide the
+     * earlier changes.
+     */
     static CompletableFuture<Reply> changeAll(
             Exchange exchange, Operation<DeadLetterSelection, DeadLetterChange> operation, long first, long done) {
         return exchange.call(operation, from(exchange, first).build()).thenCompose(change -> {

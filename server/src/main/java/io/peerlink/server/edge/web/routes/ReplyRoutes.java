@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Request and reply. */
+/** The routes for request and reply. */
 final class ReplyRoutes {
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
 
@@ -89,7 +89,7 @@ final class ReplyRoutes {
                         "GET the message's /reply to wait longer");
     }
 
-    /** The request was sent, so the cause's own status would wrongly claim that nothing happened. */
+    /** Builds the error for a failed wait. The request was sent, so the cause's own status would wrongly claim that nothing happened. */
     private static Problem interrupted(String id, Throwable failure) {
         return new Problem(
                         504,

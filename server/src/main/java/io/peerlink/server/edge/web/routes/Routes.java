@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 
 /** The table of all routes. A test keeps it in step with {@code openapi.json}. */
 public final class Routes {
-    /** As on the gRPC port. It also covers the base64 expansion of the largest frame. */
+    /** The same allowance as on the gRPC port. It also covers the base64 expansion of the largest frame. */
     private static final int MESSAGE_BYTES_BESIDE_BODY = 2 * 1024 * 1024;
 
     private Routes() {}
 
-    /** The router tries paths in this order, so the most frequent ones come first. */
+    /** Returns the routes in matching order, with the most frequent first. */
     public static List<Route> all() {
         Reply description = new Reply(200, openApi());
         return Stream.of(

@@ -21,7 +21,7 @@ import java.util.Optional;
 /** Translates an HTTP request into a send. Bad input throws {@link Problem}; the core validates the rest. */
 final class SendRequest {
     private static final String HEADER_PREFIX = "peerlink-header-";
-    /** What curl and Python's urllib declare when the caller names no type. */
+    /** The default content type of curl and Python's urllib. */
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private SendRequest() {}
@@ -51,7 +51,10 @@ final class SendRequest {
         return key;
     }
 
-    /** In the protocol 0 selects the default, so an explicit zero becomes the smallest value, which the core validates. */
+    /**
+     * Converts a duration to at least 1 ms. In the protocol 0 selects the default, so an explicit zero must reach the core's validation as
+     * another value.
+     */
     static long ttlMs(Duration ttl) {
         return Math.max(1, ttl.toMillis());
     }
@@ -72,7 +75,9 @@ final class SendRequest {
         return "";
     }
 
-    /** Other types are not checked, because some frameworks add a charset to every type. */
+    /**
+     * Validates a text body against its declared charset. Other types are not checked, because some frameworks add a charset to every type.
+     */
     private static void requireValidText(String contentType, ByteString body) {
         Optional<String> charset = BodyCharset.declared(contentType);
         if (contentType.regionMatches(true, 0, "text/", 0, "text/".length())
@@ -87,7 +92,7 @@ final class SendRequest {
         }
     }
 
-    /** Sorted by name, so that a repeat matches its idempotency key even if a proxy reorders the headers. */
+    /** Returns the message headers sorted by name, so that a retry matches its idempotency key even if a proxy reorders them. */
     private static List<Header> headers(MultiMap all) {
         return all.entries().stream()
                 .filter(header -> header.getKey().regionMatches(true, 0, HEADER_PREFIX, 0, HEADER_PREFIX.length()))
@@ -101,7 +106,9 @@ final class SendRequest {
                 .toList();
     }
 
-    /** Netty reads header bytes as Latin-1, which Python and browsers send. curl sends UTF-8. */
+    /**
+     * Decodes a header value as UTF-8 if it is valid, and as Latin-1 otherwise. curl sends UTF-8, whereas Python and browsers send Latin-1.
+     */
     private static String decode(String latin1) {
         ByteString bytes = ByteString.copyFrom(latin1, StandardCharsets.ISO_8859_1);
         return bytes.isValidUtf8() ? bytes.toStringUtf8() : latin1;

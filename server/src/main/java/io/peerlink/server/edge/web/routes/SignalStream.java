@@ -35,7 +35,7 @@ final class SignalStream implements WatchSession.Observer {
         this.watch = watch;
     }
 
-    /** The response starts with the first signal, so that a refused session gets an error status. */
+    /** Opens the stream. The response starts with the first signal, so that a refused session gets an error status. */
     static CompletableFuture<Reply> open(Exchange exchange, String name, Watch watch) {
         SignalStream stream = new SignalStream(exchange, name, watch);
         exchange.onClosed(stream::detach);
@@ -67,7 +67,7 @@ final class SignalStream implements WatchSession.Observer {
                 ChatJson.events(signal).stream().map(EventWriter::event).collect(Collectors.joining()));
     }
 
-    /** The next comment waits for the previous one, so a client that does not read cannot make them pile up. */
+    /** Schedules the next heartbeat comment. Each waits for the previous write, so they cannot pile up for a client that does not read. */
     private void heartbeatLater(EventWriter events) {
         exchange.connection().delay(EventWriter.HEARTBEAT).thenRun(() -> {
             if (!exchange.isClosed()) {

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 final class StateWait {
     private static final Duration DELAY_MIN = Duration.ofMillis(5);
     private static final Duration DELAY_MAX = Duration.ofMillis(250);
-    /** From the worst to the best. The result is the worst state of any recipient. */
+    /** The states from worst to best. The result is the worst state of any recipient. */
     private static final List<RecipientState> ORDER = List.of(
             RecipientState.STATE_SENT,
             RecipientState.STATE_EXPIRED,

@@ -38,9 +38,9 @@ final class WatchSession implements SessionTransport {
     private static final int WATCH_FORMAT = 13;
     private static final Duration DETACH_TIME_MAX = Duration.ofSeconds(10);
 
-    /** Gets no calls after {@link #detach}. */
+    /** Receives the session's events. It is not called after {@link #detach}. */
     interface Observer {
-        /** The result completes once the client's socket has taken the signal. */
+        /** Handles a signal. The result completes once the client's socket has accepted it. */
         Future<Void> onSignal(Signal signal);
 
         /** Called at most once. Another session can resume the incarnation, unless it is 0. */
@@ -148,7 +148,7 @@ final class WatchSession implements SessionTransport {
         }
     }
 
-    /** A stream that ends without an error frame has lost its leader. */
+    /** Reports a lost leader, which is the only reason for a stream to end without an error frame. */
     @Override
     public void close() {
         executor().execute(() -> end(ErrorMapper.notLeader(Optional.empty())));

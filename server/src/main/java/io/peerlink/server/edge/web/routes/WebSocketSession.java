@@ -54,7 +54,7 @@ final class WebSocketSession implements SessionTransport {
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(500);
     private static final RouterFrame HEARTBEAT =
             RouterFrame.newBuilder().setOutcomes(Outcomes.getDefaultInstance()).build();
-    /** 64 kbit/s. */
+    /** The slowest supported link, 64 kbit/s. */
     private static final int SLOW_LINK_BYTES_PER_SECOND = 8_000;
 
     private final ServerWebSocket socket;
@@ -141,12 +141,12 @@ final class WebSocketSession implements SessionTransport {
         });
     }
 
-    /** A client may be silent while it receives a frame that the kernel or a proxy has buffered. */
+    /** Extends the deadline, with extra time for a client that is still receiving a large frame from the kernel's or a proxy's buffer. */
     private void progressed() {
         connection.streamProgressed(Duration.ofSeconds(longestFrameSent / SLOW_LINK_BYTES_PER_SECOND));
     }
 
-    /** The client's pings wait behind a slow upload, so one that asked for pieces gets heartbeats. */
+    /** Sends heartbeats during a slow upload if the client asked for pieces, because its pings wait behind the upload. */
     private void onBytes() {
         if (nextHeartbeat == null) {
             nextHeartbeat = Deadline.after(HEARTBEAT_INTERVAL);
