@@ -1,9 +1,9 @@
 package io.peerlink.server.edge;
 
-/** Which rate an attach went beyond. */
+/** The rate limit that an attach exceeded. */
 public enum AttachLimit {
-    /** Of an address, under names that are not registered with the key that was shown. */
+    /** The per-address limit on attaches whose name is not registered with the presented key. */
     REGISTRATIONS,
-    /** Of a peer, under its own name. */
+    /** The per-peer limit on attaches under the peer's own name. */
     SESSIONS
 }

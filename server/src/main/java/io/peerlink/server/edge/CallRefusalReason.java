@@ -2,8 +2,8 @@ package io.peerlink.server.edge;
 
 /** The HTTP/2 limit that rejected a call. The connection stays open. */
 public enum CallRefusalReason {
-    /** Its connection had as many calls as it may. */
+    /** The connection reached its limit of concurrent calls. */
     TOO_MANY,
-    /** Its headers were too large. */
+    /** The call's headers were too large. */
     HEADERS_TOO_LARGE
 }

@@ -2,34 +2,40 @@ package io.peerlink.server.edge;
 
 /** The limit that closed a connection. The names are metric label values. */
 public enum ConnectionCloseReason {
-    /** Its address has as many connections as it may. */
+    /** The address reached its connection limit. */
     TOO_MANY,
-    /** Its address has as many connections without a session as it may. */
+    /** The address reached its limit of connections without a session. */
     TOO_MANY_UNATTACHED,
-    /** Too many had no session, of whatever addresses, and it was the oldest of them, or came when places had changed too fast. */
+    /**
+     * The router reached its limit of connections without a session. This connection was the oldest of them, or arrived while connections
+     * were being evicted too fast.
+     */
     UNATTACHED,
-    /** Too many without a session had come within a minute, of whatever addresses, and some of its own. */
+    /** The router exceeded its per-minute limit of connections without a session, and this address opened some of them. */
     UNATTACHED_TOO_FAST,
-    /** Its address makes new ones too fast. */
+    /** The address exceeded its rate of new connections. */
     TOO_FAST,
-    /** It sent frames that carry nothing too fast. */
+    /** The client exceeded the rate of frames without payload. */
     CONTROL_FRAMES,
-    /** Requests that were not whole, or not read, took too much memory, and it was its peer that took most, or its one that began first. */
+    /**
+     * Partial or unread requests used too much memory. This connection belonged to the peer that used the most, or had the oldest such
+     * request.
+     */
     HALF_REQUESTS,
-    /** It had not begun to speak HTTP/2 when its time for that was over. */
+    /** The client did not complete the HTTP/2 handshake in time. */
     HANDSHAKE_TIMEOUT,
-    /** It cancelled calls too fast, or made the router reset them. */
+    /** The client cancelled calls too fast, or caused the router to reset them too fast. */
     RESETS,
-    /** It sent more pings than gRPC takes. */
+    /** The client exceeded gRPC's ping limit. */
     PINGS,
-    /** The headers of a call came in more pieces than gRPC takes. */
+    /** The headers of a call were split into more frames than gRPC allows. */
     HEADER_PIECES,
-    /** gRPC found another reason to end it so, such as answers to settings that are not read. */
+    /** gRPC sent ENHANCE_YOUR_CALM for another reason, such as unread SETTINGS acknowledgements. */
     ENHANCE_YOUR_CALM,
-    /** It had no call for longer than connections may. */
+    /** The connection exceeded the idle timeout. */
     IDLE,
-    /** It had been there for as long as connections may. */
+    /** The connection reached its maximum age. */
     AGE,
-    /** What it sent was no HTTP/2, or headers that had grown beyond all bounds. */
+    /** The client sent invalid HTTP/2, or headers far above the size limit. */
     PROTOCOL_ERROR
 }

@@ -4,44 +4,44 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.statemachine.StateView.InboxPage;
 import java.util.function.Consumer;
 
-/** Hears what clients ask for and get, once a frame or a run, for whoever counts it. Any thread; must not block. */
+/** Receives client events for metrics, once per frame or run of requests. Any thread may call it, and it must not block. */
 public interface EdgeObserver {
-    /** Requests arrived. */
+    /** Records received requests. */
     void requested(int requests);
 
-    /** Messages were accepted. */
+    /** Records accepted messages. */
     void sent(int messages);
 
-    /** Other requests were carried out. */
+    /** Records successful requests other than sends. */
     void done(int requests);
 
-    /** Requests were refused. */
+    /** Records refused requests. */
     void refused(ErrorCode code, int requests);
 
-    /** Requests of which this router cannot tell what becomes of them. */
+    /** Records requests whose outcome is unknown to this router. */
     void unknown(int requests);
 
-    /** A stream was ended with a refusal. */
+    /** Records a stream that was closed with an error. */
     void ended(ErrorCode code);
 
-    /** A stream was ended because its client did not attach in time. */
+    /** Records a stream that was closed because its client did not attach in time. */
     void attachTimedOut();
 
-    /** An attach was refused because of a rate. */
+    /** Records an attach that exceeded a rate limit. */
     void attachLimited(AttachLimit beyond);
 
-    /** A connection was closed, at once or for what it sent. */
+    /** Records a connection that a limit closed, either on accept or later. */
     void turnedAway(ConnectionCloseReason why);
 
-    /** A call was refused before it was looked at. */
+    /** Records a call that was refused before it reached a handler. */
     void callRefused(CallRefusalReason why);
 
-    /** A call that only operators may make was let in or refused. */
+    /** Records whether an administrative call was admitted. */
     void operatorCalled(boolean admitted);
 
-    /** A poll returned messages, receipts or jobs. */
+    /** Records the messages, receipts or jobs that a poll returned. */
     void polled(int deliveries);
 
-    /** A session subscribed; what comes back hears of each page that is pushed to it, one thread at a time. */
+    /** Records a subscription. The returned consumer receives each page pushed to the session, from one thread at a time. */
     Consumer<InboxPage> subscribed();
 }

@@ -3,13 +3,13 @@ package io.peerlink.server.edge;
 /** Receives the web port's events for metrics. Any thread; must not block. */
 public interface WebObserver {
     /**
-     * The router sent a response, or the head of a stream.
+     * Records a response, or the head of a stream.
      *
      * @param route the method and path template, or {@code other}; never text from the client
      */
     void responded(String route, int status, long nanos);
 
-    /** An event stream or a WebSocket was opened (+1) or closed (-1). */
+    /** Records that an event stream or a WebSocket was opened (+1) or closed (-1). */
     void streamsChanged(StreamKind kind, int change);
 
     /** The names are metric label values. */

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What calls about the cluster need of the router, beside what every stream needs.
+ * The dependencies of the cluster and administrative operations.
  *
- * @param newestCheckpoint of this router's state
- * @param others calls to other routers
- * @param operators who may change the cluster
- * @param audit what they did by this router
+ * @param newestCheckpoint supplies this router's newest checkpoint
+ * @param others the client for calls to other routers
+ * @param operators the operators that may administer the cluster
+ * @param audit this router's audit log
  */
 public record ClusterAccess(
         LinearizableReads reads,

@@ -37,7 +37,7 @@ public final class ClusterHandler {
     private final EdgeContext context;
     private final ClusterAccess cluster;
     private final OperatorGate gate;
-    /** A digest reads everything: one at a time, and never on the threads that attaches and queries need. */
+    /** A digest reads the whole state, so only one runs at a time, on a thread that attaches and queries do not use. */
     private final ThreadPoolExecutor digests = new ThreadPoolExecutor(
             0, 1, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> new Thread(task, "digest"));
 
@@ -63,7 +63,10 @@ public final class ClusterHandler {
                 .build();
     }
 
-    /** Only operators may call this, because the status would help an attacker. Only a digest request is audited. */
+    /**
+     * Returns this router's status. Only operators may call this, because the status would help an attacker. Only a digest request is
+     * audited.
+     */
     public CompletableFuture<GetRouterResponse> getRouter(OperatorCall<GetRouterRequest> call) {
         return later(() -> describe(call), context.work()).thenCompose(Function.identity());
     }
@@ -160,8 +163,7 @@ public final class ClusterHandler {
         DataDirectory data = cluster.data();
         RouterStatus now = cluster.status().get();
         boolean member = now.members().stream().anyMatch(known -> known.id().equals(id));
-        // What a caller says of itself is not remembered, since anybody may call: this router asks at the others'
-        // addresses.
+        // The caller is unauthenticated, so its identity is not recorded. This router learns identities by calling the others itself.
         return IntroduceResponse.newBuilder()
                 .setSelf(RouterIdentityVerifier.self(context.config(), data.owner()))
                 .setKnownIncarnation(data.incarnationOf(id).orElse(""))

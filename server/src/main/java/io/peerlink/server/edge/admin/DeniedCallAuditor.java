@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class DeniedCallAuditor {
-    /** At once. */
+    /** The burst size. */
     static final int LINES = 20;
 
     private static final Duration REFILL_INTERVAL = Duration.ofMinutes(5);
@@ -34,8 +34,8 @@ final class DeniedCallAuditor {
     }
 
     /**
-     * @param from the address of who called
-     * @param why what was wrong with the proof
+     * @param from the caller's address
+     * @param why the reason why authentication failed
      */
     void write(String from, String call, String why) {
         if (!lines.tryConsume(1)) {

@@ -28,7 +28,7 @@ public record OperatorCall<Q extends Message>(
         return method + " from " + from;
     }
 
-    /** The method name without its service. */
+    /** Returns the method name without its service. */
     String name() {
         return method.substring(method.lastIndexOf('/') + 1);
     }

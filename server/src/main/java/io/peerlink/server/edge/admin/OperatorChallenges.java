@@ -21,7 +21,7 @@ import javax.crypto.spec.SecretKeySpec;
  * challenges. Thread-safe.
  */
 final class OperatorChallenges {
-    /** 8 bytes of time, 8 random, 16 of the MAC. */
+    /** A challenge consists of 8 bytes of time, 8 random bytes and 16 bytes of MAC. */
     private static final int MAC_AT = 16;
 
     private static final int BYTES = 32;
@@ -31,13 +31,11 @@ final class OperatorChallenges {
     private final RandomGenerator random;
     private final LongSupplier nanoTime;
     private final SecretKeySpec secret;
-    /** Only proven operators add to it. */
+    /** The redeemed challenges. Only authenticated operators can add entries. */
     private final Cache<ByteString, Boolean> used =
             Caffeine.newBuilder().expireAfterWrite(LIFETIME.multipliedBy(2)).build();
 
-    /**
-     * @param random makes the key too, so it must be unpredictable; any thread
-     */
+    /** @param random must be thread-safe and cryptographically secure, because it also generates the MAC key */
     OperatorChallenges(RandomGenerator random, LongSupplier nanoTime) {
         this.random = random;
         this.nanoTime = nanoTime;
@@ -53,7 +51,7 @@ final class OperatorChallenges {
         return ByteString.copyFrom(challenge.array());
     }
 
-    /** Whether it was issued here a short while ago and was not used. */
+    /** Returns true if this router issued the challenge and it is neither expired nor used. */
     boolean isValid(ByteString challenge) {
         if (challenge.size() != BYTES) {
             return false;
@@ -65,12 +63,12 @@ final class OperatorChallenges {
         return ours && age <= LIFETIME.toNanos() && used.getIfPresent(challenge) == null;
     }
 
-    /** Uses it up; false if another call was faster. */
+    /** Marks the challenge as used. Returns false if another call used it first. */
     boolean use(ByteString challenge) {
         return used.asMap().putIfAbsent(challenge, true) == null;
     }
 
-    /** Of the time and the random bytes. */
+    /** Computes the MAC of a challenge's time and random bytes. */
     private byte[] mac(byte[] challenge) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);

@@ -50,9 +50,9 @@ public final class OperatorGate {
     private final OperatorTokens tokens;
 
     /**
-     * Looks up names of hosts: not on an event loop.
+     * Creates the gate. Resolves host names, so do not call it on an event loop.
      *
-     * @param random makes the challenges, so it must be unpredictable; any thread
+     * @param random generates the challenges; must be thread-safe and cryptographically secure
      */
     public OperatorGate(
             ServerConfig config,
@@ -81,7 +81,7 @@ public final class OperatorGate {
                 .build();
     }
 
-    /** This router's own URL, unless {@code web.urls} shows that browsers reach the routers under other names. */
+    /** Returns this router's own URL, unless {@code web.urls} shows that browsers reach the routers under other names. */
     private String browserUrl() {
         String own = config.webUrl();
         List<String> urls = config.web().urls();
@@ -89,11 +89,11 @@ public final class OperatorGate {
     }
 
     /**
-     * Carries a call out for an operator, and writes down that it was asked for and what came of it. Computes a signature, so not
-     * on an event loop.
+     * Authenticates and executes an operator's call, and audits both the request and its result. Verifies a signature, so do not call it on
+     * an event loop.
      *
-     * @param work where the task runs
-     * @param task given the operator's name
+     * @param work the executor for the task
+     * @param task receives the operator's name
      */
     public <T> CompletableFuture<T> admit(
             OperatorCall<?> call, Executor work, Function<String, CompletableFuture<T>> task) {
@@ -107,8 +107,8 @@ public final class OperatorGate {
     }
 
     /**
-     * As {@link #admit}, for a call that only reads: where nobody needs a key it is not written down. It tells nothing of anybody there,
-     * and whoever is on the machine could fill the disk with such lines.
+     * Like {@link #admit}, for a read-only call. The call is not audited if the router requires no key: the entry would identify no
+     * operator, and any local user could fill the disk with such entries.
      */
     public <T> CompletableFuture<T> admitReader(
             OperatorCall<?> call, Executor work, Function<String, CompletableFuture<T>> task) {
@@ -136,7 +136,7 @@ public final class OperatorGate {
                 "see the router's log");
     }
 
-    /** What was done stays done, whether or not that can be written down: the caller must know. */
+    /** Audits the result. The caller receives the result even if that write fails, because the call has already taken effect. */
     private <T> CompletableFuture<T> audited(
             String operator, OperatorCall<?> call, @Nullable T answer, @Nullable Throwable failure) {
         return write(
@@ -170,7 +170,7 @@ public final class OperatorGate {
         }
     }
 
-    /** Who calls; nothing is written down. */
+    /** Authenticates the call and returns the operator's name, without auditing. */
     public String require(OperatorCall<?> call) {
         try {
             String operator = proven(call);
@@ -183,7 +183,7 @@ public final class OperatorGate {
     }
 
     private String proven(OperatorCall<?> call) {
-        // Even where no proof is needed: a client must not conclude from a response that a bad token is good.
+        // Verify a token even if none is required, so that a client cannot mistake a bad token for a valid one.
         if (call.proof().isEmpty() && !call.bearerToken().isEmpty()) {
             return tokens.verify(call.bearerToken(), System.currentTimeMillis());
         }
@@ -235,7 +235,7 @@ public final class OperatorGate {
         return audit.write(operator, call.name(), what(call.request()), result);
     }
 
-    /** The request for people: hashes in hex, as commands show them. */
+    /** Formats a request for the audit log. Hashes appear in hex, as on the command line. */
     private static String what(MessageOrBuilder request) {
         return request.getAllFields().entrySet().stream()
                 .map(field -> field.getKey().getName() + "=" + text(field.getValue()))

@@ -23,7 +23,7 @@ record OperatorTokens(ServerConfig config, OperatorList operators) {
     private static final long CLOCK_SKEW_MS = 60_000;
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-operator-token-v1");
 
-    /** Returns the operator's name, or throws {@code OPERATOR_NEEDED}. It computes a signature, so not on an event loop. */
+    /** Returns the operator's name, or throws {@code OPERATOR_NEEDED}. Verifies a signature, so do not call it on an event loop. */
     String verify(String text, long nowMs) {
         OperatorToken token = parse(text);
         Operator operator = operators

@@ -204,7 +204,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                 }));
     }
 
-    /** A peer counts as online while one of its calls is in progress. */
+    /** Runs a call, and counts the peer as online while it is in progress. */
     private <R> CompletableFuture<R> whileOnline(String peer, Supplier<CompletableFuture<R>> call) {
         context.signals().connected(peer);
         try {

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param response the default instance of the response type
  */
 public record Operation<Q extends Message, R extends Message>(String method, Q request, R response, Set<Trait> traits) {
-    /** What the relay must know about an operation. */
+    /** The properties of an operation that the relay depends on. */
     public enum Trait {
         /** Only the leader executes it. */
         LEADER_ONLY,

@@ -55,12 +55,12 @@ public final class ApiTokens {
         return Signatures.sha256(ByteString.copyFromUtf8(token));
     }
 
-    /** The public id of a token: the start of its hash, in hexadecimal. */
+    /** Returns the public id of a token: the start of its hash, in hexadecimal. */
     public static String id(ByteString hash) {
         return HexFormat.of().formatHex(hash.substring(0, ID_BYTES).toByteArray());
     }
 
-    /** The start of the hash that an id names, or empty if the text is not an id. */
+    /** Returns the hash prefix that an id encodes, or empty if the text is not an id. */
     public static Optional<ByteString> parseId(String id) {
         return ID.matcher(id).matches() ? Optional.of(ByteString.fromHex(id)) : Optional.empty();
     }

@@ -11,12 +11,11 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The proof that a client holds the private key: an Ed25519 signature over the router's nonce, bound to the cluster and the
- * name (the NKEYS pattern of NATS), over TLS also to the certificate that the connection was shown. The router never holds a
- * secret.
+ * The proof that a client holds its private key, following the NKEYS pattern of NATS. The proof is an Ed25519 signature over the router's
+ * nonce, the cluster id and the name. With TLS, it also covers the router's certificate. The router never holds a secret.
  *
- * @param nonce what this stream was challenged with
- * @param certificate SHA-256; empty without TLS
+ * @param nonce the challenge sent on this stream
+ * @param certificate the SHA-256 of the router's certificate; empty without TLS
  */
 public record AttachProof(String clusterId, String name, ByteString nonce, ByteString certificate) {
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-attach-v1");
@@ -24,12 +23,12 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
     private static final int NONCE_BYTES = 32;
     private static final int REHEARSALS = 30;
 
-    /** A challenge for a new stream. */
+    /** Creates a challenge for a new stream. */
     public static AttachProof challenge(String clusterId, String name, ByteString certificate, RandomGenerator random) {
         return new AttachProof(clusterId, name, randomBytes(random), certificate);
     }
 
-    /** 32 bytes, as unpredictable as {@code random}. */
+    /** Returns 32 bytes from {@code random}. */
     public static ByteString randomBytes(RandomGenerator random) {
         byte[] bytes = new byte[NONCE_BYTES];
         random.nextBytes(bytes);
@@ -37,8 +36,8 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
     }
 
     /**
-     * Checks a few made-up proofs: the first checks of a process take a hundred times as long as later ones, and all clients
-     * come at once when a router takes over.
+     * Warms up the JIT by verifying a few dummy proofs. The first verifications in a process are about 100 times slower than later ones,
+     * and all clients attach at once after a failover.
      */
     public static void rehearse(RandomGenerator random) {
         try {
@@ -60,12 +59,12 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
         }
     }
 
-    /** Checks the signature; costs about 0.2 ms of CPU, so not on an event loop. Empty if it is good. */
+    /** Verifies the signature and returns empty if it is valid. Costs about 0.2 ms of CPU time, so do not call it on an event loop. */
     public Optional<ErrorCode> verify(Attach attach) {
         return Signatures.fault(attach.getPublicKey(), signedBytes(attach.getPublicKey()), attach.getSignature());
     }
 
-    /** What the client signs. */
+    /** Returns the bytes that the client signs. */
     public byte[] signedBytes(ByteString publicKey) {
         ByteString cluster = ByteString.copyFromUtf8(clusterId);
         ByteString peer = ByteString.copyFromUtf8(name);

@@ -32,8 +32,8 @@ final class JwtClaims {
                 .orElseThrow(() -> JwtException.invalid("the JWT has no claim " + issuer.nameClaim() + " with a name"));
         boolean derived = !IssuerNames.isPlain(claim);
         String name = derived ? derive(claim) : claim;
-        // A user who can choose the name claim must not pass for the user behind a derived name. Such a claim cannot
-        // create the name, and always has a subject that differs.
+        // A user who can choose the name claim must not impersonate the owner of a derived name. Such a claim cannot create the name, and
+        // its subject always differs from the owner's.
         boolean derivedForm = issuer.derives(name);
         ByteString subject = text("sub")
                 .or(() -> Optional.of(claim).filter(any -> derivedForm))
@@ -61,7 +61,7 @@ final class JwtClaims {
         return expiry.getTime();
     }
 
-    /** Some issuers identify users by a number. */
+    /** Reads a claim as text. Numbers are accepted, because some issuers have numeric user ids. */
     private Optional<String> text(String claim) {
         Object value = claims.getClaim(claim);
         return value instanceof String || value instanceof Long
@@ -95,7 +95,7 @@ final class JwtClaims {
         return scopes;
     }
 
-    /** The claim is a string of words or an array. Other services' scopes are ignored. */
+    /** Returns the scopes in a claim, which is a space-separated string or an array. Other services' scopes are ignored. */
     private int scopesIn(String name) {
         Object claim = claims.getClaim(name);
         List<?> words = List.of();

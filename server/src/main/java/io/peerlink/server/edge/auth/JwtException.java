@@ -17,7 +17,7 @@ public final class JwtException extends RuntimeException {
         return new JwtException("the key of the JWT is not available from its issuer yet", true);
     }
 
-    /** Whether the JWT could not be checked, so that a retry may succeed. */
+    /** Returns true if the JWT could not be checked, so that a retry may succeed. */
     public boolean isRetryable() {
         return retryable;
     }

@@ -21,7 +21,7 @@ public final class JwtIssuers {
         this.verifier = verifier;
     }
 
-    /** Accepts no JWT. */
+    /** Returns an instance that accepts no JWT. */
     public static JwtIssuers none(LinearizableReads state) {
         return new JwtIssuers(state, null);
     }
@@ -37,7 +37,7 @@ public final class JwtIssuers {
                 : new JwtIssuers(state, new JwtVerifier(issuers, work, System::nanoTime));
     }
 
-    /** The form in which the state stores a JWT's subject. */
+    /** Returns the form in which the state stores a JWT's subject. */
     public static ByteString hashSubject(String subject) {
         return Signatures.sha256(ByteString.copyFromUtf8(subject));
     }
@@ -52,7 +52,7 @@ public final class JwtIssuers {
         }
     }
 
-    /** Whether a bearer token is to be verified as a JWT, and not as an API token. */
+    /** Returns true if a bearer token is to be verified as a JWT, and not as an API token. */
     public boolean handles(String token) {
         return verifier != null && !token.startsWith("plk_") && token.indexOf('.') > 0;
     }
@@ -72,7 +72,7 @@ public final class JwtIssuers {
         return state.read(view -> view.jwtOwner(peer));
     }
 
-    /** Whether the JWT may act as its name. See {@link LinearizableReads#find} for the cost and the executor. */
+    /** Returns true if the JWT may act as its name. See {@link LinearizableReads#find} for the cost and the executor. */
     public CompletableFuture<Boolean> owns(VerifiedJwt jwt, Executor work) {
         return state.find(view -> view.jwtOwner(jwt.holder().peer()).filter(jwt::isAcceptedBy), work)
                 .thenApply(Optional::isPresent);

@@ -69,7 +69,7 @@ record JwtKey(Key key, @Nullable String id, @Nullable String alg) {
         return null;
     }
 
-    /** Whether a JWT with this header can have been signed with this key. */
+    /** Returns true if a JWT with this header can have been signed with this key. */
     boolean matches(JWSHeader header, JwtAlgorithm algorithm) {
         return algorithm.accepts(key)
                 && (alg == null || alg.equals(algorithm.alg()))

@@ -13,7 +13,7 @@ import com.google.protobuf.ByteString;
  */
 public record Principal(
         String peer, int scopes, ByteString tokenHash, String issuer, long expiresAtMs, long incarnation) {
-    /** A peer that proved its key, which permits everything. */
+    /** Creates the principal of a peer that authenticated with its key, which grants all scopes. */
     public static Principal ofKey(String peer) {
         return new Principal(peer, Scope.ALL, ByteString.EMPTY, "", 0, 0);
     }

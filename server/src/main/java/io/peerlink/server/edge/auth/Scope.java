@@ -29,7 +29,7 @@ public enum Scope {
         return (scopes & bit) != 0;
     }
 
-    /** The bit of a scope of the public protocol; 0 if it is unknown. */
+    /** Returns the bit of a scope of the public protocol; 0 if it is unknown. */
     public static int bitOf(TokenScope wire) {
         return Arrays.stream(values())
                 .filter(scope -> scope.wire == wire)
@@ -37,7 +37,7 @@ public enum Scope {
                 .sum();
     }
 
-    /** A bit set as the public protocol lists it. */
+    /** Converts a bit set to the public protocol's list of scopes. */
     public static List<TokenScope> toWire(int scopes) {
         return Arrays.stream(values())
                 .filter(scope -> scope.isIn(scopes))

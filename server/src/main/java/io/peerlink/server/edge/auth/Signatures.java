@@ -12,13 +12,13 @@ import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Optional;
 
-/** Ed25519 signatures over fields, by keys as the public protocol has them (X.509 SubjectPublicKeyInfo in DER). Stateless. */
+/** Verifies Ed25519 signatures over lists of fields. Keys are DER-encoded X.509 SubjectPublicKeyInfo, as in the public protocol. */
 public final class Signatures {
     private static final int PUBLIC_KEY_BYTES = 44;
 
     private Signatures() {}
 
-    /** Each field behind its length, so that no two different sets of fields give the same bytes. */
+    /** Concatenates the fields with length prefixes, so that different field lists never encode to the same bytes. */
     public static byte[] fields(ByteString... fields) {
         int length = 0;
         for (ByteString field : fields) {
@@ -32,7 +32,10 @@ public final class Signatures {
         return buffer.array();
     }
 
-    /** What is wrong with a signature; costs about 0.2 ms of CPU, so not on an event loop. Empty if it is good. */
+    /**
+     * Verifies a signature and returns the error, or empty if it is valid. Costs about 0.2 ms of CPU time, so do not call it on an event
+     * loop.
+     */
     public static Optional<ErrorCode> fault(ByteString publicKey, byte[] signed, ByteString signature) {
         if (publicKey.size() != PUBLIC_KEY_BYTES) {
             return Optional.of(ErrorCode.BAD_KEY);

@@ -11,7 +11,7 @@ import io.peerlink.statemachine.StateView.JwtOwner;
  * @param reserved whether the configuration forbids this JWT to create its name
  */
 public record VerifiedJwt(Principal holder, ByteString subject, boolean derived, boolean reserved) {
-    /** Whether the JWT may act as a name with this owner. */
+    /** Returns true if the JWT may act as a name with this owner. */
     public boolean isAcceptedBy(JwtOwner owner) {
         return owner.issuer().equals(holder.issuer())
                 && (subject.isEmpty()

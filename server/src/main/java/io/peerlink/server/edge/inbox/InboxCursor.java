@@ -22,7 +22,7 @@ record InboxCursor(long owner, boolean receiptsOnly, long epoch, long sequence, 
     private static final String NUMBER = "([0-9a-z]{1,12})";
     private static final Pattern FORM = Pattern.compile("([mr])" + String.join("-", NUMBER, NUMBER, NUMBER, NUMBER));
 
-    /** The position before the first entry. */
+    /** Returns the position before the first entry. */
     static InboxCursor start(String peer, boolean receiptsOnly, long epoch) {
         return new InboxCursor(ownerOf(peer), receiptsOnly, epoch, 0, 0);
     }
@@ -56,12 +56,12 @@ record InboxCursor(long owner, boolean receiptsOnly, long epoch, long sequence, 
         return new InboxCursor(owner, receiptsOnly, epoch, entry, entryAtMs);
     }
 
-    /** False if the cursor comes from another history of the inbox, or from a later state than the view's. */
+    /** Returns false if the cursor comes from another history of the inbox, or from a later state than the view's. */
     boolean isIn(String peer, StateView view) {
         return epoch == view.epoch() && !view.contradictsInboxEntry(peer, sequence, atMs);
     }
 
-    /** The refusal of a cursor that is not in the inbox. It must reach the client only from a linearizable read. */
+    /** Returns the error for a cursor that is not in the inbox. Only a linearizable read may report it to the client. */
     static RouterException clusterChanged() {
         return new RouterException(
                 ErrorCode.CLUSTER_CHANGED,

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/** Serves the unary calls on a peer's inbox. Every method throws, or fails with, {@link RouterException}. Any thread. */
+/** Serves the unary calls on a peer's inbox. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class InboxHandler {
     private final EdgeContext context;
     private final FrameMapper mapper;
@@ -111,7 +111,7 @@ public final class InboxHandler {
                 .thenApply(done -> RejectResponse.getDefaultInstance());
     }
 
-    /** Ends the one message at a cursor. */
+    /** Acknowledges or rejects the single message at a cursor. */
     private CompletableFuture<SubmitResponse> endDelivery(
             Principal caller, String text, LongFunction<Command> command) {
         String peer = Permissions.require(caller, Scope.RECEIVE);
@@ -145,7 +145,10 @@ public final class InboxHandler {
                 .thenApply(found -> found.orElseThrow(InboxCursor::clusterChanged));
     }
 
-    /** One command confirms a bounded number of entries. A receipts-only cursor stops before an undelivered message. */
+    /**
+     * Advances the cursor with as many commands as needed, because each confirms a bounded number of entries. A receipts-only cursor stops
+     * before an undelivered message.
+     */
     private CompletableFuture<AcknowledgeResponse> advance(String peer, InboxCursor cursor, long reached) {
         return new CommandFuture<>(Outcome.CursorAdvanced.class, mapper::error, "the request is safe to repeat")
                 .submit(context.batcher(), peer, mapper.advanceCursor(peer, cursor.sequence(), cursor.receiptsOnly()))

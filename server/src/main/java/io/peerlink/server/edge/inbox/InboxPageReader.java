@@ -58,7 +58,7 @@ final class InboxPageReader {
         return response.setCursor(cursor.toString()).build();
     }
 
-    /** Whether the inbox has entries after a page without items, which happens when many entries were skipped. */
+    /** Returns true if the inbox has entries after a page without items, which happens when many entries were skipped. */
     boolean hasMore() {
         return more;
     }

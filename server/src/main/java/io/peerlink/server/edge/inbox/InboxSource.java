@@ -4,7 +4,7 @@ import io.peerlink.protocol.v1.ReceiveResponse;
 import io.peerlink.statemachine.StateView;
 import java.util.Optional;
 
-/** What a {@code Receive} call polls: the next items of an inbox. */
+/** The source of a {@code Receive} call: the next items of an inbox. */
 final class InboxSource implements LongPoll.Source<ReceiveResponse> {
     private final String peer;
     private final boolean receiptsOnly;
@@ -25,8 +25,8 @@ final class InboxSource implements LongPoll.Source<ReceiveResponse> {
     }
 
     /**
-     * A read without a cursor starts at the peer's confirmed position. The response to an acknowledgement can reach the
-     * client before the applied state shows it.
+     * Returns true for a read without a cursor, which starts at the peer's confirmed position. The response to an acknowledgement can reach
+     * the client before the applied state shows it.
      */
     @Override
     public boolean mustBeLinearizable(boolean timeIsUp) {

@@ -27,20 +27,20 @@ final class LongPoll<R extends MessageLite> {
     private final AtomicInteger wakeUps = new AtomicInteger();
     private volatile boolean timeIsUp;
 
-    /** What a poll reads. Its methods are called one at a time. */
+    /** The data that a poll reads. Its methods are called one at a time. */
     interface Source<R> {
         /** See {@code Dispatcher.watch}. */
         String subject();
 
-        /** Whether the next read must confirm the leadership first. */
+        /** Returns true if the next read must confirm the leadership first. */
         boolean mustBeLinearizable(boolean timeIsUp);
 
         R read(StateView view);
 
-        /** Whether the response ends the wait. */
+        /** Returns true if the response ends the wait. */
         boolean isAnswer(R response);
 
-        /** Whether the last read stopped early, so that another one must follow at once. */
+        /** Returns true if the last read stopped early, so that another one must follow at once. */
         default boolean hasMore() {
             return false;
         }

@@ -11,7 +11,7 @@ import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateView;
 
-/** What an {@code AwaitReply} call polls: the reply to one message, and that message's state. */
+/** The source of an {@code AwaitReply} call: the reply to one message, and that message's state. */
 final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
     private static final int RECIPIENTS_MAX = 1_000;
 
@@ -31,7 +31,7 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
         return Dispatcher.answerTo(conversation, sequence);
     }
 
-    /** The first read must see the request, and the last one must not report a stale state. */
+    /** Returns true for the first read, which must see the request, and the last, which must not report a stale state. */
     @Override
     public boolean mustBeLinearizable(boolean timeIsUp) {
         return !started || timeIsUp;

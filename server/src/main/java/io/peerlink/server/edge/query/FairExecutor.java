@@ -14,16 +14,16 @@ import java.util.concurrent.Executor;
  */
 final class FairExecutor {
     private final Executor threads;
-    /** Peers with work that waits, in the order of their turns. */
+    /** The peers with queued tasks, in round-robin order. */
     private final Map<String, ArrayDeque<Runnable>> waiting = new LinkedHashMap<>();
 
     FairExecutor(Executor threads) {
         this.threads = threads;
     }
 
-    /** Throws {@link java.util.concurrent.RejectedExecutionException} as the threads do. */
+    /** Queues a task. Throws {@link java.util.concurrent.RejectedExecutionException} if the underlying executor rejects it. */
     synchronized void execute(String peer, Runnable task) {
-        // First, as it may refuse; what it runs waits for this lock.
+        // Submit first, because the executor may reject the task. runNext waits for this lock, so it will find the task.
         threads.execute(this::runNext);
         waiting.computeIfAbsent(peer, name -> new ArrayDeque<>()).add(task);
     }
@@ -32,7 +32,7 @@ final class FairExecutor {
         next().run();
     }
 
-    /** There is one for each time that this is called. */
+    /** Removes the next task. One always exists, because each queued task schedules exactly one call. */
     private synchronized Runnable next() {
         Iterator<Map.Entry<String, ArrayDeque<Runnable>>> turns =
                 waiting.entrySet().iterator();

@@ -157,7 +157,7 @@ public final class PeerQueries {
         return answer.build();
     }
 
-    /** Whether this is a direct conversation to which the caller could send a first message. */
+    /** Returns true if this is a direct conversation to which the caller could send a first message. */
     private static boolean canStart(String caller, StateView view, String conversation) {
         return Conversations.otherSide(conversation, caller)
                 .filter(other -> view.inboxState(other).isPresent() && !view.isBlocked(other, caller))
@@ -202,7 +202,7 @@ public final class PeerQueries {
                     peer + " is a group or a queue and has no encryption key",
                     "send to it without encryption");
         }
-        // As a send is answered: whom a peer blocks is not told that there is one.
+        // As with a send, a blocked caller gets the same error as for an unknown name.
         PeerKeysView keys = view.peerKeys(peer)
                 .filter(known -> !view.isBlocked(peer, caller))
                 .orElseThrow(() -> refusal(ErrorCode.UNKNOWN_NAME, "no peer has this name", SPELLING));
@@ -269,7 +269,7 @@ public final class PeerQueries {
                 .build();
     }
 
-    /** The id of the conversation that the caller means by an id, a group's name or another peer's name. */
+    /** Resolves a conversation id, a group's name or another peer's name to a conversation id. */
     public static String conversation(String caller, StateView view, String text) {
         String id = conversation(text);
         return Conversations.isDirect(id) || view.inboxState(id).isEmpty() ? id : Conversations.direct(caller, id);

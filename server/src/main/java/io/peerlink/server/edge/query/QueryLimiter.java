@@ -12,7 +12,7 @@ import java.util.Optional;
  * budget, and n such peers get one share each and leave one share for all others. Thread-safe.
  */
 final class QueryLimiter {
-    /** As many as one connection may have by default. */
+    /** The default limit of concurrent calls on one connection. */
     static final int PER_PEER_MAX = 100;
 
     static final long ANSWER_BYTES_MAX = 64L << 20;
@@ -20,13 +20,13 @@ final class QueryLimiter {
     private final Map<String, Peer> byPeer = new HashMap<>();
     private long bytes;
 
-    /** What one peer has. */
+    /** One peer's usage. */
     private static final class Peer {
         private int queries;
         private long bytes;
     }
 
-    /** One query, until nobody works on it and its client has left it. */
+    /** The permit of one query. It is held until the query has finished and the client has released it. */
     final class Query {
         private final String name;
         private long answerBytes;
@@ -37,14 +37,14 @@ final class QueryLimiter {
             this.name = name;
         }
 
-        /** Whether the client still waits for it. */
+        /** Returns true if the client is still waiting. */
         boolean isWanted() {
             synchronized (QueryLimiter.this) {
                 return !clientGone;
             }
         }
 
-        /** Whether there is room for an answer. It may go beyond. */
+        /** Returns true if the peer is below its share of the budget. The response itself may exceed that share. */
         boolean hasRoom() {
             synchronized (QueryLimiter.this) {
                 Peer peer = byPeer.get(name);
@@ -52,12 +52,12 @@ final class QueryLimiter {
             }
         }
 
-        /** The work for it has ended, and an answer of this size is about to be sent. To be called once. */
+        /** Records that the query finished with a response of this size. Call it once. */
         void answered(long size) {
             synchronized (QueryLimiter.this) {
                 finished = true;
                 if (clientGone) {
-                    // Whoever asks and goes would otherwise have as many worked on as he likes.
+                    // Free the slot only now. Otherwise a client could exceed the limit by cancelling its queries.
                     free();
                 } else {
                     answerBytes = size;
@@ -67,7 +67,7 @@ final class QueryLimiter {
             }
         }
 
-        /** The client has its answer, or wants none. Idempotent. */
+        /** Records that the client has read the response or cancelled. Idempotent. */
         void release() {
             synchronized (QueryLimiter.this) {
                 if (clientGone) {
@@ -95,7 +95,7 @@ final class QueryLimiter {
         return byPeer.computeIfAbsent(peer, name -> new Peer());
     }
 
-    /** A query of this peer; empty if it has as many as it may. */
+    /** Acquires a permit. Returns empty if the peer has reached its limit. */
     synchronized Optional<Query> begin(String peer) {
         Peer of = of(peer);
         if (of.queries >= PER_PEER_MAX) {

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 /** Counts the members of each queue that recently worked through this router. Thread-safe. */
 final class ActiveWorkers {
     private static final long WINDOW_MS = Duration.ofMinutes(2).toMillis();
-    /** About 25 MiB with the longest names. */
+    /** This many entries use about 25 MiB with the longest names. */
     private static final int WORKERS_MAX = 100_000;
 
     private record Worker(String queue, String peer) {}

@@ -58,7 +58,7 @@ final class JobPoll {
         });
     }
 
-    /** An attempt in progress is awaited, because it may lease jobs. */
+    /** Ends the wait, but lets an attempt in progress finish, because it may lease jobs. */
     private void onTimeout() {
         timeIsUp = true;
         if (waiter.unpark()) {

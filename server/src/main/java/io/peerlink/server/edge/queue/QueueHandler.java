@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Serves the {@code Queues} service. Every method throws, or fails with, {@link RouterException}. Any thread. */
+/** Serves the {@code Queues} service. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class QueueHandler {
     private final EdgeContext context;
     private final FrameMapper mapper;
@@ -151,7 +151,7 @@ public final class QueueHandler {
         return page(view.queues().of(caller.peer(), request.getAfterQueue(), size + 1), size);
     }
 
-    /** For operators only. */
+    /** Lists all queues. The caller must have authenticated an operator. */
     public ListQueuesResponse listAllQueues(StateView view, ListQueuesRequest request) {
         int size = Pages.size(request.getPageSize());
         String after = request.getAfterQueue().isEmpty() ? "" : Names.require(request.getAfterQueue());
@@ -173,7 +173,7 @@ public final class QueueHandler {
                         queue, FrameMapper.unsigned(request.getAfterSequence()), Pages.size(request.getPageSize())));
     }
 
-    /** For operators only. */
+    /** Lists a queue's dead letters without their content. The caller must have authenticated an operator. */
     public ListDeadJobsResponse listDeadJobs(StateView view, ListDeadLettersRequest request) {
         String queue = requireQueue(view, request.getQueue()).name();
         return QueueResponses.deadJobs(view.queues()
@@ -205,7 +205,7 @@ public final class QueueHandler {
         return queue.get();
     }
 
-    /** Work is charged like acknowledgements, so that a peer which has used up its send rate can still finish jobs. */
+    /** Admits a queue call. It is charged like an acknowledgement, so that a peer that has used up its send rate can still finish jobs. */
     private void admit(Principal caller, Scope scope) {
         Permissions.require(caller, scope);
         admission.requireFormat(Formats.QUEUES_AND_CHAT);

@@ -70,7 +70,7 @@ final class QueueResponses {
         return response.build();
     }
 
-    /** Dead letters without their bodies and headers. */
+    /** Maps dead letters without their bodies and headers. */
     static ListDeadJobsResponse deadJobs(QueueView.DeadLetterPage page) {
         ListDeadJobsResponse.Builder response =
                 ListDeadJobsResponse.newBuilder().setMore(page.more());

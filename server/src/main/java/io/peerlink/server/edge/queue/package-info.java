@@ -1,4 +1,4 @@
-/** The calls of workers and administrators of work queues. */
+/** Serves the work queue calls of workers and administrators. */
 @NullMarked
 package io.peerlink.server.edge.queue;
 

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CreditWindow {
     static final int BYTES = 128 * 1024;
 
-    /** Approximates the memory that a queued message takes beside its content. */
+    /** The approximate memory of a queued message in addition to its content. */
     private static final int MESSAGE_OVERHEAD = 64;
 
     private final AtomicLong unacknowledged = new AtomicLong();
@@ -25,7 +25,7 @@ final class CreditWindow {
         return data.size() + MESSAGE_OVERHEAD;
     }
 
-    /** Whether more may be sent. Any thread. */
+    /** Returns true if more data may be sent. Any thread may call this. */
     boolean isOpen() {
         return unacknowledged.get() < BYTES;
     }
@@ -34,13 +34,13 @@ final class CreditWindow {
         return unacknowledged.get();
     }
 
-    /** Sends data and charges it to the window, even if that is closed. Any thread. */
+    /** Sends data and charges it to the window, even if the window is closed. Any thread may call this. */
     void send(Tunnel tunnel, ByteString data) {
         unacknowledged.addAndGet(cost(data));
         tunnel.send(Envelopes.data(data));
     }
 
-    /** Applies credit from the other side. Any thread. */
+    /** Applies credit from the other side. Any thread may call this. */
     void credit(int cost) {
         unacknowledged.addAndGet(-cost);
     }

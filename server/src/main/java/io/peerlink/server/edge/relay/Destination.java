@@ -16,7 +16,7 @@ record Destination(Member router, Optional<LeaderTracker.Tenure> tenure) {
         return new Destination(tenure.leader(), Optional.of(tenure));
     }
 
-    /** The error for a call that had no effect there. */
+    /** Returns the error for a call that did not take effect on the destination. */
     RouterException unavailable(LeaderTracker leaders) {
         return tenure.isPresent()
                 ? new RouterException(ErrorMapper.notLeader(leaders.leaderAddress()))

@@ -35,7 +35,7 @@ final class LeaderTracker {
             return Duration.ofNanos(System.nanoTime() - sinceNanos);
         }
 
-        /** False once the leader has turned out to run a version without the relay. */
+        /** Returns false once the leader is known to run a version without the relay. */
         boolean acceptsRelay() {
             return acceptsRelay;
         }
@@ -93,7 +93,7 @@ final class LeaderTracker {
         return known;
     }
 
-    /** The client address of the leader as of the last refresh. */
+    /** Returns the client address of the leader as of the last refresh. */
     Optional<String> leaderAddress() {
         return current.map(tenure -> tenure.leader().clientAddress());
     }

@@ -53,7 +53,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
         this.leadership = edge.leadership();
     }
 
-    /** Ends what was relayed to a router that no longer leads. */
+    /** Ends the sessions and calls that were relayed to a router that is no longer the leader. */
     public void checkLeader() {
         relay.leaders().refresh();
     }
@@ -127,7 +127,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
         }
     }
 
-    /** The router that the request names, unless it is this one. */
+    /** Returns the router that the request names, unless it is this one. */
     private Optional<String> otherTarget(Message request) {
         return Optional.ofNullable(request.getDescriptorForType().findFieldByName("target_router_id"))
                 .map(field -> (String) request.getField(field))

@@ -4,6 +4,6 @@ import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.raft.tunnel.Tunnel;
 
-/** What relayed sessions and calls need of this router. */
+/** The dependencies of relayed sessions and calls. */
 record RelayContext(
         EdgeContext edge, LocalApi local, LeaderTracker leaders, Tunnel.Dialer dialer, RelayObserver observer) {}

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves the sessions and calls that other routers relay to this one.
  *
- * <p>It verifies credentials as for a direct client, but believes the relaying router about the client's address, its
- * channel binding and its operator challenge. Tunnels are the only way to reach it. The work runs on its own threads,
- * because the network threads of the Raft port must stay free for Raft.
+ * <p>It verifies credentials as for a direct client, but trusts the relaying router for the client's address, channel binding and operator
+ * challenge. It is reachable only through tunnels. It has its own threads, because the network threads of the Raft port must stay free for
+ * Raft.
  */
 public final class RelayEndpoint implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(RelayEndpoint.class);

@@ -1,6 +1,6 @@
 package io.peerlink.server.edge.relay;
 
-/** Counts what this router relays. Any thread; must not block. */
+/** Records relay metrics. Any thread may call it, and it must not block. */
 public interface RelayObserver {
     /** How a relayed call ended. */
     enum CallResult {

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RelayedSession implements SessionListener {
     /**
-     * Clients that know several routers greet them all and take the first challenge. This delay lets the leader's win.
-     * It exceeds the 250 ms for which the Java SDK tries only some of its addresses.
+     * A client that knows several routers contacts all of them and answers the first challenge. This delay lets the leader's challenge
+     * arrive first. It exceeds the 250 ms for which the Java SDK tries only some of its addresses.
      */
     private static final long LEADER_HEAD_START_MS = 300;
 
@@ -50,7 +50,7 @@ final class RelayedSession implements SessionListener {
     private final SessionTransport transport;
     private final Future<?> attachTimeout;
 
-    @SuppressWarnings("UnnecessaryLambda") // Its identity cancels the wait.
+    @SuppressWarnings("UnnecessaryLambda") // A field, because cancelling the wait needs the same instance.
     private final Runnable onDecided = () -> post(this::route);
 
     private @Nullable ClientFrame first;
@@ -135,7 +135,10 @@ final class RelayedSession implements SessionListener {
         }
     }
 
-    /** A client that lost another router at its advertised address can probably reach the new leader, too. */
+    /**
+     * Returns true if the client should be redirected. A client that reached the previous leader at its advertised address can probably
+     * reach the new one too.
+     */
     private boolean prefersRedirect(Tenure tenure) {
         String lost = hello().getLostLeader();
         return !hello().getRelayAtOnce()
@@ -146,7 +149,7 @@ final class RelayedSession implements SessionListener {
                 && edge.members().get().contains(lost);
     }
 
-    /** A client with other addresses gets an undecided challenge at once. One without them is better off waiting. */
+    /** Waits for the election if the client has no other address. Other clients get an undecided challenge at once. */
     private void awaitElection(String lostLeader) {
         if (hello().getRelayAtOnce() && !waitedForElection) {
             waitedForElection = true;
@@ -156,7 +159,7 @@ final class RelayedSession implements SessionListener {
         }
     }
 
-    /** This router then attaches the client if it leads, and otherwise redirects it. */
+    /** Handles the stream on this router, which attaches the client if it is the leader and redirects it otherwise. */
     private void serveLocally() {
         attachTimeout.cancel(false);
         local = relay.local().openSession(new FirstFrameRead(transport));
@@ -217,7 +220,7 @@ final class RelayedSession implements SessionListener {
         private final Tenure tenure;
         private final CreditWindow window = new CreditWindow();
 
-        @SuppressWarnings("UnnecessaryLambda") // Its identity cancels the watch.
+        @SuppressWarnings("UnnecessaryLambda") // A field, because cancelling the watch needs the same instance.
         private final Runnable leaderChanged = () -> whileCurrent(this::onLeaderChanged);
 
         private final InboundBufferLimiter.Connection memory;
@@ -313,7 +316,7 @@ final class RelayedSession implements SessionListener {
             acknowledge();
         }
 
-        /** Lets the leader send more once the client has taken what it sent. */
+        /** Returns credit to the leader once the client's transport has drained. */
         private void acknowledge() {
             if (!dropped && unread > 0 && transport.isWritable()) {
                 window.consume(Objects.requireNonNull(tunnel), unread);

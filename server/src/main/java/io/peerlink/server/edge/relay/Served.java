@@ -7,9 +7,9 @@ interface Served {
     /** Handles an envelope after the first. */
     default void onEnvelope(Envelope envelope) {}
 
-    /** The relaying router will send nothing more. */
+    /** Called when the relaying router has finished sending. */
     void onFinish();
 
-    /** The tunnel has ended. */
+    /** Called when the tunnel has ended. */
     void onEnd();
 }

@@ -41,7 +41,7 @@ final class ServedSession implements Served, SessionTransport {
     private volatile Optional<String> peer = Optional.empty();
     private @Nullable SessionListener session;
 
-    /** Starts below zero, because the first frame arrives with the tunnel and takes no credit. */
+    /** Starts at -1, because the first frame arrives with the tunnel and uses no credit. */
     private int requested = -1;
 
     private long queuedBytes;

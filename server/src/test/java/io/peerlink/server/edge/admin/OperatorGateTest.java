@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets in as an operator: each refusal here would be a way in. */
+/** Tests operator authentication. Each refused case would otherwise be an authentication bypass. */
 final class OperatorGateTest {
     private static final MethodDescriptor<?, ?> LOCK = AdministrationGrpc.getLockPeerMethod();
     private static final LockPeerRequest REQUEST =

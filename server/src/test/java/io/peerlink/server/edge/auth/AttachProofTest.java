@@ -12,7 +12,7 @@ import java.security.Signature;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What a proof is bound to. */
+/** Verifies that a proof is bound to the certificate, nonce, name and cluster. */
 final class AttachProofTest {
     private static final ByteString MINE = ByteString.copyFrom(new byte[32]);
     private static final ByteString OTHER = ByteString.copyFromUtf8("0123456789abcdef0123456789abcdef");
