@@ -11,7 +11,7 @@ public final class ConfigException extends RuntimeException {
         this.problems = List.copyOf(problems);
     }
 
-    /** One line per problem, for people. */
+    /** Returns one human-readable line per problem. */
     public List<String> problems() {
         return problems;
     }

@@ -41,7 +41,7 @@ final class ConfigFile implements ConfigIncluder, ConfigIncluderFile, ConfigIncl
 
     private final Path file;
     private final HoconText text;
-    /** This file and the files that led to it. */
+    /** This file and the chain of files that include it. */
     private final List<Path> chain;
 
     private ConfigFile(Path file, ConfigSyntax syntax, List<Path> includedBy) throws IOException {
@@ -83,7 +83,7 @@ final class ConfigFile implements ConfigIncluder, ConfigIncluderFile, ConfigIncl
         return this;
     }
 
-    /** {@code include "name"}: a URL, or a file relative to this one that is read as HOCON. */
+    /** Handles {@code include "name"}. The name is a URL, or a file relative to this one that is read as HOCON. */
     @Override
     public ConfigObject include(ConfigIncludeContext context, String name) {
         Optional<URL> url = asUrl(name);
@@ -101,7 +101,7 @@ final class ConfigFile implements ConfigIncluder, ConfigIncluderFile, ConfigIncl
         }
     }
 
-    /** {@code include file("name")}: relative to the working directory. */
+    /** Handles {@code include file("name")}. The name is relative to the working directory. */
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File name) {
         Path target = path(name.getPath(), name.getPath());
@@ -146,7 +146,7 @@ final class ConfigFile implements ConfigIncluder, ConfigIncluderFile, ConfigIncl
         }
     }
 
-    /** A name without a known extension stands for each file with such an extension, or else for the file itself. */
+    /** Includes a path. A name without a known extension matches each file with such an extension, or else the file itself. */
     private ConfigObject includePath(String name, Path target, ConfigSyntax syntax) {
         Stream<String> extensions = EXTENSIONS.stream().anyMatch(name::endsWith) ? Stream.empty() : EXTENSIONS.stream();
         return extensions

@@ -32,15 +32,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a router's configuration: built-in defaults (the documented {@code conf/peerlink.conf}), then the given file, then
- * environment variables. Collects all problems before it gives up.
+ * Loads a router's configuration. The file overrides the built-in defaults (the documented {@code conf/peerlink.conf}), and environment
+ * variables override the file. All problems are collected and reported together.
  */
 public final class ConfigLoader {
     private static final String ROOT = "peerlink";
     private static final String DEFAULTS = "peerlink.conf";
     private static final String BUILT_IN = "built-in defaults";
     private static final String PREFIX = "PEERLINK_";
-    /** Said where the library, which goes down by recursion and has no limit of its own, came to the end of the stack. */
+    /** The error for a stack overflow in the library, whose recursive parser has no depth limit. */
     static final String TOO_DEEP = ": objects or lists are nested too deeply";
 
     /** Variables of the start scripts, the log and the command line, which a router may have in its environment. */
@@ -61,7 +61,7 @@ public final class ConfigLoader {
             "PEERLINK_OPERATOR",
             "PEERLINK_OPERATOR_TOKEN");
 
-    /** What a Kubernetes service named peerlink-raft, say, brings: PEERLINK_RAFT_SERVICE_HOST and more. */
+    /** Matches the variables that Kubernetes sets for a service, such as PEERLINK_RAFT_SERVICE_HOST for peerlink-raft. */
     private static final Pattern SERVICE =
             Pattern.compile(".*_SERVICE_(HOST|PORT(_.*)?)|.*_PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?");
 
@@ -69,28 +69,28 @@ public final class ConfigLoader {
 
     private final List<String> problems = new ArrayList<>();
     private final Set<String> keys = new TreeSet<>();
-    /** Keys whose value cannot be told, for a reason that is among the problems. */
+    /** The keys whose value is unknown because of a problem that has already been reported. */
     private final Set<String> lost = new HashSet<>();
 
     private ConfigLoader() {}
 
     /**
-     * Loads and validates.
+     * Loads and validates the configuration.
      *
-     * @param file a HOCON file, or empty for the defaults alone
-     * @param environment environment variables; only those named after known keys count
-     * @throws ConfigException naming every problem
+     * @param file a HOCON file, or empty to use only the defaults
+     * @param environment the environment variables; only those named after known keys apply
+     * @throws ConfigException listing every problem
      */
     public static ServerConfig load(Optional<Path> file, Map<String, String> environment) {
         return new ConfigLoader().read(file, environment);
     }
 
     /**
-     * Reads as a router does before it starts, and looks into what the configuration names as well.
+     * Loads the configuration as a starting router does, and runs additional checks.
      *
-     * @param further is given the configuration, also one with problems, and tells of more: the key, without {@code peerlink.}, and what
-     *     is wrong
-     * @throws ConfigException naming every problem
+     * @param further receives the configuration, even an invalid one, and a callback for additional problems. The callback accepts the key
+     *     without {@code peerlink.} and a description.
+     * @throws ConfigException listing every problem
      */
     public static ServerConfig check(
             Optional<Path> file,
@@ -101,9 +101,9 @@ public final class ConfigLoader {
     }
 
     /**
-     * Every key with the value that a router would take and where that comes from, by key.
+     * Returns the effective value and the origin of every key, sorted by key.
      *
-     * @throws ConfigException naming every problem
+     * @throws ConfigException listing every problem
      */
     public static List<Setting> settings(Optional<Path> file, Map<String, String> environment) {
         ConfigLoader loader = new ConfigLoader();
@@ -137,12 +137,12 @@ public final class ConfigLoader {
         return resolve(merged, defaults, source);
     }
 
-    /** Where a reference leads nowhere, each key is looked at by itself, so that the others are checked all the same. */
+    /** Resolves substitutions. If one fails, resolves each key separately, so that the remaining keys are still validated. */
     private Config resolve(Config merged, Config defaults, String source) {
         Optional<Config> whole =
                 attempt(source, () -> merged.resolve().getConfig(ROOT).atPath(ROOT));
         rejectUnknownKeys(merged, defaults);
-        // A reference may bring more of them.
+        // A substitution can introduce more unknown keys.
         whole.ifPresent(resolved -> rejectUnknownKeys(resolved, defaults));
         if (whole.isPresent()) {
             return whole.get();
@@ -163,7 +163,7 @@ public final class ConfigLoader {
         return rest;
     }
 
-    /** Takes a step of the library's. That it cannot be done is a problem like any other. */
+    /** Calls the library, and records a failure as a problem. */
     private <T> Optional<T> attempt(String source, Supplier<T> step) {
         try {
             return Optional.of(step.get());
@@ -175,7 +175,7 @@ public final class ConfigLoader {
         return Optional.empty();
     }
 
-    /** Once, however many keys it spoils. */
+    /** Records a problem once, even if it affects several keys. */
     private void tell(String problem) {
         if (!problems.contains(problem)) {
             problems.add(problem);
@@ -209,7 +209,7 @@ public final class ConfigLoader {
         if (!Files.isReadable(file)) {
             throw new com.typesafe.config.ConfigException.Generic(file + ": cannot be read");
         }
-        // The library takes a directory, or a device without content, for a file that sets nothing.
+        // The library would treat a directory or an empty device as an empty file.
         if (!Files.isRegularFile(file)) {
             throw new com.typesafe.config.ConfigException.Generic(file + ": is not a file");
         }
@@ -220,7 +220,7 @@ public final class ConfigLoader {
         for (Map.Entry<String, ConfigValue> entry : entries(given)) {
             String key = entry.getKey();
             if (!defaults.hasPathOrNull(key)) {
-                // Who leaves out peerlink { } is far from every key by letters.
+                // If the peerlink { } wrapper is missing, edit distance finds no similar key.
                 String inside = ROOT + "." + key;
                 String guess = (keys.contains(inside) ? Optional.of(inside) : nearest(key, keys))
                         .map(nearest -> "; did you mean " + nearest + "?")
@@ -230,7 +230,7 @@ public final class ConfigLoader {
         }
     }
 
-    /** None where a section is made of others and they are not put together yet. */
+    /** Returns the entries, or none if a section still contains unresolved substitutions. */
     private static Set<Map.Entry<String, ConfigValue>> entries(Config config) {
         try {
             return config.entrySet();
@@ -239,7 +239,7 @@ public final class ConfigLoader {
         }
     }
 
-    /** What environment variables set. */
+    /** Returns the settings from environment variables. */
     private Config variables(Config defaults, Map<String, String> environment) {
         Map<String, String> variables = new TreeMap<>();
         keys.forEach(key -> variables.put(variable(key), key));
@@ -268,7 +268,7 @@ public final class ConfigLoader {
         return result;
     }
 
-    /** A list as a file has it. */
+    /** Parses a list in HOCON syntax. */
     private static ConfigValue list(String text, String origin) {
         return ConfigFactory.parseString(
                         "list = " + text,
@@ -279,7 +279,7 @@ public final class ConfigLoader {
                 .getValue("list");
     }
 
-    /** Of those that are named after a section; of others that are not known either there is a warning. */
+    /** Rejects unknown variables that start with a section's name, and warns about other unknown variables. */
     private void rejectUnknownVariables(
             Map<String, String> environment, Config defaults, Map<String, String> variables) {
         List<String> sections = defaults.getObject(ROOT).entrySet().stream()
@@ -326,7 +326,7 @@ public final class ConfigLoader {
         return bestDistance <= Math.max(3, key.length() / 4) ? Optional.ofNullable(best) : Optional.empty();
     }
 
-    /** Levenshtein distance: how many single-letter edits lie between two keys. */
+    /** Returns the Levenshtein distance between two keys. */
     private static int distance(String a, String b) {
         int[] previous = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {
@@ -344,7 +344,7 @@ public final class ConfigLoader {
         return previous[b.length()];
     }
 
-    /** {@code "file: line: "}, or what else is known of where a value came from; nothing for what nobody set. */
+    /** Returns the origin of a value as a message prefix, such as {@code "file: line: "}. It is empty for a built-in default. */
     static String at(ConfigOrigin origin) {
         return origin.description().startsWith(BUILT_IN) ? "" : origin.description() + ": ";
     }

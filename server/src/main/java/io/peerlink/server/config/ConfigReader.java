@@ -31,10 +31,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns a merged configuration tree into records; notes every value that is of the wrong type or out of range. */
+/** Converts a merged configuration tree to records, and reports every value that has the wrong type or is out of range. */
 final class ConfigReader {
     private static final Pattern ID = ServerConfig.ID;
-    /** A name or an IPv4 address, or an IPv6 address. */
+    /** Matches a host name, an IPv4 address or an IPv6 address. */
     private static final Pattern HOST = Pattern.compile(
             "[A-Za-z0-9_]([A-Za-z0-9._-]{0,253})|\\[?[0-9a-fA-F.]*:[0-9a-fA-F:.]+(%[A-Za-z0-9._-]+)?]?");
 
@@ -54,10 +54,10 @@ final class ConfigReader {
     private final List<String> problems;
 
     /**
-     * @param config the tree under {@code peerlink}, defaults included
-     * @param defaults the same tree without what was configured
-     * @param lost paths of keys whose value nobody knows, as one of the problems tells: nothing more is said of them
-     * @param problems where problems are added
+     * @param config the tree under {@code peerlink}, including defaults
+     * @param defaults the same tree with only the defaults
+     * @param lost the keys whose value is unknown because of an earlier problem; no further problems are reported for them
+     * @param problems the list to which problems are added
      */
     ConfigReader(Config config, Config defaults, Set<String> lost, List<String> problems) {
         this.config = config;
@@ -94,7 +94,7 @@ final class ConfigReader {
                 tls(),
                 value("insecure", key -> StrictValues.flag(config, key), false, "true or false"),
                 value("development", key -> StrictValues.flag(config, key), false, "true or false"));
-        // Of a configuration with other problems nobody knows where it would listen.
+        // The listen addresses are unreliable if the configuration has other problems.
         if (problems.isEmpty() && read.tls().isEmpty() && !read.insecure() && read.listensBeyondLoopback()) {
             problem(
                     "insecure",
@@ -126,7 +126,7 @@ final class ConfigReader {
                 .replaceFirst("^(https:.*):443$", "$1");
     }
 
-    /** A list of strings of one form, in lower case. */
+    /** Reads a list of strings that must match a pattern, and converts them to lower case. */
     private List<String> texts(String key, Pattern form, String expected) {
         List<String> texts = value(key, config::getStringList, List.<String>of(), "a list of strings").stream()
                 .map(text -> text.toLowerCase(Locale.ROOT))
@@ -156,7 +156,7 @@ final class ConfigReader {
                 new PemFiles(files.get(3), files.get(4), files.get(5))));
     }
 
-    /** What is in the files, and whether they are there, is seen when they are used: that may change while the configuration does not. */
+    /** Reads the path of a TLS file. The file is checked when it is used, because it can change independently of the configuration. */
     private Path file(String key) {
         Path file = path(key);
         if (file.toString().isEmpty()) {
@@ -354,7 +354,7 @@ final class ConfigReader {
         return within(Range.ofTimes(min, max), key, this::time, "a duration (10s)");
     }
 
-    /** HOCON takes a number alone for milliseconds; who writes one mostly means seconds. */
+    /** Reads a duration, and requires a unit. HOCON treats a bare number as milliseconds, but users usually mean seconds. */
     private Duration time(String key) {
         String text = config.getString(key);
         if (NUMBER.matcher(text).matches()) {
@@ -380,9 +380,9 @@ final class ConfigReader {
     }
 
     /**
-     * Reads one.
+     * Reads a value, or records a problem and returns {@code otherwise}.
      *
-     * @param form what it must be
+     * @param form describes the expected value
      */
     private <T> T value(String key, Function<String, T> getter, T otherwise, String form) {
         if (isLost(key)) {
@@ -391,7 +391,7 @@ final class ConfigReader {
         try {
             return getter.apply(key);
         } catch (com.typesafe.config.ConfigException e) {
-            // It knows the key without its first part, as the tree under peerlink has it.
+            // The library's message omits the "peerlink." prefix, because it sees only that subtree.
             String fault =
                     String.valueOf(e.getMessage()).replaceFirst("(?<!\\.)\\b" + Pattern.quote(key), "peerlink." + key);
             problems.add(fault + "; expected " + form + defaultOf(key));
@@ -401,7 +401,7 @@ final class ConfigReader {
         }
     }
 
-    /** Adds a problem of this key. */
+    /** Records a problem with a key. */
     void problem(String key, String what) {
         if (!isLost(key)) {
             problems.add(

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A valid setting that exposes more, or permits less, than an operator is likely to intend. */
 public record ExposureWarning(String problem, String advice) {
-    /** The warnings that startup, {@code config check} and {@code doctor} report. Resolves host names. */
+    /** Returns the warnings that startup, {@code config check} and {@code doctor} report. Resolves host names. */
     public static List<ExposureWarning> of(ServerConfig config) {
         List<ExposureWarning> warnings = new ArrayList<>();
         if (config.development() && config.web().port() > 0 && !config.needsOperator()) {
@@ -26,7 +26,7 @@ public record ExposureWarning(String problem, String advice) {
         return warnings;
     }
 
-    /** The problem and the advice on one line. */
+    /** Returns the problem and the advice on one line. */
     public String line() {
         return problem + "; " + advice;
     }

@@ -14,7 +14,7 @@ import java.util.Set;
 /** Checks the owner and permissions of files that grant access or contain secrets. Stateless. */
 public final class FilePermissions {
     private static final long ROOT = 0;
-    /** This process, where the kernel shows it (Linux). */
+    /** The procfs entry of this process, on Linux. */
     private static final Path PROCESS = Path.of("/proc/self");
 
     private static final Set<PosixFilePermission> WRITING =
@@ -24,7 +24,10 @@ public final class FilePermissions {
 
     private FilePermissions() {}
 
-    /** Why a file is not to be believed; empty if only root and the user of this process may write it, or where there are no such rights. */
+    /**
+     * Returns the reason why a file cannot be trusted. The result is empty if only root and this process's user can write the file, or if
+     * the file system has no Unix permissions.
+     */
     static Optional<String> fault(Path file) throws IOException {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
             return Optional.empty();
@@ -32,7 +35,10 @@ public final class FilePermissions {
         return fault(Files.getPosixFilePermissions(file), owner(file), self());
     }
 
-    /** Why a key is no secret; empty if not everybody may read or write it, or where there are no such rights. Groups may: orchestrators give secrets so. */
+    /**
+     * Returns a problem if a key file is world-readable or world-writable. Group access is allowed, because orchestrators use it to provide
+     * secrets. The result is empty if the file system has no POSIX permissions.
+     */
     public static Optional<String> exposure(Path key) throws IOException {
         if (!key.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return Optional.empty();
@@ -44,7 +50,7 @@ public final class FilePermissions {
                         + "); run chmod o-rw");
     }
 
-    /** Number of this process's user. JDK 17's {@link UnixSystem} takes one without an entry in passwd, as containers have, for 0. */
+    /** Returns the uid of this process. JDK 17's {@link UnixSystem} returns 0 for a user without a passwd entry, as in containers. */
     private static long self() throws IOException {
         return Files.exists(PROCESS) ? owner(PROCESS) : new UnixSystem().getUid();
     }
@@ -54,10 +60,10 @@ public final class FilePermissions {
     }
 
     /**
-     * As {@link #fault(Path)}.
+     * See {@link #fault(Path)}.
      *
-     * @param owner number of the file's owner
-     * @param self number of this process's user
+     * @param owner the uid of the file's owner
+     * @param self the uid of this process
      */
     static Optional<String> fault(Set<PosixFilePermission> permissions, long owner, long self) {
         if (!Collections.disjoint(permissions, WRITING)) {

@@ -12,13 +12,15 @@ import java.util.regex.Pattern;
 
 /** The text of one configuration file. Refuses the mistakes that HOCON would accept as part of an unquoted value. */
 final class HoconText {
-    /** The characters that people use as quotes and HOCON does not. */
+    /** The characters that users type as quotes but HOCON does not treat as quotes. */
     static final String WRONG_QUOTES = "'‘’‚“”„«»‹›＂";
 
     private static final String QUOTED = "\"\"\"(?s:.*?)\"{3,}|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"";
     private static final Pattern STRING_OR_COMMENT = Pattern.compile("(" + QUOTED + ")|(?:#|//)[^\\n]*");
     private static final Pattern PROPERTIES_COMMENT = Pattern.compile("(?m)^\\h*[#!].*");
-    /** Matches strings to skip them. Group 1 opens a key or a value; group 2 is meant to close a string. */
+    /**
+     * Matches a wrong quote that opens a key or value (group 1) or closes a string (group 2). It also matches valid strings, to skip them.
+     */
     private static final Pattern WRONG_QUOTE = Pattern.compile(QUOTED
             + "|(?:^|[\\n=:,\\[{(]|\\binclude\\h)\\h*+([" + WRONG_QUOTES + "])"
             + "|\"[^\"\\n" + WRONG_QUOTES + "]*+([" + WRONG_QUOTES + "])");
@@ -61,7 +63,7 @@ final class HoconText {
                         .setIncluder(includer));
     }
 
-    /** A refusal at the line of the statement that includes {@code name}. The parser does not report that line. */
+    /** Returns an error at the line of the statement that includes {@code name}. The parser does not report that line. */
     ConfigException includeRefusal(String name, String cause) {
         Matcher statement = Pattern.compile("\\binclude\\b[^\"]*+\"" + Pattern.quote(name) + "\"")
                 .matcher(code);

@@ -41,7 +41,7 @@ public record Issuer(
         scopes = List.copyOf(scopes);
     }
 
-    /** The issuer that alone may create this name. A derived name takes precedence, and then the longest prefix. */
+    /** Returns the issuer that has reserved this name. A derived name takes precedence, and then the longest prefix. */
     public static Optional<Issuer> reserving(List<Issuer> issuers, String name) {
         return issuers.stream()
                 .filter(issuer -> issuer.derives(name))
@@ -51,12 +51,12 @@ public record Issuer(
                         .max(Comparator.comparingInt(issuer -> issuer.reservedPrefix.length())));
     }
 
-    /** Whether the name has the form of this issuer's derived names. */
+    /** Returns true if the name has the form of this issuer's derived names. */
     public boolean derives(String peer) {
         return deriveNames && IssuerNames.hasDerivedForm(name, peer);
     }
 
-    /** Where the issuer's verification keys come from. */
+    /** The source of the issuer's verification keys. */
     public sealed interface Keys {}
 
     /** A public key in the configuration. */

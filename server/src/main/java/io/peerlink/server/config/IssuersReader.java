@@ -46,7 +46,7 @@ final class IssuersReader {
         this.problems = problems;
     }
 
-    /** Returns the issuers, and adds whatever is wrong with them to {@code problems}. */
+    /** Returns the issuers, and adds any validation errors to {@code problems}. */
     static List<Issuer> read(List<? extends Config> entries, List<String> problems) {
         List<Issuer> issuers = new ArrayList<>();
         for (Config entry : entries) {

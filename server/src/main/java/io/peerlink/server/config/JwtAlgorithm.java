@@ -39,12 +39,12 @@ public enum JwtAlgorithm {
         this.keyBits = keyBits;
     }
 
-    /** The algorithm with this case-sensitive {@code alg} value. */
+    /** Returns the algorithm with this case-sensitive {@code alg} value. */
     public static Optional<JwtAlgorithm> named(String alg) {
         return Stream.of(values()).filter(known -> known.alg().equals(alg)).findFirst();
     }
 
-    /** The value of a JWT's {@code alg} header. */
+    /** Returns the value of a JWT's {@code alg} header. */
     public String alg() {
         return this == EDDSA ? "EdDSA" : name();
     }
@@ -53,7 +53,7 @@ public enum JwtAlgorithm {
         return family == Family.HMAC;
     }
 
-    /** Whether the key has the type and the strength that this algorithm requires. */
+    /** Returns true if the key has the type and the strength that this algorithm requires. */
     public boolean accepts(Key key) {
         return switch (family) {
             case HMAC -> key instanceof SecretKey && key.getEncoded().length * Byte.SIZE >= keyBits;

@@ -10,7 +10,7 @@ import com.typesafe.config.ConfigObject;
 import java.io.File;
 import java.net.URL;
 
-/** For a file that is read again when it changes: what it would include may change without it. */
+/** Rejects includes. It is used for a file that is reloaded on change, because a change to an included file would go unnoticed. */
 final class NoIncludes implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     private static ConfigException refusal(Object what) {
         return new ConfigException.Generic("includes are not allowed in this file: " + what);

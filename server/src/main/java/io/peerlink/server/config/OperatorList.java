@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who may administrate now: those of the configuration, and those of {@code access.operators-file} as it is at the last look.
- * {@link #look}: one thread; the rest: any.
+ * The current operators: those in the configuration, plus those last loaded from {@code access.operators-file}. Only one thread may call
+ * {@link #look}. The other methods are thread-safe.
  */
 public final class OperatorList {
     private static final Logger LOGGER = LoggerFactory.getLogger(OperatorList.class);
@@ -23,9 +23,9 @@ public final class OperatorList {
     private final Access access;
     private volatile List<Operator> operators;
     private String taken = "";
-    /** What was said last of a file that cannot be taken: said once, not at each look. */
+    /** The last logged load error, to avoid repeating it on every reload. */
     private String complaint = "";
-    /** Looks at a file that could not be taken. */
+    /** The number of failed reloads. */
     private final AtomicLong refused = new AtomicLong();
 
     private OperatorList(Access access) {
@@ -34,8 +34,8 @@ public final class OperatorList {
     }
 
     /**
-     * Reads the file, if there is one. If it cannot be taken, only those of the configuration are operators until it can: a fault in it
-     * keeps nobody's messages waiting.
+     * Creates the list and loads the operators file, if one is configured. If the file is invalid, only the operators in the configuration
+     * apply until it is fixed, so that a bad file does not stop messaging.
      */
     public static OperatorList of(ServerConfig config) {
         OperatorList list = new OperatorList(config.access());
@@ -43,7 +43,7 @@ public final class OperatorList {
         return list;
     }
 
-    /** Why the file, if there is one, cannot be taken. */
+    /** Returns the reason why the configured operators file cannot be loaded, if any. */
     public static Optional<String> fault(ServerConfig config) {
         OperatorList list = new OperatorList(config.access());
         try {
@@ -56,7 +56,7 @@ public final class OperatorList {
         }
     }
 
-    /** Takes what is in the file now, if it is new and sound; otherwise those from before stay. Reads a small file. */
+    /** Reloads the file if it has changed. If it is invalid, keeps the previous operators. Blocks to read a small file. */
     public void look() {
         access.operatorsFile().ifPresent(file -> {
             try {
@@ -80,7 +80,7 @@ public final class OperatorList {
         }
         List<String> problems = new ArrayList<>();
         OperatorsReader reader = new OperatorsReader(problems);
-        // One at a time, after those of the configuration, so that a name or key is not given in both.
+        // Add the configured operators first, to detect a name or key that appears in both places.
         access.operators().forEach(known -> reader.take(known, ""));
         reader.takeText(text, file);
         if (!problems.isEmpty()) {
@@ -95,14 +95,14 @@ public final class OperatorList {
         return operators.stream().map(Operator::name).toList();
     }
 
-    /** Who has this key. */
+    /** Returns the operator with this public key. */
     public Optional<Operator> withKey(ByteString publicKey) {
         return operators.stream()
                 .filter(operator -> operator.publicKey().equals(publicKey))
                 .findFirst();
     }
 
-    /** How many looks found a file that could not be taken; grows with each of them as long as it is so. */
+    /** Returns the number of failed reloads. It increases with every attempt while the file is invalid. */
     public long refused() {
         return refused.get();
     }

@@ -16,7 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Turns lists of operators into records; notes every one that is unfit, or like one before it. */
+/** Converts lists of operators to records, and reports invalid and duplicate entries. */
 final class OperatorsReader {
     private static final List<String> KEYS = List.of("name", "key");
     private static final String LIST = "operators";
@@ -29,15 +29,15 @@ final class OperatorsReader {
         this.problems = problems;
     }
 
-    /** Those taken so far. */
+    /** Returns the operators added so far. */
     List<Operator> operators() {
         return List.copyOf(operators);
     }
 
     /**
-     * Reads such a file.
+     * Reads an operators file.
      *
-     * @throws IOException saying why it cannot be read, or must not be believed
+     * @throws IOException if the file is unreadable or has unsafe permissions
      */
     static UserText text(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > FILE_BYTES_MAX) {
@@ -50,7 +50,7 @@ final class OperatorsReader {
         return UserText.decode(Files.readAllBytes(file));
     }
 
-    /** Takes the text of such a file: HOCON with {@code operators} and nothing else. */
+    /** Adds the operators from the text of an operators file, which is HOCON with the single key {@code operators}. */
     void takeText(UserText text, Path file) {
         try {
             Config content = new HoconText(text, file.toString(), ConfigSyntax.CONF)
@@ -72,9 +72,9 @@ final class OperatorsReader {
     }
 
     /**
-     * Takes entries.
+     * Adds the operators from a list of entries.
      *
-     * @param where before the text of a problem, behind file and line
+     * @param where the text between the file and line and the description in each problem
      */
     void takeEntries(List<? extends Config> entries, String where) {
         for (Config entry : entries) {
@@ -87,7 +87,7 @@ final class OperatorsReader {
         }
     }
 
-    /** Takes one. */
+    /** Adds one operator, and reports a duplicate name or key. */
     void take(Operator read, String place) {
         if (operators.stream().anyMatch(known -> known.name().equals(read.name()))) {
             problems.add(place + "name \"" + read.name() + "\" is given twice");

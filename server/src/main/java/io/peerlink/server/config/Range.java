@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What a key may be set to.
+ * The valid range of a configuration value.
  *
- * @param text writes a value as a file may have it
+ * @param text formats a value in configuration syntax
  */
 record Range<T extends Comparable<T>>(T min, T max, Function<T, String> text) {
     private static final List<String> UNITS = List.of("", " KiB", " MiB", " GiB", " TiB", " PiB");
@@ -33,13 +33,13 @@ record Range<T extends Comparable<T>>(T min, T max, Function<T, String> text) {
         return text.apply(min) + " to " + text.apply(max);
     }
 
-    /** In the largest unit in which it is a whole number. */
+    /** Formats a size in the largest unit that divides it evenly. */
     private static String bytes(long bytes) {
         int unit = bytes == 0 ? 0 : Math.min(Long.numberOfTrailingZeros(bytes) / 10, UNITS.size() - 1);
         return (bytes >> (10 * unit)) + UNITS.get(unit);
     }
 
-    /** In the largest unit in which it is a whole number. */
+    /** Formats a duration in the largest unit that divides it evenly. */
     static String time(Duration duration) {
         if (duration.toMillisPart() != 0) {
             return duration.toMillis() + "ms";

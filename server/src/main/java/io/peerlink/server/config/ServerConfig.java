@@ -11,14 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A router's configuration, validated: whoever holds one need not check again. What each key means stands in
- * {@code conf/peerlink.conf}.
+ * A router's validated configuration. {@code conf/peerlink.conf} documents each key.
  *
- * @param diskFreeMin bytes that must stay free on the disk of dataDir for new messages to be taken
- * @param routers all routers, this one included, in configured order
- * @param bindHost address to listen on; empty: the host given for this router
- * @param tls empty: no TLS
- * @param insecure whether it may listen beyond loopback without TLS
+ * @param diskFreeMin the free bytes on the disk of dataDir below which new messages are rejected
+ * @param routers all routers, including this one, in configured order
+ * @param bindHost the address to listen on; if empty, the host in this router's entry
+ * @param tls empty if TLS is disabled
+ * @param insecure whether the router may listen beyond loopback without TLS
  * @param development whether the web port may accept administrative calls without a key
  */
 public record ServerConfig(
@@ -39,16 +38,16 @@ public record ServerConfig(
         Optional<Tls> tls,
         boolean insecure,
         boolean development) {
-    /** In the audit log for whoever needs no proof. */
+    /** The audit log's name for a caller that needs no authentication. */
     public static final String NO_OPERATOR = "loopback";
 
-    /** In the audit log for what a router tells of itself. */
+    /** The audit log's name for the router's own events. */
     public static final String ROUTER_ITSELF = "router";
 
-    /** In the audit log for whoever was refused. */
+    /** The audit log's name for a caller that failed authentication. */
     public static final String STRANGER = "stranger";
 
-    /** Nobody may be called so. */
+    /** Reserved names that an operator cannot have. */
     static final List<String> NOT_OPERATORS = List.of(NO_OPERATOR, ROUTER_ITSELF, STRANGER);
 
     static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
@@ -57,7 +56,7 @@ public record ServerConfig(
         routers = List.copyOf(routers);
     }
 
-    /** This router's own addresses. */
+    /** Returns this router's own addresses. */
     public RouterAddress self() {
         return routers.stream()
                 .filter(router -> router.id().equals(routerId))
@@ -65,22 +64,22 @@ public record ServerConfig(
                 .orElseThrow();
     }
 
-    /** Where to listen: the configured host, unless another one is to be bound. */
+    /** Returns the host to listen on: {@code bind-host} if it is set, and otherwise the host of the address. */
     public String bindHost(HostPort address) {
         return bindHost.isEmpty() ? address.host() : bindHost;
     }
 
-    /** Whether other machines can reach one of its ports. A host that cannot be resolved counts as reachable. */
+    /** Returns true if other machines can reach one of this router's ports. A host that cannot be resolved counts as reachable. */
     public boolean listensBeyondLoopback() {
         return !servesOnlyLoopback() || !isLoopback(bindHost(self().raft()));
     }
 
-    /** Whether only this machine can reach the client port and the web port. */
+    /** Returns true if only this machine can reach the client port and the web port. */
     public boolean servesOnlyLoopback() {
         return isLoopback(bindHost(self().client()));
     }
 
-    /** Whether the configuration shows that a proxy forwards to this router, so that a loopback caller may be anywhere. */
+    /** Returns true if the configuration indicates a proxy in front of this router. A loopback caller may then be remote. */
     public boolean declaresProxy() {
         return !connections.trustedProxies().isEmpty()
                 || connections.proxyProtocol()
@@ -88,17 +87,19 @@ public record ServerConfig(
                 || !web.urls().stream().map(Web::hostOf).allMatch(Web::isLoopbackName);
     }
 
-    /** Whether the configuration names an operator or a file of operators. */
+    /** Returns true if the configuration lists an operator or an operators file. */
     public boolean listsOperators() {
         return !access.operators().isEmpty() || access.operatorsFile().isPresent();
     }
 
-    /** Whether every administrative call needs an operator's credential. Resolves host names, so not on an event loop. */
+    /**
+     * Returns true if every administrative call needs an operator's credential. Resolves host names, so do not call it on an event loop.
+     */
     public boolean needsOperator() {
         return listsOperators() || declaresProxy() || listensBeyondLoopback();
     }
 
-    /** Who may register, AUTO resolved. Looks up a host's name: not on an event loop. */
+    /** Returns the registration mode with AUTO resolved. Resolves host names, so do not call it on an event loop. */
     public Registration registration() {
         return switch (access.registration()) {
             case AUTO -> listensBeyondLoopback() ? Registration.INVITE : Registration.OPEN;
@@ -117,7 +118,7 @@ public record ServerConfig(
     /** One router of the cluster. */
     public record RouterAddress(String id, HostPort client, HostPort raft) {}
 
-    /** Whether a text is fit to be a router's or a cluster's id. */
+    /** Returns true if the text is a valid router or cluster id. */
     public static boolean isRouterId(String text) {
         return ID.matcher(text).matches();
     }
@@ -126,7 +127,7 @@ public record ServerConfig(
     public record HostPort(String host, int port) {
         private static final Pattern FORM = Pattern.compile("(?:\\[([0-9a-fA-F:]+)]|([^:\\s_]+)):([0-9]{1,5})");
 
-        /** Reads {@code host:port}; an IPv6 address stands in brackets. gRPC calls no host with an underscore. */
+        /** Parses {@code host:port}, with an IPv6 address in brackets. Rejects hosts with an underscore, which gRPC cannot connect to. */
         public static Optional<HostPort> parse(String text) {
             Matcher matcher = FORM.matcher(text);
             int port = matcher.matches() ? Integer.parseInt(matcher.group(3)) : 0;
@@ -135,7 +136,7 @@ public record ServerConfig(
                     : Optional.of(new HostPort(matcher.group(1) != null ? matcher.group(1) : matcher.group(2), port));
         }
 
-        /** As {@link #parse}, of a text that was looked at before; throws IllegalArgumentException if it was not. */
+        /** Parses text that is known to be valid. Throws IllegalArgumentException if it is not. */
         public static HostPort of(String text) {
             return parse(text).orElseThrow(() -> new IllegalArgumentException(text));
         }
@@ -147,14 +148,14 @@ public record ServerConfig(
     }
 
     /**
-     * What operators and their tools look at.
+     * The monitoring port.
      *
-     * @param bind address to listen on
-     * @param port 0: not served
+     * @param bind the address to listen on
+     * @param port 0 if it is disabled
      */
     public record Http(String bind, int port) {}
 
-    /** The base URL of this router's web port at the host of its client address; empty if the port is disabled. */
+    /** Returns the base URL of this router's web port at the host of its client address; empty if the port is disabled. */
     public String webUrl() {
         return web.port() == 0
                 ? ""
@@ -180,18 +181,18 @@ public record ServerConfig(
             urls = List.copyOf(urls);
         }
 
-        /** The host of a base URL. */
+        /** Returns the host of a base URL. */
         public static String hostOf(String url) {
             return url.substring(url.indexOf("://") + "://".length()).replaceFirst(":[0-9]*$", "");
         }
 
-        /** Whether a host in lower case always means the local machine. Resolves no name. */
+        /** Returns true if a host in lower case always means the local machine. Resolves no name. */
         public static boolean isLoopbackName(String host) {
             return LOOPBACK.matcher(host).matches();
         }
     }
 
-    /** The replicated log. */
+    /** The settings of the replicated log. */
     public record Raft(
             Duration electionTimeoutMin,
             Duration electionTimeoutMax,
@@ -207,18 +208,17 @@ public record ServerConfig(
             int checkpointsKept) {}
 
     /**
-     * Certificates of this router.
+     * This router's TLS settings.
      *
-     * @param clients shown to clients, and the authority for calls to other routers' client ports
-     * @param minVersion least version that clients may speak
-     * @param raft for the Raft port
+     * @param clients the certificate for the client port, and the CA for calls to other routers' client ports
+     * @param minVersion the lowest TLS version that clients may use
+     * @param raft the certificate and CA for the Raft port
      */
     public record Tls(PemFiles clients, TlsVersion minVersion, PemFiles raft) {}
 
-    /** A certificate, its key, and the authority for those of others; each a readable file when the configuration was read. */
+    /** The paths of a certificate, its private key, and the CA that verifies the other side's certificates. */
     public record PemFiles(Path certificate, Path key, Path authority) {}
 
-    /** A version of TLS. */
     public enum TlsVersion {
         V1_2("1.2"),
         V1_3("1.3");
@@ -229,15 +229,13 @@ public record ServerConfig(
             this.number = number;
         }
 
-        /** As the configuration writes it. */
+        /** Returns the version as it is written in the configuration. */
         public String number() {
             return number;
         }
     }
 
-    /**
-     * Bounds on what clients may do. Of those per second, inboxMessages, inboxBytes, and those of groups, invitations and blocked peers, 0 is no bound.
-     */
+    /** Limits on clients. Zero means unlimited for the rates, the inbox limits, and the limits on groups, invitations and blocked peers. */
     public record Limits(
             int bodyBytes,
             int unsettledRequests,
@@ -258,14 +256,14 @@ public record ServerConfig(
             Duration attachTimeout) {}
 
     /**
-     * Who may register, and who may administrate.
+     * Access control for registration and administration.
      *
-     * @param operators named in the configuration itself
-     * @param operatorsFile has more of them, and is read again when it changes: {@link OperatorList}
-     * @param auditBytes a file of the audit log with so many is set aside
+     * @param operators the operators listed in the configuration itself
+     * @param operatorsFile a file with more operators, which {@link OperatorList} reloads when it changes
+     * @param auditBytes the size at which an audit log file is rotated
      * @param auditKeepBytes cap on the rotated files of the audit log; 0 keeps all
      * @param operatorTokenTtl the longest lifetime of an operator token that this router accepts
-     * @param issuers whose JWTs authenticate peers
+     * @param issuers the issuers whose JWTs authenticate peers
      */
     public record Access(
             Registration registration,
@@ -281,9 +279,9 @@ public record ServerConfig(
         }
     }
 
-    /** Who may register a name that nobody has. */
+    /** The policy for registering a new name. */
     public enum Registration {
-        /** OPEN for a router that only this machine reaches, else INVITE. */
+        /** OPEN if the router listens only on loopback, and INVITE otherwise. */
         AUTO,
         OPEN,
         INVITE,
@@ -291,28 +289,28 @@ public record ServerConfig(
     }
 
     /**
-     * Somebody who may administrate the cluster.
+     * An administrator of the cluster.
      *
-     * @param publicKey Ed25519, X.509 SubjectPublicKeyInfo in DER
+     * @param publicKey an Ed25519 key, as a DER-encoded X.509 SubjectPublicKeyInfo
      */
     public record Operator(String name, ByteString publicKey) {}
 
     /**
-     * Bounds on clients' connections.
+     * Limits on client connections.
      *
-     * @param perAddress of one network address
-     * @param unattachedPerAddress of these, without an attached session
-     * @param unattached without one, of all addresses
-     * @param unattachedPerMinute that come and never attach, of all addresses; 0: no limit
-     * @param newPerSecond of one network address; 0: no limit
-     * @param calls at once on one
-     * @param resetsPerMinute calls that a client may cancel on one
-     * @param controlFramesPerSecond HTTP/2 frames that carry nothing, on one; 0: no limit
-     * @param halfRequestBytes of requests that have not arrived whole, on all together; 0: no limit
-     * @param headerBytes of a call
-     * @param handshakeTimeout for TLS and HTTP/2 to begin
-     * @param idle without a call
-     * @param age after which a client must connect anew
+     * @param perAddress connections per network address
+     * @param unattachedPerAddress connections without an attached session, per network address
+     * @param unattached connections without an attached session, in total
+     * @param unattachedPerMinute new connections that never attach, in total; 0 for no limit
+     * @param newPerSecond new connections per network address; 0 for no limit
+     * @param calls concurrent calls per connection
+     * @param resetsPerMinute cancelled calls per connection
+     * @param controlFramesPerSecond HTTP/2 frames without payload per connection; 0 for no limit
+     * @param halfRequestBytes the total size of partially received requests; 0 for no limit
+     * @param headerBytes the size of a call's headers
+     * @param handshakeTimeout the time allowed for the TLS and HTTP/2 handshakes
+     * @param idle how long a connection may have no call
+     * @param age the connection age at which a client must reconnect
      * @param trustedProxies load balancers that may report a client's real address
      * @param proxyProtocol whether they report it on the gRPC port, with the PROXY protocol
      */
@@ -333,6 +331,6 @@ public record ServerConfig(
             List<AddressRange> trustedProxies,
             boolean proxyProtocol) {}
 
-    /** How long finished things are remembered. */
+    /** The retention periods for message history, session incarnations and receipts. */
     public record Retention(Duration history, Duration incarnations, Duration receipts) {}
 }

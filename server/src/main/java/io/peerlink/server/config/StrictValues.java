@@ -11,16 +11,16 @@ import java.util.regex.Pattern;
 
 /** Reads the values that the library would silently turn into something other than what their author meant. */
 final class StrictValues {
-    /** One thousand in many locales, and one in HOCON. */
+    /** Matches "1.000", which means one thousand in many locales but one in HOCON. */
     private static final Pattern DOT_AS_THOUSANDS_SEPARATOR = Pattern.compile("[1-9][0-9]{0,2}\\.000");
 
     private static final Pattern WITHOUT_UNIT = Pattern.compile("[-+0-9.\\s]+");
-    /** A blank or an invisible character at the start, or a control character anywhere. */
+    /** Matches a blank or an invisible character at the start, or a control character anywhere. */
     private static final Pattern INVISIBLE = Pattern.compile("^[\\p{Z}\\p{Cf}]|\\p{Cc}");
 
     private StrictValues() {}
 
-    /** The library truncates 0.5 to 0, which switches a limit off. */
+    /** Reads an integer and rejects fractions. The library would truncate 0.5 to 0, which disables a limit. */
     static long wholeNumber(Config config, String key) {
         long truncated = config.getLong(key);
         String text = config.getString(key).strip();
@@ -36,7 +36,7 @@ final class StrictValues {
         throw notWhole(config, key);
     }
 
-    /** A fraction needs a unit, and must come to at least one byte. */
+    /** Reads a size. A fractional size needs a unit, and must amount to at least one byte. */
     static long bytes(Config config, String key) {
         long bytes = config.getBytes(key);
         String text = config.getString(key);
@@ -65,7 +65,7 @@ final class StrictValues {
         };
     }
 
-    /** Why a path would name another file than it appears to, typically one below the working directory. */
+    /** Returns a problem if a path would refer to a different file than it appears to, typically one below the working directory. */
     static Optional<String> pathFault(String path) {
         Matcher invisible = INVISIBLE.matcher(path);
         if (invisible.find()) {

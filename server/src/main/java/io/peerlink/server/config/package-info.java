@@ -1,4 +1,4 @@
-/** Configuration: HOCON in, validated records out, every problem named with its origin. */
+/** Loads HOCON configuration into validated records, and reports every problem with its origin. */
 @NullMarked
 package io.peerlink.server.config;
 

@@ -25,14 +25,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Looks at everything that a router needs on this machine, without starting one. Changes nothing but a probe file. */
+/** Checks a router's prerequisites on this machine without starting it. It writes nothing except a temporary probe file. */
 public final class Doctor {
     private static final int SYNC_PROBES = 30;
     private static final int PROBE_BYTES = 4096;
     private static final double SYNC_SLOW_MS = 10;
     private static final double SYNC_TOO_SLOW_MS = 200;
     private static final int JAVA_MIN = 17;
-    /** Of the heap. With that much, three routers took overload for a minute. */
+    /** Queued commands may use up to a quarter of the heap. With that share, three routers survived a minute of overload. */
     private static final int WAITING_SHARE = 4;
 
     private final ServerConfig config;
@@ -42,7 +42,7 @@ public final class Doctor {
         this.config = config;
     }
 
-    /** All findings, in the order of the checks. */
+    /** Runs all checks and returns their findings in order. */
     public static List<Finding> examine(ServerConfig config) {
         Doctor doctor = new Doctor(config);
         doctor.java();

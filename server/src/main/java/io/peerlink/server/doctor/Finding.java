@@ -3,18 +3,18 @@ package io.peerlink.server.doctor;
 import java.util.Locale;
 
 /**
- * What one check found.
+ * The result of one check.
  *
- * @param what what was looked at
- * @param advice what to do about it; empty if nothing is to be done
+ * @param what the subject of the check
+ * @param advice the recommended action; empty if none is needed
  */
 public record Finding(Level level, String what, String detail, String advice) {
-    /** How bad it is. */
+    /** The severity of a finding. */
     public enum Level {
         OK,
-        /** A router starts, but may run badly, or has to put something right first. */
+        /** The router can start, but may perform poorly or need to recover first. */
         WARN,
-        /** A router does not start, or must not. */
+        /** The router cannot start, or must not. */
         FAIL
     }
 
@@ -22,7 +22,7 @@ public record Finding(Level level, String what, String detail, String advice) {
         return new Finding(Level.OK, what, detail, "");
     }
 
-    /** For people and for grep: level, what, detail, advice. */
+    /** Formats the level, subject, detail and advice as one line. */
     public String line() {
         return String.format(Locale.ROOT, "%-4s  %-12s  %s", level.name().toLowerCase(Locale.ROOT), what, detail)
                 + (advice.isEmpty() ? "" : "  -> " + advice);

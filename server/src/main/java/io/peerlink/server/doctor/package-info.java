@@ -1,4 +1,4 @@
-/** Whether a router can start and run well here; {@code peerlink-server doctor}. */
+/** The checks of {@code peerlink-server doctor}, which verify that a router can start and perform well on this machine. */
 @NullMarked
 package io.peerlink.server.doctor;
 

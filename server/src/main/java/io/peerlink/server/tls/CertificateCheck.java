@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** What is wrong with the certificates, keys and authorities that a configuration names: all of it, where a start stops at the first. */
+/** Validates the configured certificates, keys and CAs. It reports every problem, whereas startup stops at the first. */
 public final class CertificateCheck {
     private final BiConsumer<String, String> problem;
 
@@ -26,9 +26,9 @@ public final class CertificateCheck {
     }
 
     /**
-     * Reads the files. Those that the configuration does not name are left out: whoever read it has told of them.
+     * Checks the configured files. Skips those that are not set, which the configuration reader has already reported.
      *
-     * @param problem takes the key of each and what is wrong
+     * @param problem receives the key and the description of each problem
      */
     public static void look(ServerConfig config, BiConsumer<String, String> problem) {
         config.tls().ifPresent(tls -> {
@@ -41,7 +41,7 @@ public final class CertificateCheck {
         });
     }
 
-    /** An address that could not be read has an empty host. */
+    /** Checks one set of files. The host of {@code own} is empty if the configured address is invalid. */
     private void look(String section, PemFiles files, Optional<HostPort> own) {
         List<X509Certificate> chain = certificates(section + "certificate", files.certificate());
         certificates(section + "ca", files.authority());

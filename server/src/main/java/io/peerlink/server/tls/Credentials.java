@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One certificate with its key, and the authority for those of others. The two that TLS is given here stay the same; what is
- * behind them follows the files, for connections that begin later. {@link #look}: one thread; the rest: any.
+ * A certificate, its private key, and the CA that verifies the other side. The key manager and the trust manager are stable objects whose
+ * contents are reloaded from the files, and new connections use the new contents. Only one thread may call {@link #look}. The other methods
+ * are thread-safe.
  */
 public final class Credentials {
     private static final Logger LOGGER = LoggerFactory.getLogger(Credentials.class);
@@ -44,7 +45,7 @@ public final class Credentials {
     private List<String> taken;
     private Instant warned = Instant.EPOCH;
     private volatile Instant validUntil = Instant.MIN;
-    /** What was said last of files that cannot be taken: said once, not at each look. */
+    /** The last logged load error, to avoid repeating it on every reload. */
     private String complaint = "";
 
     private Credentials(PemFiles files, String host) throws IOException, GeneralSecurityException {
@@ -58,10 +59,10 @@ public final class Credentials {
     }
 
     /**
-     * Reads the files.
+     * Loads the files.
      *
-     * @param host where others call this router
-     * @throws IOException saying which file cannot be used and why
+     * @param host the host name under which others reach this router
+     * @throws IOException naming the unusable file and the reason
      */
     static Credentials read(PemFiles files, String host) throws IOException {
         try {
@@ -76,7 +77,7 @@ public final class Credentials {
                 + fault.getMessage();
     }
 
-    /** Takes what is in the files now, if it is new and fits together; says once a day that the certificate ends soon. */
+    /** Reloads the files if they have changed and are valid. Warns once a day if the certificate expires soon. */
     void look() {
         Instant now = Instant.now();
         if (now.isAfter(validUntil.minus(SOON)) && now.isAfter(warned.plus(WARN_EACH))) {
@@ -133,7 +134,7 @@ public final class Credentials {
         if (missing.isPresent() && !validUntil.equals(Instant.MIN)) {
             throw new CertificateException("the certificate " + missing.get());
         }
-        // At the start there is none to stay with, and who calls this router by another name may believe it.
+        // At startup there is no previous certificate to keep, and clients that use another host name may still accept this one.
         missing.ifPresent(fault -> LOGGER.error("the certificate in {} {}", files.certificate(), fault));
         identity.updateIdentityCredentials(chain, key);
         trust.updateTrustCredentials(authorities);
@@ -174,17 +175,17 @@ public final class Credentials {
         }
     }
 
-    /** When the certificate in use ends. */
+    /** Returns the expiry of the current certificate. */
     public Instant validUntil() {
         return validUntil;
     }
 
-    /** Shows the certificate. */
+    /** Returns the key manager that presents the certificate. */
     public X509ExtendedKeyManager identity() {
         return identity;
     }
 
-    /** Believes the authority's certificates, of a server only if it names the host that was called. */
+    /** Returns the trust manager, which accepts certificates issued by the CA and verifies the host name of servers. */
     public X509ExtendedTrustManager trust() {
         return trust;
     }

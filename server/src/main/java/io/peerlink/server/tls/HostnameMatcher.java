@@ -25,7 +25,7 @@ final class HostnameMatcher {
 
     private HostnameMatcher() {}
 
-    /** What is wrong, with the way out; empty if the host is named. */
+    /** Returns a problem with advice, or empty if the certificate covers the host. */
     static Optional<String> missing(X509Certificate certificate, String host) {
         Collection<List<?>> names = names(certificate);
         boolean named = names.stream().anyMatch(name -> covers(name.get(0), String.valueOf(name.get(1)), host));
@@ -72,7 +72,7 @@ final class HostnameMatcher {
                         .matches();
     }
 
-    /** An address as Java writes that of a certificate: no group of zeros is left out. */
+    /** Formats an IP address as Java does for certificates, without compressing zeros. */
     private static String canonicalAddress(String address) {
         try {
             return InetAddress.getByName(address).getHostAddress();

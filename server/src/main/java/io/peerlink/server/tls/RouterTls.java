@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A router's credentials on its two ports. Thread-safe but for {@link #look}. */
+/** A router's TLS credentials for its client and Raft ports. Thread-safe, except for {@link #look}. */
 public final class RouterTls {
     private static final List<String> MODERN = List.of("TLSv1.3");
     private static final List<String> OLDER_TOO = List.of("TLSv1.3", "TLSv1.2");
@@ -24,9 +24,9 @@ public final class RouterTls {
     }
 
     /**
-     * Reads all files; empty if the configuration has no TLS.
+     * Loads all files. Returns empty if TLS is not configured.
      *
-     * @throws IOException saying which file cannot be used and why
+     * @throws IOException naming the unusable file and the reason
      */
     public static Optional<RouterTls> of(ServerConfig config) throws IOException {
         return config.tls().isPresent()
@@ -34,33 +34,33 @@ public final class RouterTls {
                 : Optional.empty();
     }
 
-    /** Takes new files for connections that begin later. Reads six small files; one thread. */
+    /** Reloads changed files for new connections. Reads six small files. Only one thread may call this. */
     public void look() {
         clients.look();
         raft.look();
     }
 
-    /** When the first certificate in use ends. */
+    /** Returns the earliest expiry of the current certificates. */
     public Instant validUntil() {
         return clients.validUntil().isBefore(raft.validUntil()) ? clients.validUntil() : raft.validUntil();
     }
 
-    /** For the client port, and for calls to other routers' client ports. */
+    /** Returns the credentials for the client port and for calls to other routers' client ports. */
     public Credentials clients() {
         return clients;
     }
 
-    /** For the Raft port. */
+    /** Returns the credentials for the Raft port. */
     public Credentials raft() {
         return raft;
     }
 
-    /** What clients may speak, in the JDK's names. */
+    /** Returns the JDK names of the TLS versions that clients may use. */
     public List<String> clientProtocols() {
         return clientProtocols;
     }
 
-    /** What routers speak to each other, in the JDK's names. */
+    /** Returns the JDK names of the TLS versions that routers use with each other. */
     public List<String> routerProtocols() {
         return MODERN;
     }

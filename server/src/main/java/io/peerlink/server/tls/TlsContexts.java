@@ -14,17 +14,17 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
 
 /**
- * A router's credentials in gRPC's terms. By the JDK's TLS: it tells for every connection, resumed ones too, which
- * certificate was shown there, and is the same on all platforms.
+ * Builds gRPC TLS contexts from a router's credentials. It uses the JDK's provider, which reports the local certificate of every
+ * connection, including resumed ones, and behaves the same on all platforms.
  */
 public final class TlsContexts {
     private TlsContexts() {}
 
     /**
-     * For the port that clients connect to. gRPC gives the costly steps of a handshake to the executor of its calls, which is the event
-     * loop itself where handlers run directly: so there is another one.
+     * Builds the credentials of the client port. gRPC runs the expensive handshake steps on its call executor, which here is the event
+     * loop, so this method substitutes a separate executor.
      *
-     * @param handshakes for those steps, about a millisecond each; a connection whose step it refuses is closed
+     * @param handshakes runs those steps, of about a millisecond each; a connection is closed if its step is rejected
      */
     public static ServerCredentials forClients(RouterTls tls, Executor handshakes) {
         SslContext context = build(SslContextBuilder.forServer(tls.clients().identity()), tls.clientProtocols());
@@ -34,7 +34,7 @@ public final class TlsContexts {
                 (ServerFactory) ofCalls -> negotiators.newNegotiator(new FixedObjectPool<>(handshakes)));
     }
 
-    /** For calls to other routers' client ports. */
+    /** Builds the context for calls to other routers' client ports. */
     public static SslContext forCalls(RouterTls tls) {
         return build(SslContextBuilder.forClient().trustManager(tls.clients().trust()), tls.routerProtocols());
     }

@@ -1,4 +1,4 @@
-/** What a router shows to others and whom it believes: certificates and keys, read from files and read again. */
+/** Loads and reloads a router's certificates, keys and trusted CAs. */
 @NullMarked
 package io.peerlink.server.tls;
 

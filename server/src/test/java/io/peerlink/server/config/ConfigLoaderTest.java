@@ -191,7 +191,7 @@ final class ConfigLoaderTest {
                 .isFalse();
     }
 
-    /** Whether they are there is seen when they are used: certificates may come after the router does. */
+    /** The files need not exist yet, because certificates may be installed after the configuration. */
     @Test
     void tlsNeedsAllOfItsFiles() throws IOException {
         assertThat(problems(write("peerlink.tls { certificate = a.pem, key = none.pem }"), Map.of()))
@@ -219,14 +219,14 @@ final class ConfigLoaderTest {
                 .anyMatch(problem -> problem.contains("node.conf: 1") && problem.contains("data-dir is not a path"));
     }
 
-    /** The library takes them for files that set nothing: a router would start with open registration and data in the working directory. */
+    /** The library treats these as empty files, so a router would start with open registration and its data in the working directory. */
     @Test
     void whatIsNoFileIsNoConfiguration() {
         assertThat(problems(directory, Map.of())).containsExactly(directory + ": is not a file");
         assertThat(problems(Path.of("/dev/null"), Map.of())).containsExactly("/dev/null: is not a file");
     }
 
-    /** One with comments only sets nothing either. */
+    /** A file with only comments is also valid. */
     @Test
     void aFileMayLeaveAllToTheDefaults() throws IOException {
         assertThat(ConfigLoader.load(Optional.of(write("")), Map.of())).isEqualTo(defaults());
@@ -258,7 +258,7 @@ final class ConfigLoaderTest {
                 .hasSize(4);
     }
 
-    /** HOCON would take a day in seconds for a minute and a half. */
+    /** HOCON would read 86400 as milliseconds, which is about 1.5 minutes instead of a day. */
     @Test
     void aTimeNeedsAUnit() throws IOException {
         Path file = write("peerlink { limits.ttl = 86400, retention.history = \"604800 \", tick = 1000ms }");
@@ -327,7 +327,7 @@ final class ConfigLoaderTest {
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .containsExactly(
                         "environment variable PEERLINK_TIK: no such configuration key; did you mean PEERLINK_TICK?");
-        // That of a service named peerlink-http: it has the name of a key.
+        // Kubernetes sets this variable for a service named peerlink-http, and it collides with a key.
         assertThat(ConfigLoader.load(
                                 Optional.of(write("peerlink.http.port = 7481")),
                                 Map.of("PEERLINK_HTTP_PORT", "tcp://10.0.0.1:80"))

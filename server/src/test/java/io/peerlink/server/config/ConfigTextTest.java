@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Configuration as people type and save it gives the intended values, or a problem that names the cause and the line. */
+/** Verifies that common encodings and typing mistakes yield either the intended values or an error with the cause and the line. */
 final class ConfigTextTest {
     private static final String OPERATOR =
             "operators += { name = ann, key = \"MCowBQYDK2VwAyEAxFT9wVmPJiQQ9FNZlA8/OH+nLfCDQ3zcNRhBsUOj3lk=\" }";

@@ -27,7 +27,7 @@ final class DocumentedKeysTest {
                     Path.of("..", "conf", "peerlink.conf").toFile())
             .getConfig("peerlink");
 
-    /** In the order of the file. */
+    /** The keys in file order. */
     private final List<String> keys = documented.entrySet().stream()
             .sorted(Comparator.comparing(entry -> entry.getValue().origin().lineNumber()))
             .map(Map.Entry::getKey)

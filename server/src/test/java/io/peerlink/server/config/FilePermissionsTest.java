@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FilePermissionsTest {
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
-    /** Has no entry in passwd. */
+    /** A uid without a passwd entry. */
     private static final int NOBODY_KNOWN = 54_321;
 
     @TempDir
@@ -29,7 +29,7 @@ final class FilePermissionsTest {
         assertThat(FilePermissions.fault(file)).isEmpty();
     }
 
-    /** As in a container that runs as a number. Only root may start a process as somebody else. */
+    /** Containers often run under such a uid. The test needs root to start a process as another user. */
     @Test
     void ownFileIsBelievedOfAUserWithoutAnEntryInPasswd() throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("own"), "");
@@ -58,7 +58,7 @@ final class FilePermissionsTest {
         assertThat(look.waitFor()).isZero();
     }
 
-    /** To where the other user may read it. */
+    /** Copies a class file to a directory that the other user can read. */
     private void copyOf(Class<?> type) throws IOException {
         String name = type.getName().replace('.', '/') + ".class";
         Path copy = directory.resolve(name);
@@ -68,7 +68,7 @@ final class FilePermissionsTest {
         }
     }
 
-    /** Says what is wrong with a file, as the user that it runs as. */
+    /** Prints the result of the permission check for the user that runs it. */
     static final class Look {
         private Look() {}
 

@@ -142,7 +142,7 @@ final class OperatorListTest {
                 .isPresent();
     }
 
-    /** A typo in it must not keep a router down that restarts for another reason. */
+    /** A typo in the file must not prevent a router from restarting. */
     @Test
     void aRouterStartsWithABadFileAndTakesItOnceItIsGood() throws IOException {
         Files.writeString(file, "operators += { name = bea, key = guess }\n" + entry("ann", bea) + "more = 1");

@@ -12,12 +12,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What cannot be put together, as a reference leads nowhere or a source cannot be read, hides no other problem. */
+/** Verifies that an unresolved substitution or an unreadable source does not hide other problems. */
 final class ReferencesTest {
     @TempDir
     private Path directory;
 
-    /** Nor does what follows from one count as another: that n1 is not among routers, say. */
+    /** Follow-on errors, such as n1 missing from the routers, must not be reported either. */
     @Test
     void noProblemHidesOthers() throws IOException {
         Path file = write("""
