@@ -12,23 +12,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What time a leader dates entries with: its own clock's while most others agree with it, else theirs. A wrong clock would
- * otherwise expire what waits, and as the cluster's time never goes back, nothing after that until it was right again.
+ * The clock with which a leader timestamps entries. It follows the local clock while that agrees with the majority of routers, and the
+ * majority's time otherwise. A clock that runs ahead would expire pending messages early. Because cluster time never moves backwards,
+ * nothing would then expire until real time caught up.
  *
- * <p>How it works: all others are asked for their time every {@value #PERIOD_MS} ms and whenever the own clock leaps, and the
- * median counts, as with the falsetickers of NTP (RFC 5905, 11.2). Half of the time that an answer took is added to it (Cristian,
- * 1989). A leap is followed once others confirm it, as after all machines slept; until then time goes on by the monotonic clock.
+ * <p>This class polls the other routers every {@value #PERIOD_MS} ms and whenever the local clock jumps. It uses the median, as NTP does to
+ * discard falsetickers (RFC 5905, 11.2). Each reading is corrected by half of its round-trip time (Cristian, 1989). A jump is accepted once
+ * other routers confirm it, for example after all machines were suspended. Until then, time advances with the monotonic clock.
  *
- * <p>Any thread may ask for the time. {@link #look} belongs to a timer.
+ * <p>Any thread may read the time. A timer calls {@link #look}.
  */
 public final class AgreedClock implements InstantSource {
-    /** What clocks may differ by. An answer is a second off at most: half of what it may take. */
+    /** The allowed clock skew. A reading is off by at most one second, which is half of the call timeout. */
     static final long TOLERANCE_MS = 5_000;
 
     static final long PERIOD_MS = 30_000;
-    /** The same until somebody answered. */
+    /** The polling interval while the time is unconfirmed. */
     static final long RETRY_MS = 1_000;
-    /** So long a new leader waits for an answer, or a leap for being confirmed, while the others are asked at each look. */
+    /** How long a new leader waits for a reading, or a jump for confirmation. During this time every poll queries the other routers. */
     static final long PATIENCE_MS = 5_000;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(AgreedClock.class);
@@ -37,26 +38,26 @@ public final class AgreedClock implements InstantSource {
     private final LongSupplier monotonicMs;
     private final Supplier<List<CompletableFuture<Long>>> others;
 
-    /** From the monotonic clock to the time that counts. */
+    /** The agreed time minus the monotonic clock. */
     private volatile long offsetMs;
 
     private volatile boolean compared;
     private volatile long aheadMs;
-    /** Whether the time that counts is the own clock's. */
+    /** True if the agreed time is the local clock's time. */
     private boolean followsOwn = true;
 
-    /** Until others have decided, at the start and after a leap. */
+    /** True after startup or a clock jump, until the other routers' readings settle the time. */
     private boolean inDoubt = true;
-    /** When somebody began to wait for the time; 0: nobody yet. */
+    /** When the wait for a confirmed time began, or 0 if it has not begun. */
     private long awaitedSinceMs;
-    /** Whether the last word in the log was that the own clock is wrong. */
+    /** True if the last log message reported that the local clock is wrong. */
     private boolean warned;
-    /** From the monotonic clock to the own one, at the last look. */
+    /** The local clock minus the monotonic clock, at the last poll. */
     private long seenMs;
 
     private Round latest;
 
-    /** One question to all others, and what they answered: from the monotonic clock to theirs. */
+    /** One round of requests to the other routers. Each offset is a remote clock minus the local monotonic clock. */
     private static final class Round {
         private final long askedMs;
         private final List<CompletableFuture<Long>> questions;
@@ -73,9 +74,9 @@ public final class AgreedClock implements InstantSource {
     }
 
     /**
-     * Goes by the own clock until others were asked.
+     * Creates a clock that follows the local clock until the other routers respond.
      *
-     * @param others asks every other router for its clock, in ms since 1970; fails within seconds for those that do not tell
+     * @param others requests the clock of every other router, in epoch ms; a future fails within seconds if its router does not report one
      */
     public AgreedClock(InstantSource own, LongSupplier monotonicMs, Supplier<List<CompletableFuture<Long>>> others) {
         this.own = own;
@@ -93,8 +94,9 @@ public final class AgreedClock implements InstantSource {
     }
 
     /**
-     * Whether entries may be dated: another clock was heard of, there is none, or nobody has answered since this was asked first.
-     * To be asked by a leader only: before there is one, those who could answer may not be there.
+     * Returns true if entries may be timestamped: another router reported its clock, there is no other router, or none responded within
+     * {@value #PATIENCE_MS} ms of the first call. Only a leader may call this, because the other routers may not be running before an
+     * election.
      */
     public synchronized boolean isFit() {
         long now = monotonicMs.getAsLong();
@@ -104,12 +106,12 @@ public final class AgreedClock implements InstantSource {
         return compared || now - awaitedSinceMs > PATIENCE_MS;
     }
 
-    /** How far the own clock was ahead of most others' when they were asked last; negative: behind. */
+    /** Returns how far the local clock was ahead of the median in the last round. A negative value means that it was behind. */
     public long aheadMs() {
         return aheadMs;
     }
 
-    /** Follows the own clock, and asks the others if it is time to. To be called a few times per second. */
+    /** Samples the local clock, and queries the other routers if a round is due. Call it several times per second. */
     public synchronized void look() {
         long now = monotonicMs.getAsLong();
         long ownMs = ownOffsetMs(now);
@@ -162,7 +164,7 @@ public final class AgreedClock implements InstantSource {
             voices.add(offsetMs);
         }
         Collections.sort(voices);
-        // Of two the earlier one: rather too late than too early does a message expire.
+        // With an even count, use the earlier value: expiring a message late is safer than expiring it early.
         long median = voices.get((voices.size() - 1) / 2);
         aheadMs = ownMs - median;
         boolean agrees = Math.abs(aheadMs) <= TOLERANCE_MS;
@@ -177,7 +179,7 @@ public final class AgreedClock implements InstantSource {
         warned = !agrees;
         offsetMs = agrees ? ownMs : median;
         followsOwn = agrees;
-        // A third one may decide a tie any moment.
+        // Another reading may break a tie at any moment.
         boolean isTie = !agrees && told.size() % 2 != 0;
         inDoubt = inDoubt && isTie;
         compared = true;

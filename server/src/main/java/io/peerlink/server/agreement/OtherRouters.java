@@ -5,13 +5,14 @@ import io.peerlink.server.raft.RouterStatus.Member;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks other routers what their state is. */
+/** Fetches state hashes from other routers. */
 @FunctionalInterface
 public interface OtherRouters {
     /**
-     * What a router's state hashed to after an entry.
+     * Fetches a router's state hash after the given entry.
      *
-     * @return empty if it does not know; fails if it does not answer within seconds; completes on a network thread
+     * @return a future that completes on a network thread. It is empty if the router does not have the hash, and fails if the router does
+     *     not respond within seconds.
      */
     CompletableFuture<Optional<ByteString>> stateHash(Member router, long index);
 }

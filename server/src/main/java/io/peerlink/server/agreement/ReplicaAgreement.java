@@ -25,17 +25,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices a router whose state is not the others'. Every few seconds the leader puts its running hash of an entry into the
- * log; each router compares its own of the same entry. One that differs asks the others, and so does the leader each time,
- * as it may be the odd one itself. Whose state no majority can share stops and says so; a wrong leader stops nobody else.
+ * Detects a replica whose state has diverged.
  *
- * <p>Everything but {@link #onCompared} and {@link #setLeading} runs on a thread of its own.
+ * <p>Every few seconds the leader appends its running hash at some entry to the log. Each router compares that with its own hash at the
+ * same entry. A router that finds a mismatch fetches the other routers' hashes. The leader always fetches them, because it may be the one
+ * that diverged. A router halts with an error if no majority can share its state, so a diverged leader does not stop healthy followers.
+ *
+ * <p>Everything except {@link #onCompared} and {@link #setLeading} runs on a dedicated thread.
  */
 public final class ReplicaAgreement implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaAgreement.class);
     private static final long PERIOD_MS = 5_000;
     private static final long ANSWER_MS = 3_000;
-    /** Followers apply by the run, so just after the leader they do not know their hash yet. They keep those that were compared. */
+    /**
+     * The delay before a vote. Followers apply entries in batches, so they compute the hash later than the leader. They retain the hashes
+     * of compared entries.
+     */
     private static final long APPLIED_MS = 1_000;
 
     private final Sources sources;
@@ -44,23 +49,23 @@ public final class ReplicaAgreement implements AutoCloseable {
     private final BiConsumer<String, Exception> onDiverged;
     private final AtomicBoolean leading = new AtomicBoolean();
     private final AtomicBoolean underWay = new AtomicBoolean();
-    /** Whether the last comparison was lost. Own thread only. */
+    /** True if this router was outvoted in the last comparison. Confined to the agreement thread. */
     private boolean suspected;
 
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "agreement"));
 
     /**
-     * What is known of this router.
+     * Access to the local router's state.
      *
-     * @param hash its running hash after an entry, if remembered
+     * @param hash returns the running hash after an entry, if it is still retained
      */
     public record Sources(String routerId, Supplier<RouterStatus> status, LongFunction<Optional<ByteString>> hash) {}
 
     /**
-     * Begins; compares nothing until this router leads or another leader does.
+     * Starts the periodic task. Comparisons begin once the cluster has a leader.
      *
-     * @param onDiverged is told if this router's state is not that of any majority, and why; must end the process
+     * @param onDiverged called with the reason if this router's state matches no majority; must terminate the process
      */
     public ReplicaAgreement(
             Sources sources, CommandBatcher batcher, OtherRouters others, BiConsumer<String, Exception> onDiverged) {
@@ -71,7 +76,7 @@ public final class ReplicaAgreement implements AutoCloseable {
         thread.scheduleWithFixedDelay(this::propose, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Only the leader proposes comparisons. Any thread. */
+    /** Enables or disables proposals, which only the leader makes. Any thread may call this. */
     public void setLeading(boolean leads) {
         leading.set(leads);
     }
@@ -84,7 +89,7 @@ public final class ReplicaAgreement implements AutoCloseable {
                 if (hash.isPresent()) {
                     batcher.submit(CommandBatcher.ROUTER, comparison(index, hash.get()), new Compared());
                 } else {
-                    // An entry of Ratis' own; the next one will do.
+                    // Ratis' internal entries have no hash. The next period retries.
                     underWay.set(false);
                 }
             }
@@ -112,7 +117,7 @@ public final class ReplicaAgreement implements AutoCloseable {
         }
     }
 
-    /** The leader's hash arrived. Apply thread: only hands it on, and only what may need a vote. */
+    /** Handles the leader's hash on the apply thread. If a vote is needed, schedules it on the agreement thread. */
     public void onCompared(StateCompared compared) {
         boolean differs = compared.own().isPresent() && !compared.own().get().equals(compared.leader());
         if (differs || leading.get()) {
@@ -149,7 +154,7 @@ public final class ReplicaAgreement implements AutoCloseable {
         suspected = verdict == Verdict.SELF_DIVERGED;
     }
 
-    /** Once may be a change of members in between; a state that differs goes on differing. */
+    /** Halts on the second consecutive mismatch. A membership change can cause a single one, but real divergence persists. */
     private void suspect(StateCompared compared, List<ByteString> answers) {
         if (!suspected) {
             LOGGER.error(

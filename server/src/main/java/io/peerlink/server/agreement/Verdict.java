@@ -5,21 +5,21 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/** What a comparison of states means for this router. */
+/** The result of a state comparison, from this router's point of view. */
 enum Verdict {
-    /** All that are known are the same. */
+    /** All known hashes are equal. */
     AGREED,
-    /** Some other router differs from a majority that this one belongs to. */
+    /** This router is in the majority, and another router differs. */
     OTHER_DIVERGED,
-    /** No majority can share this router's state, whatever those hold that are not known. */
+    /** This router cannot be in the majority, regardless of the unknown hashes. */
     SELF_DIVERGED,
-    /** They differ, and it hangs on those that are not known. */
+    /** The hashes differ, and the result depends on the unknown ones. */
     UNDECIDED;
 
     /**
      * @param own this router's hash
-     * @param others hashes of those that are known
-     * @param members how many routers the cluster has
+     * @param others the hashes that other routers reported
+     * @param members the number of routers in the cluster
      */
     static Verdict of(ByteString own, Collection<ByteString> others, int members) {
         if (others.stream().allMatch(own::equals)) {

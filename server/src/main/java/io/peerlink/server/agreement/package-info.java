@@ -1,4 +1,4 @@
-/** Whether all routers hold the same state, and what time they agree on. */
+/** Detects diverged replicas, and derives a common time from the routers' clocks. */
 @NullMarked
 package io.peerlink.server.agreement;
 

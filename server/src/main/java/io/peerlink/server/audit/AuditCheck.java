@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the lines of an audit log still follow each other, through all of its files. One thread. */
+/** Verifies the hash chain of an audit log across all of its files. Not thread-safe. */
 public final class AuditCheck {
     private final AuditFiles files;
     private String before = "";
@@ -24,22 +24,22 @@ public final class AuditCheck {
         this.files = files;
     }
 
-    /** What was found. */
+    /** The result of the check. */
     public sealed interface Verdict {
-        /** Nothing was ever written. */
+        /** The log does not exist yet. */
         record Empty() implements Verdict {}
 
-        /** Every line follows the one before it. */
+        /** The hash chain is intact. */
         record Whole(int files, long lines) implements Verdict {}
 
-        /** So they do, but behind the last one stands the beginning of another: a crash, a full disk, or it is being written. */
+        /** The chain is intact, but the log ends in a partial line, because of a crash, a full disk or a write in progress. */
         record CutOff(Path file, long lines) implements Verdict {}
 
-        /** Something was changed or taken out. */
+        /** A line or a file was modified or removed. */
         record Broken(Path file, String why) implements Verdict {}
     }
 
-    /** Reads all of a directory's audit log. */
+    /** Verifies the whole audit log in a directory. */
     public static Verdict of(Path directory) throws IOException {
         return new AuditCheck(new AuditFiles(directory)).run();
     }
@@ -80,7 +80,7 @@ public final class AuditCheck {
                 : new Verdict.CutOff(current, lines);
     }
 
-    /** Goes through a file's whole lines; says what is wrong with the first that does not fit. */
+    /** Verifies the complete lines of a file. Returns a description of the first line that breaks the chain. */
     private Optional<String> follow(Path file) throws IOException {
         boolean cutOff = !FileEnd.of(file).cutOff().isEmpty();
         int number = 0;

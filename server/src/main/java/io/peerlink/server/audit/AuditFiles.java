@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of one audit log: {@code audit.log.1} is the oldest, then 2, 3, ...; {@code audit.log} is written to.
+ * The files of one audit log. {@code audit.log} is the active file. Rotated files are numbered from the oldest, {@code audit.log.1}.
  *
  * @param directory the router's data directory
  */
@@ -28,7 +28,7 @@ record AuditFiles(Path directory) {
         return directory.resolve(AuditLog.FILE + "." + number);
     }
 
-    /** By number; nothing if there is no such directory. */
+    /** Returns the rotated files by number, or an empty map if the directory does not exist. */
     SortedMap<Integer, Path> setAside() throws IOException {
         SortedMap<Integer, Path> found = new TreeMap<>();
         if (!Files.isDirectory(directory)) {
@@ -45,13 +45,13 @@ record AuditFiles(Path directory) {
         return found;
     }
 
-    /** Under which the current file is set aside: free, and behind all others. */
+    /** Returns the path for the next rotation, whose number is higher than all existing ones. */
     Path next() throws IOException {
         SortedMap<Integer, Path> older = setAside();
         return setAside(older.isEmpty() ? 1 : older.lastKey() + 1);
     }
 
-    /** The last whole line of the log, in whichever file; empty if there is none. */
+    /** Returns the last complete line of the log, which may be in a rotated file, or an empty string if there is none. */
     String lastLine() throws IOException {
         List<Path> oldestFirst = Stream.concat(setAside().values().stream(), Stream.of(current()))
                 .toList();
@@ -62,7 +62,7 @@ record AuditFiles(Path directory) {
         return last;
     }
 
-    /** Puts the files' names on disk. */
+    /** Syncs the directory, which makes the file names durable. */
     void sync() throws IOException {
         try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
             names.force(true);

@@ -12,22 +12,22 @@ import java.util.Optional;
 /**
  * A line of the audit log.
  *
- * @param time when it was written, ISO 8601
- * @param operator whose key proved the call; "loopback" where none was needed, "router" where the router tells of itself
- * @param call the method
- * @param what the request, as text
- * @param result "asked" before it is carried out; then "done", or the code of the refusal
- * @param previous SHA-256 of the line before, without its end; empty on the very first
+ * @param time when it was written, in ISO 8601
+ * @param operator the authenticated operator; "loopback" if no key was required, or "router" for the router's own events
+ * @param call the method name
+ * @param what the request as text
+ * @param result "asked" before the call is executed; afterwards "done" or the error code
+ * @param previous the SHA-256 of the previous line without its terminator; empty in the first line
  */
 record AuditLine(String time, String operator, String call, String what, String result, String previous) {
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
-    /** As it stands in the file, without the line's end. */
+    /** Returns the line as it is stored, without the line terminator. */
     String text() {
         return GSON.toJson(this);
     }
 
-    /** Empty if a text is no such line. */
+    /** Parses a line. Returns empty if the text is not a valid entry. */
     static Optional<AuditLine> parse(String text) {
         try {
             return Optional.ofNullable(GSON.fromJson(text, AuditLine.class)).filter(line -> line.previous() != null);
@@ -36,7 +36,7 @@ record AuditLine(String time, String operator, String call, String what, String 
         }
     }
 
-    /** What the line behind a text must have as its {@link #previous}. */
+    /** Returns the value of {@link #previous} for the line that follows {@code before}. */
     static String previousOf(String before) {
         if (before.isEmpty()) {
             return "";

@@ -23,15 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file of JSON lines that is only appended to, each on disk before the call goes on and each with the hash of the one before it:
- * a line that is changed or taken out breaks the chain (the pattern of Schneier and Kelsey's secure logs, without their keys). That
- * lines are missing at the end shows only beside a copy, and whoever can write the file can also write all of it anew. A file that
- * has become large is set aside under a number, and the chain goes on in the next one. The oldest files are deleted beyond a size limit, and
- * the chain records each deletion. Only calls of
- * proven operators are written, and where nobody needs to be one, what changes something. Any thread; nothing blocks but opening and closing.
+ * An append-only file of JSON lines. Each line is synced before the audited call proceeds.
+ *
+ * <p>Each line contains the hash of the previous one, so modifying or removing a line breaks the chain. This follows Schneier and Kelsey's
+ * secure logs, but without keys. Truncation can therefore be detected only by comparing with a copy, and anyone with write access can
+ * rewrite the whole log.
+ *
+ * <p>A file that reaches the size limit is rotated, and the chain continues in the next file. The oldest files are deleted when the total
+ * exceeds a limit, and the chain records each deletion. The log records calls by authenticated operators. If the router requires no
+ * operator, it records only calls that change something.
+ *
+ * <p>Thread-safe. Only opening and closing block.
  */
 public final class AuditLog implements AutoCloseable {
-    /** In the router's data directory. */
+    /** The name of the active file in the router's data directory. */
     public static final String FILE = "audit.log";
 
     /** The call of a line that records the deletion of a rotated file. */
@@ -44,16 +49,16 @@ public final class AuditLog implements AutoCloseable {
     private final AuditFiles files;
     private final Limits limits;
     private final InstantSource clock;
-    /** Owns all that follows. */
+    /** The fields below are confined to this thread. */
     private final ExecutorService thread;
 
     private final Opener opener;
     private FileChannel channel;
-    /** Where the whole lines of the file end. What is behind it was cut off by a crash or a full disk, and goes before the next line. */
+    /** The offset after the last complete line. Any later bytes are a partial write, and are truncated before the next append. */
     private long end;
 
     private String last;
-    /** What a former run left of a line; told by the next one. */
+    /** A partial line that the previous run left behind. The next write records it. */
     private String cutOff;
 
     /**
@@ -64,7 +69,7 @@ public final class AuditLog implements AutoCloseable {
      */
     public record Limits(long fileBytes, long keepBytes) {}
 
-    /** Opens a file to append to it, and makes it if it is missing. */
+    /** Opens a file for appending, and creates it if necessary. */
     interface Opener {
         FileChannel open(Path file) throws IOException;
     }
@@ -86,14 +91,15 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /**
-     * Goes on with the log in a directory, or begins one; readable by its owner alone.
-     */
+    /** Opens or creates the log in a directory. Only the file's owner can read it. */
     public static AuditLog open(Path directory, Limits limits, InstantSource clock) throws IOException {
         return open(directory, limits, clock, Executors.newSingleThreadExecutor(task -> new Thread(task, "audit")));
     }
 
-    /** As {@link #open(Path, Limits, InstantSource)}; writes on {@code thread}, which it takes over and which must keep the order. */
+    /**
+     * Like {@link #open(Path, Limits, InstantSource)}, but writes on {@code thread}. The log takes ownership of that executor, which must
+     * run tasks in order.
+     */
     public static AuditLog open(Path directory, Limits limits, InstantSource clock, ExecutorService thread)
             throws IOException {
         return open(directory, limits, clock, thread, AuditLog::appendTo);
@@ -114,7 +120,7 @@ public final class AuditLog implements AutoCloseable {
         return FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), rights);
     }
 
-    /** Writes a line, on the log's own thread. Fails with an IOException if it is not on disk. */
+    /** Appends a line on the log's thread. The future fails with an IOException if the line could not be written and synced. */
     public CompletableFuture<Void> write(String operator, String call, String what, String result) {
         CompletableFuture<Void> written = new CompletableFuture<>();
         try {
@@ -133,7 +139,7 @@ public final class AuditLog implements AutoCloseable {
         return written;
     }
 
-    /** Makes the file end in a whole line, and be short enough for one more. */
+    /** Removes a trailing partial line, and rotates the file if it has reached the size limit. */
     private void prepare() throws IOException {
         if (channel.size() > end) {
             channel.truncate(end);
@@ -148,7 +154,7 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /** Records each deletion first, so that {@link AuditCheck} can tell it from a file that somebody removed. */
+    /** Records each deletion first, so that {@link AuditCheck} can distinguish it from tampering. */
     private void deleteOldest() throws IOException {
         if (limits.keepBytes() == 0) {
             return;
@@ -164,7 +170,7 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private void setAside() throws IOException {
-        // Missing: set aside before, but then no new one could be made.
+        // The file is missing if an earlier rotation moved it and then failed to create the new one.
         if (Files.exists(files.current())) {
             Files.move(files.current(), files.next());
         }
@@ -190,11 +196,11 @@ public final class AuditLog implements AutoCloseable {
             }
             channel.force(false);
         } catch (IOException e) {
-            // Half a line would swallow the next one.
+            // A partial line would corrupt the next one.
             try {
                 channel.truncate(end);
             } catch (IOException again) {
-                // Then it is done before the next line.
+                // The next write retries the truncation.
                 e.addSuppressed(again);
             }
             throw e;

@@ -10,16 +10,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The end of a file of lines.
+ * The tail of a line-oriented file.
  *
- * @param whole how many bytes its whole lines have
- * @param lastLine the last of these, without its end; empty if there is none
- * @param cutOff what stands behind them and has no line's end, or the first 8 KiB of it
+ * @param whole the total size of the complete lines in bytes
+ * @param lastLine the last complete line without its terminator; empty if there is none
+ * @param cutOff up to 8 KiB of the unterminated text after the last complete line
  */
 record FileEnd(long whole, String lastLine, String cutOff) {
     private static final int BLOCK = 8_192;
 
-    /** Reads from the end, and no more than it must. A missing file is an empty one. */
+    /** Reads backwards from the end of the file, only as far as necessary. Treats a missing file as empty. */
     static FileEnd of(Path file) throws IOException {
         if (!Files.exists(file)) {
             return new FileEnd(0, "", "");

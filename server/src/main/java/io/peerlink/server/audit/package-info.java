@@ -1,4 +1,4 @@
-/** What operators did, kept where they cannot change it unnoticed. */
+/** A tamper-evident log of operator actions. */
 @NullMarked
 package io.peerlink.server.audit;
 

@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/**
- * A backup as {@code peerlink cluster backup} wrote it: files of a checkpoint, and {@code backup.json} that says what they
- * must be.
- */
+/** A backup written by {@code peerlink cluster backup}: the files of a checkpoint and their manifest, {@code backup.json}. */
 record BackupDirectory(
         Path path, String clusterId, LogPosition position, String digest, List<Checkpoint.Content> files) {
     private static final String MANIFEST = "backup.json";
@@ -32,7 +29,7 @@ record BackupDirectory(
         files = List.copyOf(files);
     }
 
-    /** Reads the manifest; judges nothing else. */
+    /** Reads the manifest without verifying the files that it lists. */
     static BackupDirectory read(Path path) {
         Path manifest = path.resolve(MANIFEST);
         if (Files.notExists(manifest)) {
@@ -72,9 +69,9 @@ record BackupDirectory(
     }
 
     /**
-     * A checkpoint in place of a backup.
+     * Wraps a checkpoint as a backup.
      *
-     * @param scratch a directory that is made and deleted
+     * @param scratch a temporary directory, which this method creates and deletes
      */
     static BackupDirectory of(String clusterId, Checkpoint checkpoint, Path scratch) {
         StateDigest digest = PinnedCheckpoint.digest(checkpoint, scratch);
@@ -86,11 +83,11 @@ record BackupDirectory(
                 checkpoint.contents());
     }
 
-    /** Copies the files and checks each by what was read. */
+    /** Copies the files and verifies the size and checksum of each copy. */
     void copyTo(Path target) throws IOException {
         for (Checkpoint.Content file : files) {
             String name = file.name();
-            // It may come from anywhere: a name must not lead out of the directory.
+            // The manifest is untrusted, so a name must not escape the directory.
             if (name.indexOf('/') >= 0 || name.indexOf(0) >= 0 || !Files.isRegularFile(path.resolve(name))) {
                 throw new RestoreException(Kind.DAMAGED, name + " is missing from " + path);
             }

@@ -8,8 +8,8 @@ import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.nio.file.Path;
 
 /**
- * A checkpoint that stays where it is until this is closed, whatever the router cleans up meanwhile: hard links, in a
- * directory of its own beside the data.
+ * A checkpoint that is protected from the router's cleanup until it is closed. It consists of hard links in a separate subdirectory of the
+ * data directory.
  */
 public final class PinnedCheckpoint implements AutoCloseable {
     private static final String DIRECTORY = "backup";
@@ -22,14 +22,14 @@ public final class PinnedCheckpoint implements AutoCloseable {
         this.checkpoint = checkpoint;
     }
 
-    /** Pins one; a former pin in the same data directory must be closed. */
+    /** Pins a checkpoint. Any previous pin in the same data directory must be closed first. */
     public static PinnedCheckpoint pin(Path dataDir, Checkpoint checkpoint) {
         Path directory = dataDir.resolve(DIRECTORY);
         CheckpointFiles.recreate(directory);
         return new PinnedCheckpoint(directory, checkpoint.linkTo(directory));
     }
 
-    /** Removes what a router left that stopped during a backup. */
+    /** Removes a pin that was left behind when the router stopped during a backup. */
     public static void removeLeftovers(Path dataDir) {
         CheckpointFiles.delete(dataDir.resolve(DIRECTORY));
     }
@@ -38,15 +38,15 @@ public final class PinnedCheckpoint implements AutoCloseable {
         return checkpoint;
     }
 
-    /** Hash of all tables in it; reads them all. */
+    /** Computes the digest by reading all tables. */
     public StateDigest digest() {
         return digest(checkpoint, directory.resolve("live"));
     }
 
     /**
-     * Hash of all tables in a checkpoint.
+     * Computes the digest of all tables in a checkpoint.
      *
-     * @param scratch a directory that is made and deleted
+     * @param scratch a temporary directory, which this method creates and deletes
      */
     static StateDigest digest(Checkpoint checkpoint, Path scratch) {
         try (StateMachine opened = StateMachine.open(scratch, checkpoint)) {

@@ -24,25 +24,25 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Makes a backup the beginning of a router's data. A new cluster begins when all its routers are restored from the same
- * backup, or one is and the others join it.
+ * Initializes a router's data directory from a backup. To start a new cluster, restore all routers from the same backup, or restore one and
+ * let the others join it.
  */
 public final class Restore {
     private static final int ORIGIN_DIGEST_CHARACTERS = 16;
 
     private final ServerConfig config;
     private final BackupDirectory backup;
-    /** Says that a restore did not finish, and holds what is not in place yet. */
+    /** The staging directory. Its presence marks an unfinished restore. */
     private final Path aside;
 
     private final RestoredLog log;
     private final Checkpoint checkpoint;
 
     /**
-     * What lies in the data directory now.
+     * The result of a restore.
      *
-     * @param position where the new cluster's log goes on
-     * @param digest hash of all tables, as in the backup
+     * @param position the position from which the new cluster's log continues
+     * @param digest the digest of all tables, which equals the backup's
      */
     public record Restored(LogPosition position, String digest) {}
 
@@ -56,12 +56,12 @@ public final class Restore {
     }
 
     /**
-     * Restores into the data directory of a router that does not run: an empty one, or one that a restore left half done.
+     * Restores into the data directory of a stopped router. The directory must be empty or hold an unfinished restore.
      *
-     * @param directory a backup; or the data directory of another router that does not run, for when a majority is lost
-     * @param otherCluster whether the new cluster may have another id than the one that the backup was taken of
-     * @throws RestoreException if that must not be, with nothing changed, or the backup is damaged: then the directory cannot be
-     *     started until a restore succeeds
+     * @param directory a backup, or the data directory of another stopped router, to recover from the loss of a majority
+     * @param otherCluster whether the new cluster's id may differ from the backup's
+     * @throws RestoreException if the restore is not allowed, in which case nothing changes; or if the backup is damaged, in which case the
+     *     router cannot start until a restore succeeds
      */
     public static Restored run(ServerConfig config, Path directory, boolean otherCluster) throws IOException {
         Optional<Owner> router = DataDirectory.ownerOf(directory);
@@ -100,11 +100,11 @@ public final class Restore {
         throw new RestoreException(Kind.CONFLICT, data + " holds " + whose + "; a restore requires an empty directory");
     }
 
-    /** All that a stopped router has, made into a backup where this restore works. */
+    /** Recovers the full state of a stopped router into a backup in the staging directory. */
     private static BackupDirectory recovered(ServerConfig config, Path directory, Owner router) throws IOException {
         Path aside = DataDirectory.restoring(config.dataDir());
         Path scratch = aside.resolve("recovered");
-        // What marks a restore that was cut off must stay, whatever becomes of this one.
+        // If an earlier restore was interrupted, its marker must survive a failure of this one.
         Path mine = Files.exists(aside) ? scratch : aside;
         makeDurably(aside);
         CheckpointFiles.recreate(scratch);
@@ -125,14 +125,14 @@ public final class Restore {
         }
     }
 
-    /** A part of the work; what it wrote is safe on disk when it ends. */
+    /** One step of a restore. Its writes are durable when it returns. */
     interface Step {
         void run() throws IOException;
     }
 
     /**
-     * All steps in their order. Between the first and the last one the directory cannot be opened, so half a restore is never
-     * started, wherever it was cut off; doing all steps again goes on from anywhere.
+     * Returns the steps in order. The directory cannot be opened between the first step and the last, so a router never starts from a
+     * partial restore. Running all steps again recovers from an interruption at any point.
      */
     List<Step> steps() {
         return List.of(this::mark, this::claim, this::copy, this::check, this::sync, this::move, this::unmark);

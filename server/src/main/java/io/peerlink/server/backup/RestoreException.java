@@ -1,18 +1,18 @@
 package io.peerlink.server.backup;
 
-/** A backup cannot be restored; nothing usable was written. */
+/** Thrown if a backup cannot be restored. No usable data was written. */
 public final class RestoreException extends RuntimeException {
     private final Kind kind;
 
-    /** What is in the way. */
+    /** The cause of the failure. */
     public enum Kind {
         /** There is no backup. */
         NO_BACKUP,
-        /** Whoever restores may not read it. */
+        /** The current user cannot read the backup. */
         UNREADABLE,
-        /** It is damaged or of an unknown format. */
+        /** The backup is damaged or has an unknown format. */
         DAMAGED,
-        /** It does not fit the cluster or the data that are there. */
+        /** The backup conflicts with the configured cluster or with existing data. */
         CONFLICT
     }
 

@@ -1,4 +1,4 @@
-/** Copies of a router's state: kept still while they are sent, and made into a new cluster's beginning. */
+/** Pins checkpoints while they are streamed as backups, and restores backups into new clusters. */
 @NullMarked
 package io.peerlink.server.backup;
 

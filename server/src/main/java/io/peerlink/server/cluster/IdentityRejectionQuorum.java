@@ -15,11 +15,11 @@ final class IdentityRejectionQuorum {
     private final Map<String, StartRefusedException> votes = new HashMap<>();
 
     /**
-     * Counts a refusal, once an address.
+     * Records a rejection. Each address counts once.
      *
-     * @param others how many other routers there are
-     * @param single whether this voice is enough by itself
-     * @return the refusal, if it is to be followed
+     * @param others the number of other routers
+     * @param single whether this rejection alone is sufficient
+     * @return the rejection, if this router must now stop
      */
     synchronized Optional<StartRefusedException> refused(
             String address, StartRefusedException refusal, int others, boolean single) {
@@ -27,12 +27,11 @@ final class IdentityRejectionQuorum {
         return single || isMajority(votes.size(), others) ? Optional.of(refusal) : Optional.empty();
     }
 
-    /** Whoever is at this address says otherwise now. */
+    /** Withdraws the rejection from this address. */
     synchronized void withdraw(String address) {
         votes.remove(address);
     }
 
-    /** Whether so many are more than half of all. */
     static boolean isMajority(long count, int all) {
         return 2 * count > all;
     }

@@ -26,27 +26,23 @@ public final class RouterClient {
 
     private final Optional<SslContext> ssl;
 
-    /**
-     * Calls by TLS, or in plain text.
-     *
-     * @param tls empty: plain text
-     */
+    /** @param tls the TLS credentials, or empty for plain text */
     public RouterClient(Optional<RouterTls> tls) {
         this.ssl = tls.map(TlsContexts::forCalls);
     }
 
     /**
-     * Introduces this router to another.
+     * Sends this router's identity to another router.
      *
-     * @param address host:port where the other one listens for clients
-     * @return its answer on a network thread; fails if it does not give one within two seconds
+     * @param address the host:port of the other router's client port
+     * @return the response, completed on a network thread; fails after two seconds without one
      */
     public CompletableFuture<IntroduceResponse> introduce(String address, RouterIdentity self) {
         IntroduceRequest request = IntroduceRequest.newBuilder().setSelf(self).build();
         return call(address, (router, answer) -> router.introduce(request, answer));
     }
 
-    /** What another router's state hashed to after an entry; as {@link #introduce}. Empty if it does not know. */
+    /** Fetches another router's state hash after an entry, or empty if it does not have it. Completes like {@link #introduce}. */
     public CompletableFuture<Optional<ByteString>> stateHash(String clusterId, Member router, long index) {
         GetStateHashRequest request =
                 GetStateHashRequest.newBuilder().setIndex(index).build();
@@ -84,7 +80,7 @@ public final class RouterClient {
 
                     @Override
                     public void onCompleted() {
-                        // Without effect if there was an answer.
+                        // Has no effect if a response arrived.
                         answer.completeExceptionally(new IllegalStateException(address + " sent no response"));
                         channel.shutdownNow();
                     }

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class RouterIdentityVerifier {
     private static final Logger LOGGER = LoggerFactory.getLogger(RouterIdentityVerifier.class);
 
-    /** A second each. */
+    /** A removed router halts after this many polls, which are one second apart. */
     private static final int REMOVED_POLLS = 10;
 
     private final ServerConfig config;
@@ -49,11 +49,11 @@ public final class RouterIdentityVerifier {
     private final RouterClient client;
     private final Set<String> verified = ConcurrentHashMap.newKeySet();
     private final IdentityRejectionQuorum votes = new IdentityRejectionQuorum();
-    /** Where others listen that have a cluster without this router. */
+    /** The addresses of routers that report that this router is not a member. */
     private final Set<String> notMemberAt = ConcurrentHashMap.newKeySet();
-    /** How many looks in a row found this router forgotten. */
+    /** The number of consecutive polls that found this router removed. */
     private final AtomicInteger removedPolls = new AtomicInteger();
-    /** What was logged about an address last: said once, not each second. */
+    /** The last message logged for each address, to avoid repeating it every second. */
     private final Map<String, String> lastLogged = new ConcurrentHashMap<>();
 
     public RouterIdentityVerifier(ServerConfig config, DataDirectory data, RouterClient client) {
@@ -63,9 +63,9 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * For a router whose disk is empty: asks the others that its configuration names. Blocks for up to two seconds.
+     * Checks a router with an empty disk against the other configured routers. Blocks for up to two seconds.
      *
-     * @throws StartRefusedException if one of them knows better
+     * @throws StartRefusedException if any of them rejects this router
      */
     public void verifyBeforeFirstStart() {
         List<CompletableFuture<IntroduceResponse>> answers = config.routers().stream()
@@ -90,10 +90,10 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Introduces this router to those it has not met since its start. Does not block.
+     * Sends this router's identity to the routers that have not been verified since startup. Does not block.
      *
-     * @param status knows the members of today
-     * @param refused told if this router must not go on
+     * @param status supplies the current members
+     * @param refused called if this router must stop
      */
     public void verifyWithOthers(Supplier<RouterStatus> status, Consumer<StartRefusedException> refused) {
         RouterStatus now = status.get();
@@ -120,10 +120,10 @@ public final class RouterIdentityVerifier {
         }
     }
 
-    /** Asks the other members what time they have, in ms since 1970; fails for those that do not tell. Does not block. */
+    /** Requests the other members' clocks, in epoch ms. A future fails if its member does not report one. Does not block. */
     public List<CompletableFuture<Long>> clocks(RouterStatus now) {
         if (now.members().stream().noneMatch(member -> member.id().equals(config.routerId()))) {
-            // It waits to be added. That is not to be alone, with nobody who knows better.
+            // This router is waiting to be added. An empty list would mean a single-router cluster, which trusts its own clock.
             return List.of(CompletableFuture.failedFuture(new IllegalStateException("not a member yet")));
         }
         return now.members().stream()
@@ -144,7 +144,7 @@ public final class RouterIdentityVerifier {
         return Math.max(Formats.BASELINE, response.getSupportedFormat());
     }
 
-    /** Fails if another router than this member answers at its address. */
+    /** Calls a member, and fails if a different router responds at its address. */
     private CompletableFuture<IntroduceResponse> ask(Member member) {
         return client.introduce(member.clientAddress(), self(config, data.owner()))
                 .thenApply(response -> {
@@ -165,8 +165,8 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Whether this router was removed: by its own log it is or was a member, which one that waits to be added is not, even if it
-     * has a part of the log.
+     * Returns true if this router was removed. Its own log must list it as a member, which excludes a router that is waiting to be added,
+     * even one that already has part of the log.
      */
     private boolean isRemoved(RouterStatus now) {
         return now.members().stream().anyMatch(member -> member.id().equals(config.routerId()))
@@ -174,7 +174,7 @@ public final class RouterIdentityVerifier {
                 && isUnknownToOthers();
     }
 
-    /** Where the other routers listen for clients. */
+    /** Returns the client addresses of the other routers. */
     private Set<String> others(RouterStatus now) {
         Set<String> others = new HashSet<>();
         config.routers().stream().map(router -> router.client().toString()).forEach(others::add);
@@ -184,7 +184,10 @@ public final class RouterIdentityVerifier {
         return others;
     }
 
-    /** An address may have passed on to a successor: unless that one is known, nobody would notice when it loses its disk, too. */
+    /**
+     * Returns true if the router at this address is verified. A replacement router may have taken over the address. Its incarnation must be
+     * recorded too, or a later loss of its disk would go undetected.
+     */
     boolean isVerified(String address, RouterStatus now) {
         return verified.contains(address)
                 && !notMemberAt.contains(address)
@@ -194,11 +197,11 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Judges an answer.
+     * Evaluates another router's response.
      *
-     * @param now how this router stood when it asked
-     * @param others how many other routers there are
-     * @return why this router must not go on, if enough others say so
+     * @param now this router's status when it sent the request
+     * @param others the number of other routers
+     * @return the reason to stop this router, if enough routers reject it
      */
     Optional<StartRefusedException> onResponse(
             String address, IntroduceResponse response, RouterStatus now, int others) {
@@ -232,7 +235,7 @@ public final class RouterIdentityVerifier {
         return Optional.empty();
     }
 
-    /** Where routers listen for each other, the file says: with a wrong port there, one of the two would lead in vain. */
+    /** Logs a wrong Raft port in the configuration. With such a port, this router could not replicate to the other one. */
     private void logRaftPortMismatch(RouterIdentity other) {
         config.routers().stream()
                 .filter(router -> router.id().equals(other.getRouterId())
@@ -246,15 +249,15 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Whether most others said that the cluster has no such router when they were asked last. That is also so while it waits to be
-     * added, so it ends none by itself.
+     * Returns true if a majority of the other routers last reported that this router is not a member. This also holds while it waits to be
+     * added, so it is not sufficient to stop the router.
      */
     public boolean isUnknownToOthers() {
         return IdentityRejectionQuorum.isMajority(
                 notMemberAt.size(), config.routers().size() - 1);
     }
 
-    /** Whether this router and those that it met, now or in an earlier run, are a majority. */
+    /** Returns true if this router and the routers that it has met, in this or an earlier run, form a majority. */
     private boolean knowsMajority() {
         List<RouterAddress> others = config.routers().stream()
                 .filter(router -> !router.id().equals(config.routerId()))
@@ -279,7 +282,10 @@ public final class RouterIdentityVerifier {
         return ours;
     }
 
-    /** Who is only down is no news here. gRPC would log a stack trace for an unknown name each time, so it does not. */
+    /**
+     * Returns true if the host name did not resolve. Only that failure is logged here; a router that is merely down is not. gRPC's own
+     * logging of it is disabled, because it prints a stack trace for every attempt.
+     */
     private static boolean isNameUnknown(Throwable unreachable) {
         Throwable cause = unreachable;
         while (cause != null && !(cause instanceof UnknownHostException)) {
@@ -294,7 +300,7 @@ public final class RouterIdentityVerifier {
         }
     }
 
-    /** What another router of the same cluster has against this one. */
+    /** Returns the reason why another router of the same cluster rejects this one, if any. */
     private static Optional<StartRefusedException> refusal(Owner owner, IntroduceResponse response) {
         RouterIdentity other = response.getSelf();
         String known = response.getKnownIncarnation();
@@ -315,7 +321,7 @@ public final class RouterIdentityVerifier {
         return Optional.empty();
     }
 
-    /** Who this router is, for others. */
+    /** Builds the identity that this router presents to other routers. */
     public static RouterIdentity self(ServerConfig config, Owner owner) {
         RouterAddress address = config.self();
         return RouterIdentity.newBuilder()

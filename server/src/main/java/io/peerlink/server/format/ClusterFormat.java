@@ -7,10 +7,10 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * The log format in force, and the leader's knowledge of what prevents the next one.
+ * Tracks the log format in force, and the routers that prevent an upgrade.
  *
- * <p>It also keeps a format raise and a membership change apart: otherwise an old router could join while the leader raises the format.
- * Thread-safe.
+ * <p>It also makes a format raise and a membership change mutually exclusive. Otherwise an old router could join while the leader raises
+ * the format. Thread-safe.
  */
 public final class ClusterFormat {
     private final IntSupplier applied;
@@ -20,12 +20,12 @@ public final class ClusterFormat {
     private long changesEnded;
     private boolean raiseProposed;
 
-    /** {@code applied} reads the cluster format of this router's state. */
+    /** @param applied reads the cluster format from this router's state */
     public ClusterFormat(IntSupplier applied) {
         this.applied = applied;
     }
 
-    /** The format that the leader writes. It never decreases. */
+    /** Returns the format that the leader writes. It never decreases. */
     public int inForce() {
         if (newest) {
             return Formats.NEWEST;
@@ -37,12 +37,12 @@ public final class ClusterFormat {
         return format;
     }
 
-    /** The members that were old or did not answer when this leader last polled them. */
+    /** Returns the members that were old or did not answer when this leader last polled them. */
     public List<String> pendingRouters() {
         return pendingRouters;
     }
 
-    /** The format that a router must support to join. Call it inside {@link #whileMembersChange}. */
+    /** Returns the format that a router must support to join. Call it inside {@link #whileMembersChange}. */
     public synchronized int requiredToJoin() {
         return raiseProposed ? Formats.NEWEST : inForce();
     }

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's duty to raise the cluster format.
+ * Raises the cluster format on the leader.
  *
  * <p>While the cluster format is below the newest one, the leader polls the other members. It proposes the raise when all of them report
  * the newest format in the same poll. Earlier answers do not count, because an operator may have downgraded a router since. Thread-safe.
@@ -45,7 +45,7 @@ public final class FormatRaiser {
         this.supportedFormats = supportedFormats;
     }
 
-    /** A new leader polls at once. */
+    /** Enables or disables polling. A new leader polls at once. */
     public void setLeading(boolean leads) {
         leading = leads;
         poll();

@@ -14,12 +14,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Whose data lies in a router's data directory: {@code router.properties} is made with the directory and says for which
- * cluster and router id, with a random incarnation that a directory made anew cannot have. {@code known-routers.properties}
- * remembers the incarnations of the other routers. Thread-safe.
+ * The identity stored in a router's data directory. {@code router.properties} is created with the directory. It holds the cluster id, the
+ * router id and a random incarnation, which a recreated directory cannot reproduce. {@code known-routers.properties} records the
+ * incarnations of the other routers. Thread-safe.
  */
 public final class DataDirectory {
-    /** What to do with data whose state is not the others'. */
+    /** The advice for a router whose state has diverged. */
     public static final String REPLACE =
             "move the data directory aside, keep it for the bug report, and replace this router:"
                     + " peerlink cluster help replace";
@@ -33,10 +33,10 @@ public final class DataDirectory {
     private static final String OTHERS_FILE = "known-routers.properties";
     private static final String LOG = "raft";
     private static final String RESTORING = "restoring";
-    /** In the root of each ext4 volume. */
+    /** Exists in the root of every ext4 volume. */
     private static final String OF_THE_FILE_SYSTEM = "lost+found";
 
-    /** All that a restore makes here. */
+    /** The files and directories that a restore creates. */
     private static final Set<String> OF_A_RESTORE = Set.of(RESTORING, OWN_FILE, OWN_FILE + ".tmp", LOG);
 
     private final PropertiesFile own;
@@ -46,23 +46,23 @@ public final class DataDirectory {
     private final SortedMap<String, String> known;
 
     /**
-     * Whose data it is.
+     * The identity of a data directory.
      *
-     * @param incarnation random, made with the directory
-     * @param origin what the data began with: {@code new}, {@code joined}, or a name for the backup it was restored from
+     * @param incarnation a random id, generated when the directory is created
+     * @param origin how the directory was initialized: {@code new}, {@code joined}, or the name of the restored backup
      */
     public record Owner(String clusterId, String routerId, String incarnation, String origin) {
-        /** Started with nobody's configuration: waits to be added by a cluster's leader. */
+        /** Returns true if the router first started with {@code --join}, to be added by an existing cluster's leader. */
         public boolean joined() {
             return origin.equals(ORIGIN_JOINED);
         }
 
-        /** What data began with that were restored from a backup up to this entry of the log. */
+        /** Returns the origin of a directory that was restored from a backup at this log index. */
         public static String restoredUpTo(long index, String digest) {
             return ORIGIN_BACKUP + index + "-" + digest;
         }
 
-        /** The last entry of the log that the data began with; 0: none. */
+        /** Returns the log index of the restored backup, or 0 if the directory was not restored. */
         public long beganBehind() {
             return origin.startsWith(ORIGIN_BACKUP)
                     ? Long.parseLong(
@@ -80,12 +80,13 @@ public final class DataDirectory {
     }
 
     /**
-     * Looks at a data directory; writes nothing.
+     * Inspects a data directory without writing to it.
      *
-     * @param join to be added to an existing cluster, rather than to found one, and begun with that
-     * @throws StartRefusedException if it is another cluster's or router's, half restored, its log is gone, or its state was not the
-     *     others'
-     * @throws UncheckedIOException if this user may not look
+     * @param join whether the router is started to be added to an existing cluster; an existing directory must have been initialized that
+     *     way
+     * @throws StartRefusedException if the directory belongs to another cluster or router, holds an unfinished restore, has lost its log,
+     *     or is marked as diverged
+     * @throws UncheckedIOException if this user cannot read it
      */
     public static DataDirectory open(Path directory, String clusterId, String routerId, boolean join) {
         if (Files.exists(restoring(directory))) {
@@ -97,7 +98,7 @@ public final class DataDirectory {
         PropertiesFile others = new PropertiesFile(directory.resolve(OTHERS_FILE));
         boolean log = hasLog(directory);
         if (!own.exists()) {
-            // Data of a version that kept no such file is what it seems.
+            // Older versions wrote no identity file, so an existing log is assumed to belong to this router.
             Owner owner =
                     new Owner(clusterId, routerId, UUID.randomUUID().toString(), join ? ORIGIN_JOINED : ORIGIN_NEW);
             return new DataDirectory(own, others, owner, !log);
@@ -125,11 +126,11 @@ public final class DataDirectory {
                     "check that the disk is mounted; if the data is lost, rejoin under a new id: peerlink cluster"
                             + " help replace");
         }
-        // Until there is a log, a second attempt must ask the others like the first.
+        // The directory stays fresh until it has a log, so that a retried start is checked with the other routers again.
         return new DataDirectory(own, others, owner, !log);
     }
 
-    /** Whose data lies in a directory, if it says so. */
+    /** Returns the identity recorded in a directory, if any. */
     public static Optional<Owner> ownerOf(Path directory) {
         PropertiesFile own = new PropertiesFile(directory.resolve(OWN_FILE));
         return own.exists() ? Optional.of(owner(own.read())) : Optional.empty();
@@ -143,25 +144,25 @@ public final class DataDirectory {
                 values.getOrDefault("origin", ORIGIN_NEW));
     }
 
-    /** Where a restore works: made before anything else is, and deleted when all is done. */
+    /** Returns the staging directory of a restore. A restore creates it first and deletes it last. */
     public static Path restoring(Path directory) {
         return directory.resolve(RESTORING);
     }
 
-    /** Whether nothing lies here but what a restore leaves that did not finish. */
+    /** Returns true if the directory contains only the leftovers of an unfinished restore. */
     public static boolean isHalfRestored(Path directory) {
         List<String> names = contents(directory);
         return names.contains(RESTORING) && OF_A_RESTORE.containsAll(names);
     }
 
-    /** The names of what lies in a directory; nothing if it is missing. */
+    /** Returns the names of a directory's entries, or an empty list if it does not exist. */
     public static List<String> contents(Path directory) {
         return list(directory).stream()
                 .map(path -> path.getFileName().toString())
                 .toList();
     }
 
-    /** Where the Raft log and the checkpoints lie. */
+    /** Returns the directory of the Raft log and the checkpoints. */
     public static Path log(Path directory) {
         return directory.resolve(LOG);
     }
@@ -172,7 +173,7 @@ public final class DataDirectory {
                 .anyMatch(group -> !list(group.resolve("current")).isEmpty());
     }
 
-    /** Nothing if it is missing, which is not said of what cannot be read. */
+    /** Lists a directory. A missing directory counts as empty, but an unreadable one is an error. */
     private static List<Path> list(Path directory) {
         if (Files.notExists(directory)) {
             return List.of();
@@ -184,7 +185,7 @@ public final class DataDirectory {
         }
     }
 
-    /** Says whose a directory is that is being restored; from now on a missing log means a lost one. */
+    /** Writes the identity of a directory that is being restored. Afterwards, a missing log counts as data loss. */
     public static void claimRestored(Path directory, Owner owner) {
         new DataDirectory(
                         new PropertiesFile(directory.resolve(OWN_FILE)),
@@ -198,19 +199,19 @@ public final class DataDirectory {
         return owner;
     }
 
-    /** Whether nothing lay here: a router that never ran, or one that lost its disk. */
+    /** Returns true if the directory had no log: the router has never run, or has lost its disk. */
     public boolean isFresh() {
         return fresh;
     }
 
-    /** Makes it this owner's, unless it is already. */
+    /** Writes the identity file, unless it exists. */
     public void claim() {
         if (!own.exists()) {
             own.write(values());
         }
     }
 
-    /** From now on a missing log means a lost one. */
+    /** Records that the directory has a log. Afterwards, a missing log counts as data loss. */
     public void noteUsed() {
         SortedMap<String, String> values = values();
         values.put(USED, "true");
@@ -220,8 +221,8 @@ public final class DataDirectory {
     }
 
     /**
-     * From now on it is not opened: whoever starts each router that has ended, as containers' supervisors do, would have this one vote
-     * and lead.
+     * Marks the directory as diverged, which prevents further starts. Otherwise a supervisor would restart the router, and it could vote
+     * and become leader.
      */
     public void noteDiverged(String why) {
         SortedMap<String, String> values = values();
@@ -237,15 +238,15 @@ public final class DataDirectory {
                 "origin", owner.origin()));
     }
 
-    /** The incarnation under which another router was first met. */
+    /** Returns the first incarnation that was recorded for another router. */
     public synchronized Optional<String> incarnationOf(String routerId) {
         return Optional.ofNullable(known.get(routerId));
     }
 
     /**
-     * Remembers another router, for ever: an id that lost its disk is not used again.
+     * Records another router's incarnation permanently, because an id must not be reused after its disk is lost.
      *
-     * @return whether it is the one that was met before, or nobody was
+     * @return true if the router is new or its incarnation matches the recorded one
      */
     public synchronized boolean meet(String routerId, String incarnation) {
         String before = known.putIfAbsent(routerId, incarnation);

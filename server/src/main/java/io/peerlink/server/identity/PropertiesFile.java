@@ -17,17 +17,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A small file of names and values that is either the old or the new one after a power cut.
+ * A small properties file that is replaced atomically. After a power failure, it has either the old or the new content.
  *
- * @param path where it lies; its directory is made on the first write
+ * @param path the file; the first write creates its directory
  */
 record PropertiesFile(Path path) {
-    /** Also if this user may not look: then reading it fails, where a missing one would make a router somebody else. */
+    /**
+     * Returns true unless the file is known to be missing. An inaccessible file must cause a read error, because treating it as missing
+     * would give the router a new identity.
+     */
     boolean exists() {
         return !Files.notExists(path);
     }
 
-    /** What it holds; nothing if it is missing. */
+    /** Returns the properties, or an empty map if the file is missing. */
     SortedMap<String, String> read() {
         SortedMap<String, String> values = new TreeMap<>();
         if (!exists()) {
@@ -43,7 +46,7 @@ record PropertiesFile(Path path) {
         }
     }
 
-    /** Replaces it and fsyncs. Names and values are plain words. */
+    /** Replaces the file durably. Only backslashes in values are escaped, so names and values must be plain text. */
     void write(Map<String, String> values) {
         StringBuilder text = new StringBuilder();
         values.forEach((name, value) -> text.append(name)

@@ -1,8 +1,8 @@
 package io.peerlink.server.identity;
 
-/** This router must not start with the data that it has; says what to do instead. */
+/** Thrown if it is unsafe to start this router with its data directory. It carries a hint for the operator. */
 public final class StartRefusedException extends RuntimeException {
-    /** The state of the data is not the others'; also ends the router that finds that out. */
+    /** The exit status for a diverged state, both on detection and on later starts. */
     public static final int DIVERGED = 73;
 
     private static final int NOT_WELCOME = 4;
@@ -20,12 +20,12 @@ public final class StartRefusedException extends RuntimeException {
         this.exitStatus = exitStatus;
     }
 
-    /** With which the process ends. */
+    /** Returns the exit status of the process. */
     public int exitStatus() {
         return exitStatus;
     }
 
-    /** The way out, for people. */
+    /** Returns advice for the operator. */
     public String hint() {
         return hint;
     }

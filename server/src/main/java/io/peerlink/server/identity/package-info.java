@@ -1,4 +1,4 @@
-/** Who a router is by its data: an empty disk under a known id is somebody else, and must not vote. */
+/** Ties a router's identity to its data directory. A router with a known id and an empty disk must not vote. */
 @NullMarked
 package io.peerlink.server.identity;
 

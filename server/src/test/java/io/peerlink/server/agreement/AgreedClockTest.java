@@ -10,20 +10,20 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Three routers' clocks, made of numbers. */
+/** Simulates the clocks of three routers. */
 final class AgreedClockTest {
     private static final long START = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     private static final long DAY = Duration.ofDays(1).toMillis();
     private static final long LOOK = 200;
 
-    /** What each machine's clock is ahead of the truth: this router's, then the others'. */
+    /** Each clock's offset from the true time. Index 0 is this router. */
     private final long[] ahead = new long[3];
-    /** Whether the router answers. */
+    /** Whether each router responds. */
     private final boolean[] answers = {true, true, true};
 
     private final List<Long> asked = new ArrayList<>();
     private long monotonic = 77;
-    /** How long all machines slept: the monotonic clock does not count it. */
+    /** How long all machines were suspended, which the monotonic clock does not count. */
     private long slept;
 
     private AgreedClock clock;
@@ -67,7 +67,7 @@ final class AgreedClockTest {
         pass(LOOK);
         assertThat(clock.millis()).isEqualTo(own());
         assertThat(clock.aheadMs()).isEqualTo(3_000);
-        // As NTP does it, little by little.
+        // Slew the clock in small steps, as NTP does.
         for (int step = 0; step < 20; step++) {
             ahead[0] -= 100;
             pass(LOOK);
@@ -190,7 +190,7 @@ final class AgreedClockTest {
         answers[1] = false;
         answers[2] = false;
         pass(10 * AgreedClock.PATIENCE_MS);
-        // Now it leads, as one came up whose port for clients is not open yet.
+        // The router becomes leader with the vote of a router whose client port is not open yet.
         assertThat(clock.isFit()).isFalse();
         pass(LOOK);
         assertThat(clock.isFit()).isFalse();

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who is wrong, by majority. */
+/** Tests the majority vote that identifies a diverged router. */
 final class VerdictTest {
     private static final ByteString A = ByteString.copyFromUtf8("a");
     private static final ByteString B = ByteString.copyFromUtf8("b");

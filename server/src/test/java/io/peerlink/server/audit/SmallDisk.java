@@ -8,7 +8,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 
-/** A file on a disk that has room for so many bytes more, and then writes what fits and fails. */
+/** A file on a disk with limited free space. A write stores as much as fits, and the next one fails. */
 final class SmallDisk extends FileChannel {
     static final String FULL = "No space left on device";
 

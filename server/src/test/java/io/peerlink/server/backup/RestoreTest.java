@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A restore that is cut off anywhere leaves nothing that starts, and is done again over what it left. */
+/** Verifies that a router cannot start from an interrupted restore, and that the restore can be repeated. */
 final class RestoreTest {
     private static final LogPosition POSITION = new LogPosition(3, 7);
     private static final int STEPS = 7;
@@ -98,7 +98,7 @@ final class RestoreTest {
         assertWhole();
     }
 
-    /** By a link that leads to itself: root may read everything else. */
+    /** Uses a symbolic link loop, because permissions do not stop root. */
     @Test
     void aBackupThatCannotBeReadIsNotSaidToBeMissing() throws IOException {
         Path manifest = backup.resolve("backup.json");
@@ -208,7 +208,7 @@ final class RestoreTest {
         }
     }
 
-    /** So that the state is not an empty one. */
+    /** Returns an entry that makes the state non-empty. */
     private static Batch someEntry() {
         return Batch.newBuilder()
                 .setFormat(Formats.BASELINE)

@@ -92,7 +92,7 @@ final class RouterIdentityVerifierTest {
         assertThat(onResponse("n2", "acme", "another")).isPresent();
     }
 
-    /** As when a machine with data of an earlier life of the cluster is switched on. */
+    /** This happens when a machine with data from an earlier cluster is switched on. */
     @Test
     void oneStaleRouterStopsNobodyWhoHasAMajorityWithAnother() {
         assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
@@ -112,7 +112,7 @@ final class RouterIdentityVerifierTest {
         assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n4"))).isTrue();
     }
 
-    /** Else it would take its own clock for everybody's, and lead by it as soon as it is added. */
+    /** Otherwise the router would trust its own clock, and use it if it became leader right after joining. */
     @Test
     void whoWaitsToBeAddedHasAskedNobodyForTheTime() {
         assertThat(identityVerifier.clocks(status("")))
@@ -148,7 +148,7 @@ final class RouterIdentityVerifierTest {
         return status(leader, "n2");
     }
 
-    /** With this member at the address of n2. */
+    /** Returns a status in which {@code second} is the member at n2's address. */
     private static RouterStatus status(String leader, String second) {
         Optional<String> id = Optional.of(leader).filter(name -> !name.isEmpty());
         return new RouterStatus(

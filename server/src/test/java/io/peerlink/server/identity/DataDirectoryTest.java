@@ -33,7 +33,7 @@ class DataDirectoryTest {
         assertThat(open().owner().joined()).isTrue();
     }
 
-    /** As one that was started without it while the others did not answer. */
+    /** This happens if a router was first started without --join while the others were unreachable. */
     @Test
     void refusesToJoinWithDataThatWereNotBegunSo() {
         open().claim();
@@ -56,7 +56,7 @@ class DataDirectoryTest {
     void noticesThatItsLogIsGone() {
         DataDirectory data = open();
         data.claim();
-        // A crash before the log was made is harmless.
+        // A crash before the log is created is harmless.
         assertThat(open().owner()).isEqualTo(data.owner());
         data.noteUsed();
         assertThatThrownBy(this::open)
@@ -84,7 +84,7 @@ class DataDirectoryTest {
         assertThat(open().isFresh()).isFalse();
     }
 
-    /** By links that lead to themselves: nobody can follow them, while root may read what others may not. */
+    /** Uses symbolic link loops, because permissions do not stop root. */
     @Test
     void whatCannotBeReadIsNotTakenForMissing() throws Exception {
         Path group = Files.createDirectories(directory.resolve("raft").resolve("group"));
