@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * {@code bin/peerlink-server config check FILE} and {@code config show [-c FILE] [--origin]}: what a router would take, and from where,
- * with the environment of this process. The check opens the files that it names, too.
+ * Implements {@code bin/peerlink-server config check FILE} and {@code config show [-c FILE] [--origin]}. Both use the environment of this
+ * process. {@code show} prints the effective settings and their origins. {@code check} also validates the files that the configuration
+ * refers to.
  */
 final class ConfigMain {
     private static final int EXIT_OK = 0;
@@ -25,7 +26,7 @@ final class ConfigMain {
 
     private ConfigMain() {}
 
-    /** Returns the exit code: 2 for a configuration that no router would start with. */
+    /** Returns the exit code, which is 2 if the configuration is invalid. */
     static int run(List<String> arguments, Map<String, String> environment) {
         List<String> rest = new ArrayList<>(arguments);
         boolean origin = rest.remove(ORIGIN);
@@ -54,7 +55,7 @@ final class ConfigMain {
         }
     }
 
-    /** Reads what the configuration names. */
+    /** Validates the files that the configuration refers to. */
     private static void lookIntoFiles(ServerConfig config, BiConsumer<String, String> problem) {
         CertificateCheck.look(config, problem);
         OperatorList.fault(config).ifPresent(fault -> problem.accept("access.operators-file", fault));

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code bin/peerlink-server doctor -c FILE}: looks at what a router would start with, changes nothing, and ends. */
+/** Implements {@code bin/peerlink-server doctor -c FILE}, which checks a router's configuration and data without changing them. */
 final class DoctorMain {
     private static final int EXIT_OK = 0;
     private static final int EXIT_FAILED = 1;
@@ -17,7 +17,7 @@ final class DoctorMain {
 
     private DoctorMain() {}
 
-    /** Returns the exit code: 1 if anything failed. */
+    /** Returns the exit code, which is 1 if any check failed. */
     static int run(List<String> arguments) {
         if (arguments.size() != 2 || !arguments.get(0).equals("-c")) {
             System.err.println("error: USAGE peerlink-server doctor -c FILE");

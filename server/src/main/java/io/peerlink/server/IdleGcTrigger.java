@@ -20,11 +20,11 @@ import java.util.function.LongSupplier;
  */
 final class IdleGcTrigger implements Runnable {
     static final long PERIOD_MS = 100;
-    /** After a takeover most clients are back before. */
+    /** Long enough for most clients to reconnect after a failover. */
     private static final int IDLE_PERIODS = 5;
 
     private static final long GROWTH_MIN = 8L << 20;
-    /** With more alive a collection might take so long that the others elect a leader. */
+    /** With a larger live set, the pause could be long enough to trigger an election. */
     private static final long LIVE_BYTES_MAX = 128L << 20;
 
     private final LongSupplier commands;
@@ -33,14 +33,14 @@ final class IdleGcTrigger implements Runnable {
     private long seen;
     private int idlePeriods;
 
-    /** Of this process. */
+    /** Creates a trigger for this JVM's heap. */
     static IdleGcTrigger of(LongSupplier commands) {
         return new IdleGcTrigger(commands, IdleGcTrigger::hasGrown, System::gc);
     }
 
     /**
-     * @param commands how many were applied so far
-     * @param worthwhile asked in a pause
+     * @param commands returns the number of commands applied so far
+     * @param worthwhile decides, when the router is idle, whether to collect
      */
     IdleGcTrigger(LongSupplier commands, BooleanSupplier worthwhile, Runnable collection) {
         this.commands = commands;
@@ -59,11 +59,14 @@ final class IdleGcTrigger implements Runnable {
         }
     }
 
-    /** By half of what was alive then: the more is alive, the longer it takes. Not before the JVM has found a first one necessary. */
+    /**
+     * Returns true if the old generation has grown by half of its live size since the last collection. The threshold scales because a
+     * larger live set takes longer to collect. Returns false until the JVM has run its first full collection.
+     */
     private static boolean hasGrown() {
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             MemoryUsage collected = pool.getCollectionUsage();
-            // Of the heap's pools only that of the old can have a threshold.
+            // The old generation is the only heap pool that supports a usage threshold.
             if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported() && collected != null) {
                 long liveBytes = collected.getUsed();
                 return liveBytes > 0

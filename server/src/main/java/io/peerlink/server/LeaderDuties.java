@@ -17,18 +17,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops what only a leader does, in the order in which the log says so, on a thread of its own: Ratis calls from
- * under its locks.
+ * Starts and stops the leader-only components in the order of the leadership changes. It uses a dedicated thread, because Ratis calls the
+ * listener while holding its locks.
  */
 public final class LeaderDuties implements RaftListener, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderDuties.class);
 
     /**
-     * What leading consists of.
+     * The components that react to leadership changes.
      *
-     * @param compared hears of comparisons, leading or not; apply thread
-     * @param whileLeading told true when this router begins to serve, and false when it ends
-     * @param servingTerm the term in which the log says that this router leads and may serve
+     * @param compared receives state comparisons on the apply thread, on leaders and followers
+     * @param whileLeading called with true when this router starts serving as leader, and with false when it stops
+     * @param servingTerm returns the term in which this router is the leader and may serve, if any
      */
     public record Duties(
             LeaderGate leadership,
@@ -37,7 +37,6 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
             List<Consumer<Boolean>> whileLeading,
             SessionRegistry sessions,
             Supplier<OptionalLong> servingTerm) {
-        /** Copies the list. */
         public Duties {
             whileLeading = List.copyOf(whileLeading);
         }
@@ -46,17 +45,17 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
     private final ExecutorService control;
     private volatile @Nullable Duties duties;
 
-    /** Works on a thread of its own. */
+    /** Creates an instance with a dedicated thread. */
     public LeaderDuties() {
         this(Executors.newSingleThreadExecutor(task -> new Thread(task, "leader-duties")));
     }
 
-    /** Works on {@code control}, which it takes over; it must keep the order. */
+    /** Creates an instance that takes ownership of {@code control}, which must run tasks in order. */
     public LeaderDuties(ExecutorService control) {
         this.control = control;
     }
 
-    /** Hands over the assembled router; to be called once, before the log starts. */
+    /** Sets the components to control. Call it once, before the Raft node starts. */
     public void assume(Duties assembled) {
         duties = assembled;
     }
@@ -93,8 +92,8 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
     }
 
     /**
-     * Compares what this router does with what the log says of it. The two signals come from different threads of Ratis and
-     * may arrive in the wrong order, so the truth is also looked up from time to time.
+     * Reconciles the running components with the Raft role. Call it periodically: Ratis reports gained and lost leadership on different
+     * threads, so the notifications may arrive out of order.
      */
     public void check() {
         signal(this::reconcile);

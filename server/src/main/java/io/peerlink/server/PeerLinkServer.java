@@ -64,19 +64,19 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One router: puts the parts together, starts them in order and stops them in reverse. */
+/** One router. It assembles the components, starts them in order and stops them in reverse order. */
 public final class PeerLinkServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeerLinkServer.class);
     private static final long CHECK_MS = 500;
     private static final long MEET_MS = 1_000;
     private static final long CLOCK_MS = 200;
-    /** As conf/peerlink.conf says. */
+    /** The reload interval that conf/peerlink.conf documents. */
     private static final long RELOAD_MS = 1_000;
-    /** Clients attach elsewhere meanwhile, which needs the processor more than closing does. */
+    /** Shutdown pauses this long after a leadership transfer, to leave the CPU to the clients that attach to the new leader. */
     private static final long TAKE_OVER_MS = 300;
 
     private static final int WORK_THREADS = 2;
-    /** Half of the processors at most: whoever asks without end leaves the rest to messages. */
+    /** Queries use at most half of the CPUs, so that a flood of queries cannot starve messaging. */
     private static final int QUERY_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     private static final int WORK_WAITING_MAX = 10_000;
@@ -113,7 +113,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 new RaftNode(config, data.owner().joined(), duties, identityVerifier::isUnknownToOthers, tls, halt));
         this.leadership = new LeaderGate(raft::otherLeaderAddress, System::nanoTime);
         try {
-            // Not before it is known that no other process runs on these data, and perhaps sends a backup.
+            // Safe only now that the data is locked: another process could have been streaming a backup from it.
             PinnedCheckpoint.removeLeftovers(config.dataDir());
             assemble(config, duties);
             tellWhereItListens(config);
@@ -124,11 +124,11 @@ public final class PeerLinkServer implements AutoCloseable {
     }
 
     /**
-     * Starts a router. Returns when it takes connections; a leader may be elected later.
+     * Starts a router and returns once it accepts connections. A leader may not have been elected yet.
      *
-     * @param join if there are no data yet: wait to be added to an existing cluster, rather than found one
+     * @param join if the data directory is empty, wait to be added to an existing cluster instead of bootstrapping a new one
      * @throws IOException if a port cannot be bound or the log cannot be read
-     * @throws io.peerlink.server.identity.StartRefusedException if it must not start with these data
+     * @throws io.peerlink.server.identity.StartRefusedException if it is unsafe to start with this data directory
      */
     public static PeerLinkServer start(ServerConfig config, boolean join) throws IOException {
         return new PeerLinkServer(config, join, FatalFault::halt, false);
@@ -144,7 +144,7 @@ public final class PeerLinkServer implements AutoCloseable {
         return new PeerLinkServer(config, false, onFault, true);
     }
 
-    /** Whether this router leads, accepts sessions and has the newest log format in force. */
+    /** Returns true if this router is the leader, accepts sessions and writes the newest log format. */
     public boolean servesNewestFormat() {
         return leadership.isServing() && raft.read(StateView::clusterFormat) == Formats.NEWEST;
     }
@@ -245,7 +245,7 @@ public final class PeerLinkServer implements AutoCloseable {
         each(timer, RELOAD_MS, operators::look);
     }
 
-    /** A leader without the right time would expire messages. */
+    /** Returns the serving term only once the clock is trusted, because a leader with a wrong clock would expire messages early. */
     private OptionalLong servingTerm(AgreedClock clock) {
         OptionalLong term = raft.servingTerm();
         return term.isPresent() && clock.isFit() ? term : OptionalLong.empty();
@@ -297,7 +297,7 @@ public final class PeerLinkServer implements AutoCloseable {
         halt.halt(FatalFault.DIVERGED, why + "; " + DataDirectory.REPLACE, cause);
     }
 
-    /** A task that fails once is tried again: otherwise the timer would drop it, without a word. */
+    /** Schedules a periodic task and logs its failures. An uncaught exception would silently cancel the schedule. */
     private static void each(ScheduledExecutorService timer, long millis, Runnable task) {
         timer.scheduleWithFixedDelay(
                 () -> {
@@ -349,7 +349,7 @@ public final class PeerLinkServer implements AutoCloseable {
         try {
             work.execute(() -> identityVerifier.verifyWithOthers(raft::status, this::haltRefused));
         } catch (RejectedExecutionException e) {
-            // Much to do now; the timer comes again.
+            // The work queue is full. The next timer run retries.
             LOGGER.debug("postponing the router identity check");
         }
     }
@@ -363,7 +363,7 @@ public final class PeerLinkServer implements AutoCloseable {
         return closeable;
     }
 
-    /** Stops: leadership is handed over, clients are told to go there, then the parts close in reverse order. */
+    /** Transfers leadership, redirects clients to the new leader, and closes the components in reverse order. */
     @Override
     public void close() {
         boolean handedOver = raft.handOver();

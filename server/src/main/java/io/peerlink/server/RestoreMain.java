@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code bin/peerlink-server restore DIR -c FILE [--other-cluster]}: fills a data directory from a backup, and ends. */
+/** Implements {@code bin/peerlink-server restore DIR -c FILE [--other-cluster]}, which restores a backup into a data directory. */
 final class RestoreMain {
     private static final int EXIT_OK = 0;
     private static final int EXIT_FAILED = 1;
@@ -23,7 +23,6 @@ final class RestoreMain {
 
     private RestoreMain() {}
 
-    /** Returns the exit code. */
     static int run(List<String> arguments) {
         List<String> rest = new ArrayList<>(arguments);
         boolean otherCluster = rest.remove(OTHER_CLUSTER);

@@ -22,16 +22,18 @@ import java.util.Properties;
 import java.util.TreeMap;
 
 /**
- * A router's log, to standard output, where a supervisor or the start script picks it up: a line of text for each event, or a
- * JSON object with {@code PEERLINK_LOG_FORMAT=json}. logback finds this class as a service. It has a say only where the start
- * script named a file of levels in the system property {@value #LEVELS}, and nobody a configuration of logback's own.
+ * Configures a router's logging. Events go to standard output, where a supervisor or the start script collects them. Each event is a line
+ * of text, or a JSON object if {@code PEERLINK_LOG_FORMAT=json}.
  *
- * <p>In code, as XML makes a router's start longer: docs/performance-notes.md.
+ * <p>Logback loads this class as a service. It applies only if the start script sets the system property {@value #LEVELS} to a file of log
+ * levels and no Logback configuration file is set.
+ *
+ * <p>The configuration is in code because parsing XML slows down startup; see docs/performance-notes.md.
  */
 public final class RouterLogging extends ContextAwareBase implements Configurator {
     static final boolean JSON = "json".equals(System.getenv("PEERLINK_LOG_FORMAT"));
     private static final String LEVELS = "peerlink.log.levels";
-    /** Of commands that are no router. */
+    /** The output stream. It is set only for subcommands that do not run a router. */
     private static final String TARGET = "peerlink.log.target";
 
     private static final String LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{24} - %msg%n";
@@ -61,7 +63,7 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** Sets what {@code conf/log-levels.properties} says; what it leaves out is told from INFO on. */
+    /** Applies the levels in {@code conf/log-levels.properties}. Loggers that it does not list use INFO. */
     static void setLevels(LoggerContext context, Path file) {
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
         Logger own = context.getLogger(RouterLogging.class);
@@ -81,7 +83,7 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
                 wanted.put(name, level);
             }
         }
-        // Only now, as they may silence what was to be said.
+        // Apply the levels last, because they could suppress the warnings above.
         wanted.forEach((name, level) -> context.getLogger(name).setLevel(level));
     }
 
@@ -93,7 +95,10 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
         return encoder;
     }
 
-    /** Keys that stay: timestamp (ms since 1970), level, threadName, loggerName, formattedMessage, and throwable if there is one. */
+    /**
+     * Creates the JSON encoder. Its stable keys are timestamp (epoch ms), level, threadName, loggerName, formattedMessage and, if present,
+     * throwable.
+     */
     private static Encoder<ILoggingEvent> json(LoggerContext context) {
         JsonEncoder encoder = new JsonEncoder();
         encoder.setContext(context);

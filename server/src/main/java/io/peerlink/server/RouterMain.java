@@ -21,17 +21,17 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
- * The process {@code bin/peerlink-server}: {@code -c FILE}, with {@code --join} to be added to an existing cluster, or
- * {@code dev} for one router without a file, or {@code restore} to begin with a backup.
+ * The entry point of {@code bin/peerlink-server}. {@code -c FILE} starts a router, and {@code --join} makes it wait to be added to an
+ * existing cluster. {@code dev} starts a single router without a configuration file. {@code restore} restores a backup.
  */
 public final class RouterMain {
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_USAGE = 2;
     private static final int EXIT_DAMAGED = 74;
-    /** As a JVM that SIGTERM ends. */
+    /** The exit code of a JVM that is terminated by SIGTERM. */
     private static final int EXIT_TERMINATED = 143;
 
-    /** An orderly end takes some 3 s on two cores. The systemd unit of {@code ops} waits for 60 before it kills. */
+    /** A graceful shutdown takes about 3 s on two cores. The systemd unit in {@code ops} kills the process after 60 s. */
     private static final int STOP_SECONDS_MAX = 15;
 
     private static final String JOIN = "--join";
@@ -39,7 +39,7 @@ public final class RouterMain {
     private static final String USAGE = "usage: peerlink-server [--supervise] -c FILE [--join] | dev"
             + " | restore DIR -c FILE [--other-cluster] | doctor -c FILE | config check FILE"
             + " | config show [-c FILE] [--origin] | optimize";
-    /** A process id. */
+    /** The environment variable that holds the id of the process that started this router. */
     private static final String STARTED_BY = "PEERLINK_STARTED_BY";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(RouterMain.class);
@@ -71,7 +71,7 @@ public final class RouterMain {
         }
     }
 
-    /** Routers of a demo or a measurement must not stay when that was killed. */
+    /** Halts when the given process exits, so that a killed demo or benchmark leaves no routers behind. */
     private static void endWith(long starter) {
         ProcessHandle.of(starter)
                 .map(ProcessHandle::onExit)
@@ -79,7 +79,7 @@ public final class RouterMain {
                 .thenRun(() -> Runtime.getRuntime().halt(EXIT_FAILED));
     }
 
-    /** A disk that hangs would keep the router for as long. What was acknowledged does not depend on an orderly end. */
+    /** Halts if shutdown takes too long, for example on a hung disk. Acknowledged data does not depend on a graceful shutdown. */
     private static void cutOffIfStuck() {
         CompletableFuture.delayedExecutor(STOP_SECONDS_MAX, TimeUnit.SECONDS).execute(() -> {
             LOGGER.warn("shutdown did not finish within {} s; halting", STOP_SECONDS_MAX);
@@ -154,13 +154,13 @@ public final class RouterMain {
         return Optional.empty();
     }
 
-    /** Every problem on a line of its own. */
+    /** Prints each problem on a separate line. */
     static void tell(ConfigException refusal, Consumer<String> out) {
         refusal.problems().forEach(problem -> out.accept("error: CONFIG " + problem));
         out.accept("hint: conf/peerlink.conf documents every key");
     }
 
-    /** Why there will be no router: to people, or to what reads a log in which every line is an object. */
+    /** Reports a startup failure on standard error, or through the logger if the log format is JSON. */
     private static void tell(String line) {
         if (RouterLogging.JSON) {
             LOGGER.error("{}", line);

@@ -1,6 +1,6 @@
 /**
- * The router. A message passes {@code edge}, {@code submit} and {@code raft} on its way into the log, the state machine
- * applies it, {@code dispatch} pushes it to whoever is online.
+ * The router. A message passes through {@code edge}, {@code submit} and {@code raft} into the log. The state machine applies it, and {@code
+ * dispatch} pushes it to the recipients that are online.
  */
 @NullMarked
 package io.peerlink.server;

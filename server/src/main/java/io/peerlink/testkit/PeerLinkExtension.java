@@ -26,7 +26,7 @@ public final class PeerLinkExtension implements ParameterResolver, AfterEachCall
 
     private final String[] settings;
 
-    /** For {@code ExtendWith}. */
+    /** Creates the extension with default settings, for {@code ExtendWith}. */
     public PeerLinkExtension() {
         this.settings = new String[0];
     }
@@ -35,7 +35,7 @@ public final class PeerLinkExtension implements ParameterResolver, AfterEachCall
         this.settings = settings;
     }
 
-    /** For {@code RegisterExtension}, with the settings of {@link TestRouter#start}. */
+    /** Creates the extension for {@code RegisterExtension}, with the settings of {@link TestRouter#start}. */
     public static PeerLinkExtension with(String... settings) {
         return new PeerLinkExtension(settings.clone());
     }
@@ -61,7 +61,7 @@ public final class PeerLinkExtension implements ParameterResolver, AfterEachCall
         close(context);
     }
 
-    /** Removing finds only a router that this context started, and not one of an enclosing class. */
+    /** Closes the router that this context started, if any. The router of an enclosing class stays open. */
     private static void close(ExtensionContext context) {
         TestRouter router = context.getStore(NAMESPACE).remove(TestRouter.class, TestRouter.class);
         if (router != null) {

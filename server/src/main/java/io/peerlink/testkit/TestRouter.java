@@ -87,7 +87,7 @@ public final class TestRouter implements AutoCloseable {
         }
     }
 
-    /** The transports report it with different exception types. */
+    /** Returns true for a failure to bind a port, which the transports report with different exception types. */
     private static boolean isBindFailure(@Nullable Throwable failure) {
         return failure != null
                 && (String.valueOf(failure.getMessage()).contains("bind")
@@ -95,12 +95,12 @@ public final class TestRouter implements AutoCloseable {
                         || isBindFailure(failure.getCause()));
     }
 
-    /** The gRPC address, as host:port. */
+    /** Returns the gRPC address, as host:port. */
     public String address() {
         return config.self().client().toString();
     }
 
-    /** The root of the web port, such as {@code http://127.0.0.1:40123}. */
+    /** Returns the root of the web port, such as {@code http://127.0.0.1:40123}. */
     public URI webAddress() {
         return URI.create("http://" + HOST + ":" + config.web().port());
     }
@@ -112,7 +112,7 @@ public final class TestRouter implements AutoCloseable {
         return client.connect();
     }
 
-    /** A builder with this router's address and the name's key. The caller closes the client. */
+    /** Returns a builder with this router's address and the name's key. The caller closes the client. */
     public ClientBuilder builder(String name) {
         return PeerLinkClient.builder()
                 .servers(address())
@@ -188,7 +188,7 @@ public final class TestRouter implements AutoCloseable {
         }
     }
 
-    /** Runs on a thread of the router, which stopping the router may wait for. */
+    /** Stops the router on a new thread, because this runs on a router thread that the shutdown may wait for. */
     private void onFault(FatalFault kind, String reason, Throwable cause) {
         if (fault.compareAndSet(
                 null, new IllegalStateException("the test router stopped (" + kind + "): " + reason, cause))) {

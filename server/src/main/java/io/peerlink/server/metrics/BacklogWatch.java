@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits in all inboxes. Counting reads a row per peer, so an answer is given again for {@value #AGE_MAX_SECONDS} s, and
- * no more than {@value #PEERS_MAX} peers are looked at. Any thread but an event loop.
+ * Measures the backlog of all inboxes. Counting reads one row per peer, so it covers at most {@value #PEERS_MAX} peers, and the result is
+ * cached for {@value #AGE_MAX_SECONDS} s. Thread-safe, but do not call it on an event loop.
  */
 final class BacklogWatch {
     private static final int PEERS_MAX = 100_000;

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** What sessions ask for and get: requests, outcomes by code, deliveries and how long after the sending they are pushed. */
+/** The metrics of client sessions: requests, outcomes by code, deliveries, and the latency from send to push. */
 public final class EdgeMeters implements EdgeObserver {
     private static final String OUTCOMES = "peerlink.outcomes";
     private static final String CODE = "code";
@@ -33,7 +33,6 @@ public final class EdgeMeters implements EdgeObserver {
     private final Counter deliveries;
     private final Timer delivery;
 
-    /** Registers its meters. */
     public EdgeMeters(MeterRegistry registry) {
         this.registry = registry;
         this.requests = Counter.builder("peerlink.requests")
@@ -172,7 +171,7 @@ public final class EdgeMeters implements EdgeObserver {
         long nowMs = System.currentTimeMillis();
         deliveries.increment(page.deliveries());
         for (InboxEntry entry : page.entries()) {
-            // What was sent before waited for the reader, and tells nothing of this router.
+            // Skip messages sent before the subscription: their delay is due to the reader, not this router.
             if (entry instanceof InboxEntry.MessagesEntry messages
                     && messages.messages().sentAtMs() >= subscribedMs) {
                 delivery.record(Math.max(0, nowMs - messages.messages().sentAtMs()), TimeUnit.MILLISECONDS);

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The log, with every entry timed and measured: what it holds, and how long it is under way until it is applied here. */
+/** Wraps the log to record each entry's size and its latency until it is applied on this router. */
 final class MeteredLog implements CommandLog {
     private static final double P99 = 0.99;
 
@@ -30,7 +30,6 @@ final class MeteredLog implements CommandLog {
     private final DistributionSummary bytes;
     private final Counter lost;
 
-    /** Registers its meters. */
     MeteredLog(MeterRegistry registry, CommandLog log) {
         this.log = log;
         this.commit = Timer.builder("peerlink.commit")
@@ -57,7 +56,7 @@ final class MeteredLog implements CommandLog {
     public CompletableFuture<AppendResult> append(Batch batch) {
         long start = System.nanoTime();
         commands.record(batch.getCommandsCount());
-        // Computed once: it is written next.
+        // Protobuf caches the size, so serializing the batch does not compute it again.
         bytes.record(batch.getSerializedSize());
         CompletableFuture<AppendResult> result = log.append(batch);
         result.thenAccept(found -> {
@@ -74,7 +73,7 @@ final class MeteredLog implements CommandLog {
         return result;
     }
 
-    /** The 99th percentile of the commit times of about the last 10 s, in microseconds; 0 without any. */
+    /** Returns the 99th percentile of the commit times of about the last 10 s, in microseconds; 0 without any. */
     long p99Micros() {
         for (ValueAtPercentile value : recentCommit.takeSnapshot().percentileValues()) {
             return (long) value.value(TimeUnit.MICROSECONDS);

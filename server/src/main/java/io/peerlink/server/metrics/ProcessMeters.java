@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The JVM, the process and the disk under it. */
+/** The metrics of the JVM, the process and the data disk. */
 final class ProcessMeters implements AutoCloseable {
     private static final Path OWN_STATUS = Path.of("/proc/self/status");
 
@@ -39,7 +39,7 @@ final class ProcessMeters implements AutoCloseable {
                 .register(registry);
     }
 
-    /** 0 where it is not known. */
+    /** Returns the resident memory of the process, or 0 if it is unknown. */
     static long residentBytes() {
         try (Stream<String> lines = Files.lines(OWN_STATUS)) {
             return lines.filter(line -> line.startsWith("VmRSS:"))

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
-/** Role, term and place in the log, and what applying and checkpoints take. Read when they are asked for. */
+/** The metrics for the Raft role, term and indexes, and for apply and checkpoint times. They are read on each scrape. */
 final class RaftMeters {
     private final MeterRegistry registry;
     private final RaftNode raft;

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Ratis' own figures as {@code ratis_...}, and those of them that every dashboard needs under names of ours, which stay when
- * Ratis changes its own. Made anew for each scrape.
+ * Exports Ratis' metrics as {@code ratis_...}. Those that dashboards depend on are also exported under PeerLink names, which stay stable if
+ * Ratis renames them. The snapshots are rebuilt on each scrape.
  */
 final class RatisCollector implements MultiCollector {
     private static final String ELECTIONS = "ratis_leader_election_election_count";
@@ -37,7 +37,7 @@ final class RatisCollector implements MultiCollector {
 
     @Override
     public MetricSnapshots collect() {
-        // One figure for each name and router: of two that differ in what our names leave out, the last counts.
+        // Keep one value per name and router. If two Ratis metrics map to the same name, the last one wins.
         Map<String, Map<Labels, RatisMetric.Reading>> byName = new TreeMap<>();
         for (RatisMetric measure : measures.read()) {
             Labels labels =
@@ -84,7 +84,7 @@ final class RatisCollector implements MultiCollector {
                 timings.add(timing(labels, timing));
             }
         });
-        // A name is of one kind: Ratis says so by its own names.
+        // All readings with one name have the same type.
         MetricMetadata metadata = new MetricMetadata(name, help);
         if (!timings.isEmpty()) {
             return new SummarySnapshot(metadata, timings);

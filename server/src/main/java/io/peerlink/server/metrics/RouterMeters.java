@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * All meters of one router. Most are read when somebody asks; what must be noted when it happens (latencies, sizes, outcomes)
- * comes through {@link #edge} and {@link #log}. Thread-safe.
+ * The metrics of one router. Most are read on each scrape. Events such as latencies, sizes and outcomes are recorded through {@link #edge}
+ * and {@link #log}. Thread-safe.
  */
 public final class RouterMeters implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -38,7 +38,7 @@ public final class RouterMeters implements AutoCloseable {
     private final ProcessMeters process;
     private final BacklogWatch backlog;
 
-    /** The parts whose state is read. */
+    /** The components that the gauges read. */
     public record Sources(
             CommandBatcher batcher,
             Dispatcher dispatcher,
@@ -48,7 +48,7 @@ public final class RouterMeters implements AutoCloseable {
             Optional<RouterTls> tls,
             OperatorList operators) {}
 
-    /** Registers what can be before the other parts are there. */
+    /** Registers the metrics that depend only on the Raft node. */
     public RouterMeters(ServerConfig config, RaftNode raft) {
         this.log = new MeteredLog(registry, batch -> raft.log().append(batch));
         this.process = new ProcessMeters(registry, config.dataDir());
@@ -65,7 +65,7 @@ public final class RouterMeters implements AutoCloseable {
         return relay;
     }
 
-    /** Registers what these tell when they are asked. */
+    /** Registers the gauges that read these components. */
     public void watch(Sources sources) {
         CommandBatcher batcher = sources.batcher();
         gauge(
@@ -127,7 +127,7 @@ public final class RouterMeters implements AutoCloseable {
         Gauge.builder(name, value).description(description).register(registry);
     }
 
-    /** Counts what sessions do. */
+    /** Returns the observer that records client events. */
     public EdgeObserver edge() {
         return edge;
     }
@@ -137,12 +137,12 @@ public final class RouterMeters implements AutoCloseable {
         return new WebMeters(registry);
     }
 
-    /** The router's log, measured. */
+    /** Returns the router's log, wrapped to record metrics. */
     public CommandLog log() {
         return log;
     }
 
-    /** How busy the router is. */
+    /** Returns this router's load statistics. */
     public RouterLoad load() {
         return new RouterLoad(
                 edge.requests(),
@@ -152,7 +152,7 @@ public final class RouterMeters implements AutoCloseable {
                 ProcessMeters.residentBytes());
     }
 
-    /** Everything in Prometheus' text format. */
+    /** Returns all metrics in the Prometheus text format. */
     public String scrape() {
         return registry.scrape();
     }

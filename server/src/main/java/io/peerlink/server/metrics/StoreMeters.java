@@ -7,7 +7,7 @@ import io.peerlink.statemachine.StateView.Backlog;
 import io.peerlink.statemachine.store.StoreUsage;
 import java.util.function.ToDoubleFunction;
 
-/** What RocksDB takes, and what waits in the inboxes. */
+/** The metrics for RocksDB's resource usage and the inbox backlog. */
 final class StoreMeters {
     private final MeterRegistry registry;
     private final RaftNode raft;

@@ -1,4 +1,4 @@
-/** What a router tells Prometheus. The only package that sees Micrometer; one class per subject. */
+/** The router's Prometheus metrics, with one class per subject. No other package depends on Micrometer. */
 @NullMarked
 package io.peerlink.server.metrics;
 

@@ -31,7 +31,7 @@ public final class MonitoringServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MonitoringServer.class);
     private static final int WAITING_MAX = 32;
     private static final int CONNECTIONS_MAX = 64;
-    /** Small, since a request that does not arrive holds a thread and one of the connections. */
+    /** Short, because an incomplete request occupies a thread and a connection. */
     private static final int REQUEST_SECONDS_MAX = 3;
 
     private static final int ANSWER_SECONDS_MAX = 10;
@@ -39,7 +39,7 @@ public final class MonitoringServer implements AutoCloseable {
     private static final Gson GSON = new Gson();
 
     static {
-        // The JDK's server takes its limits from here only, once, when it is first used.
+        // The JDK's server reads its limits only from these properties, once, on first use.
         System.setProperty("sun.net.httpserver.maxReqTime", String.valueOf(REQUEST_SECONDS_MAX));
         System.setProperty("sun.net.httpserver.maxRspTime", String.valueOf(ANSWER_SECONDS_MAX));
         System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -48,22 +48,22 @@ public final class MonitoringServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ThreadPoolExecutor threads;
-    /** What there is before {@link #serve}. */
+    /** The pages served before {@link #serve} is called and during shutdown. */
     private final Map<String, Page> starting;
 
     private volatile Map<String, Page> pages;
 
-    /** That the process lives. */
+    /** The response of {@code /healthz}. */
     private record Alive(String router, boolean alive) {}
 
-    /** Why a call was not served. */
+    /** An error response. */
     private record Refusal(String code, String message, String hint) {}
 
     /**
-     * Binds the port. Until {@link #serve} there is only {@code /healthz}: a router that reads its log lives, and whoever restarts it
-     * for being silent has it begin anew.
+     * Binds the port. Only {@code /healthz} succeeds until {@link #serve} is called. It must succeed during log replay, or a liveness probe
+     * would restart the router and the replay would start over.
      *
-     * @param routerId who answers
+     * @param routerId the id to report
      * @throws IOException if the port cannot be bound
      */
     public MonitoringServer(String routerId, InetSocketAddress address) throws IOException {
@@ -99,10 +99,11 @@ public final class MonitoringServer implements AutoCloseable {
     }
 
     /**
-     * Has all pages from now on.
+     * Starts serving all pages.
      *
-     * @param metrics in Prometheus' text format
-     * @return takes them back: who restarts routers one after the other asks whether the last one is ready, not one that ends
+     * @param metrics supplies the metrics in the Prometheus text format
+     * @return a handle that withdraws the pages again. A rolling restart polls readiness, and must not mistake the stopping process for the
+     *     restarted one.
      */
     public AutoCloseable serve(Readiness readiness, Supplier<String> metrics) {
         Map<String, Page> all = new HashMap<>(starting);
@@ -171,7 +172,6 @@ public final class MonitoringServer implements AutoCloseable {
         }
     }
 
-    /** The port that it listens on. */
     int port() {
         return server.getAddress().getPort();
     }

@@ -1,11 +1,11 @@
 package io.peerlink.server.monitoring;
 
-/** What is served at one path. Called on an HTTP thread; may take some milliseconds. */
+/** The handler of one path. It runs on an HTTP thread and may take a few milliseconds. */
 @FunctionalInterface
 interface Page {
     Content show();
 
-    /** One answer. */
+    /** An HTTP response. */
     record Content(int status, String type, String body) {
         static Content json(int status, String body) {
             return new Content(status, "application/json", body + "\n");

@@ -9,14 +9,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Whether this router is fit to play its part, be it the leader's or a follower's: it knows a leader and has applied what is
- * committed. Not whether it lives: a router that waits for a majority is not ready, and killing it would not help.
+ * Decides whether this router is ready, as a leader or a follower: it knows a leader and has applied the committed entries. Readiness
+ * differs from liveness. A router that waits for a quorum is not ready, but restarting it would not help.
  *
- * <p>A low disk is reported but does not fail readiness. Equal disks fill together, so a load balancer would remove every router, and
- * no recipient could drain the backlog. Any thread; does not block.
+ * <p>A low disk is reported but does not fail readiness. Disks of equal size fill up together, so a load balancer would remove every
+ * router, and no recipient could drain the backlog. Thread-safe and non-blocking.
  */
 public final class Readiness {
-    /** Less than a second's entries of a busy leader. */
+    /** A busy leader appends this many entries in less than a second. */
     private static final long LAG_MAX = 1_000;
 
     private static final String CAUGHT_UP = "caught_up";
@@ -26,11 +26,7 @@ public final class Readiness {
     private final BooleanSupplier serving;
     private final FreeSpace freeSpace;
 
-    /**
-     * Looks at these when it is asked.
-     *
-     * @param serving whether this router leads and may serve
-     */
+    /** @param serving returns true if this router is the leader and may serve */
     public Readiness(String routerId, Supplier<RouterStatus> status, BooleanSupplier serving, FreeSpace freeSpace) {
         this.routerId = routerId;
         this.status = status;
@@ -39,26 +35,25 @@ public final class Readiness {
     }
 
     /**
-     * One thing that a router needs to be ready.
+     * The result of one readiness check.
      *
-     * @param detail for people
+     * @param detail a human-readable explanation
      */
     public record Check(String name, boolean ok, String detail) {}
 
     /**
-     * What was found.
+     * The results of all checks.
      *
-     * @param ready whether all checks except the disk are ok
-     * @param serving whether it leads and takes sessions; also if it is not ready
+     * @param ready whether all checks except the disk check passed
+     * @param serving whether the router is the leader and accepts sessions, regardless of readiness
      */
     public record Report(String router, boolean ready, boolean serving, List<Check> checks) {
-        /** Copies the list. */
         public Report {
             checks = List.copyOf(checks);
         }
     }
 
-    /** Looks now. */
+    /** Runs all checks. */
     public Report look() {
         try {
             RouterStatus now = status.get();
@@ -83,7 +78,7 @@ public final class Readiness {
             return new Check(CAUGHT_UP, false, "not a member of the cluster yet");
         }
         if (now.appliedIndex() < 0) {
-            // Ratis: a candidate with commits does not count the vote of an empty log, which may be a wiped one.
+            // In Ratis, a candidate with committed entries ignores the vote of an empty log, which may be a wiped disk.
             return new Check(
                     CAUGHT_UP,
                     false,
@@ -95,7 +90,7 @@ public final class Readiness {
                 now.lag() + " committed entries are not applied yet (limit " + LAG_MAX + ")");
     }
 
-    /** Whether free space is below the floor, so that this router refuses new messages while it leads. */
+    /** Returns true if free space is below the floor, so that this router refuses new messages while it leads. */
     public boolean isDiskLow() {
         return freeSpace.isLow();
     }

@@ -91,7 +91,7 @@ final class MonitoringServerTest {
         assertThat(call("GET", "/healthz").statusCode()).isEqualTo(200);
     }
 
-    /** Whoever restarts what does not live would have a router with a long log begin anew, again and again. */
+    /** Otherwise a liveness probe would keep restarting a router with a long log during its replay. */
     @Test
     void aRouterThatReadsItsLogLivesButIsNotReady() throws Exception {
         http.close();
