@@ -40,7 +40,7 @@ final class ConfigMain {
         Optional<Path> file = rest.size() == 1 ? Optional.empty() : Optional.of(Path.of(rest.get(rest.size() - 1)));
         try {
             if (check) {
-                ExposureWarning.of(ConfigLoader.check(file, environment, ConfigMain::lookIntoFiles))
+                ExposureWarning.of(ConfigLoader.check(file, environment, ConfigMain::checkReferencedFiles))
                         .forEach(warning -> System.err.println("warning: " + warning.line()));
                 System.out.println(rest.get(1) + ": ok");
             } else {
@@ -50,14 +50,14 @@ final class ConfigMain {
             }
             return EXIT_OK;
         } catch (ConfigException e) {
-            RouterMain.tell(e, System.err::println);
+            RouterMain.printProblems(e, System.err::println);
             return EXIT_USAGE;
         }
     }
 
     /** Validates the files that the configuration refers to. */
-    private static void lookIntoFiles(ServerConfig config, BiConsumer<String, String> problem) {
-        CertificateCheck.look(config, problem);
+    private static void checkReferencedFiles(ServerConfig config, BiConsumer<String, String> problem) {
+        CertificateCheck.check(config, problem);
         OperatorList.fault(config).ifPresent(fault -> problem.accept("access.operators-file", fault));
         config.access()
                 .issuers()

@@ -68,7 +68,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerLinkServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeerLinkServer.class);
     private static final long CHECK_MS = 500;
-    private static final long MEET_MS = 1_000;
+    private static final long ROUTER_POLL_MS = 1_000;
     private static final long CLOCK_MS = 200;
     /** The reload interval that conf/peerlink.conf documents. */
     private static final long RELOAD_MS = 1_000;
@@ -79,7 +79,7 @@ public final class PeerLinkServer implements AutoCloseable {
     /** Queries use at most half of the CPUs, so that a flood of queries cannot starve messaging. */
     private static final int QUERY_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
-    private static final int WORK_WAITING_MAX = 10_000;
+    private static final int WORK_QUEUE_CAPACITY = 10_000;
 
     private final SecureRandom random = new SecureRandom();
     private final Deque<Part> started = new ArrayDeque<>();
@@ -116,7 +116,7 @@ public final class PeerLinkServer implements AutoCloseable {
             // Safe only now that the data is locked: another process could have been streaming a backup from it.
             PinnedCheckpoint.removeLeftovers(config.dataDir());
             assemble(config, duties);
-            tellWhereItListens(config);
+            logListenAddresses(config);
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
@@ -216,7 +216,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 sessions,
                 () -> servingTerm(clock)));
         raft.start();
-        data.noteUsed();
+        data.markUsed();
         batcher.start(halt);
         edge.start();
         if (config.web().port() > 0) {
@@ -224,38 +224,38 @@ public final class PeerLinkServer implements AutoCloseable {
         }
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
         // Closes before the adapters, so that relayed sessions get GoingAway.
-        each(timer, RelayApi.CHECK_MS, part("relay", relay)::checkLeader);
-        each(timer, CLOCK_MS, clock::look);
-        each(timer, CHECK_MS, freeSpace::look);
-        each(timer, CHECK_MS, () -> edge.setReady(readiness.look().ready()));
-        each(timer, CHECK_MS, duties::check);
-        each(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
-        each(timer, Signals.SWEEP_MS, signals::sweep);
-        each(timer, MEET_MS, raiser::poll);
-        each(timer, RELOAD_MS, context.issuers()::refreshKeys);
+        schedulePeriodic(timer, RelayApi.CHECK_MS, part("relay", relay)::checkLeader);
+        schedulePeriodic(timer, CLOCK_MS, clock::look);
+        schedulePeriodic(timer, CHECK_MS, freeSpace::refresh);
+        schedulePeriodic(timer, CHECK_MS, () -> edge.setReady(readiness.check().ready()));
+        schedulePeriodic(timer, CHECK_MS, duties::check);
+        schedulePeriodic(timer, CHECK_MS, () -> sessions.endExpired(clock.millis()));
+        schedulePeriodic(timer, Signals.SWEEP_MS, signals::sweep);
+        schedulePeriodic(timer, ROUTER_POLL_MS, raiser::poll);
+        schedulePeriodic(timer, RELOAD_MS, context.issuers()::refreshKeys);
         if (!embedded) {
-            each(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
+            schedulePeriodic(timer, IdleGcTrigger.PERIOD_MS, IdleGcTrigger.of(raft.counts()::commands));
         }
-        each(timer, MEET_MS, () -> verifyWithOthers(work));
-        followFiles(timer, operators);
+        schedulePeriodic(timer, ROUTER_POLL_MS, () -> verifyWithOthers(work));
+        scheduleFileReloads(timer, operators);
     }
 
-    private void followFiles(ScheduledExecutorService timer, OperatorList operators) {
-        tls.ifPresent(credentials -> each(timer, RELOAD_MS, credentials::look));
-        each(timer, RELOAD_MS, operators::look);
+    private void scheduleFileReloads(ScheduledExecutorService timer, OperatorList operators) {
+        tls.ifPresent(credentials -> schedulePeriodic(timer, RELOAD_MS, credentials::reload));
+        schedulePeriodic(timer, RELOAD_MS, operators::reload);
     }
 
     /** Returns the serving term only once the clock is trusted, because a leader with a wrong clock would expire messages early. */
     private OptionalLong servingTerm(AgreedClock clock) {
         OptionalLong term = raft.servingTerm();
-        return term.isPresent() && clock.isFit() ? term : OptionalLong.empty();
+        return term.isPresent() && clock.isTrusted() ? term : OptionalLong.empty();
     }
 
     private CommandLog epochLog(RouterMeters meters) {
         return new EpochLog(
                 meters.log(),
                 () -> raft.read(StateView::applied),
-                data.owner().beganBehind(),
+                data.owner().restoredIndex(),
                 System.currentTimeMillis());
     }
 
@@ -290,7 +290,7 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private void haltDiverged(String why, Exception cause) {
         try {
-            data.noteDiverged(why);
+            data.markDiverged(why);
         } catch (UncheckedIOException e) {
             LOGGER.error("failed to record the state divergence for the next start", e);
         }
@@ -298,7 +298,7 @@ public final class PeerLinkServer implements AutoCloseable {
     }
 
     /** Schedules a periodic task and logs its failures. An uncaught exception would silently cancel the schedule. */
-    private static void each(ScheduledExecutorService timer, long millis, Runnable task) {
+    private static void schedulePeriodic(ScheduledExecutorService timer, long millis, Runnable task) {
         timer.scheduleWithFixedDelay(
                 () -> {
                     try {
@@ -320,7 +320,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 : Optional.of(part("http", new MonitoringServer(config.routerId(), address)));
     }
 
-    private static void tellWhereItListens(ServerConfig config) {
+    private static void logListenAddresses(ServerConfig config) {
         LOGGER.info(
                 "router {} of cluster {} is listening for clients on {} and for routers on {}, {}",
                 config.routerId(),
@@ -341,7 +341,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 threads,
                 0,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(WORK_WAITING_MAX),
+                new ArrayBlockingQueue<>(WORK_QUEUE_CAPACITY),
                 task -> new Thread(task, name));
     }
 

@@ -66,21 +66,21 @@ public final class RouterMain {
         if (config == null) {
             System.exit(EXIT_USAGE);
         } else {
-            Optional.ofNullable(System.getenv(STARTED_BY)).map(Long::valueOf).ifPresent(RouterMain::endWith);
+            Optional.ofNullable(System.getenv(STARTED_BY)).map(Long::valueOf).ifPresent(RouterMain::exitWithProcess);
             run(config, List.of(args).contains(JOIN));
         }
     }
 
     /** Halts when the given process exits, so that a killed demo or benchmark leaves no routers behind. */
-    private static void endWith(long starter) {
-        ProcessHandle.of(starter)
+    private static void exitWithProcess(long parentPid) {
+        ProcessHandle.of(parentPid)
                 .map(ProcessHandle::onExit)
                 .orElseGet(() -> CompletableFuture.completedFuture(null))
                 .thenRun(() -> Runtime.getRuntime().halt(EXIT_FAILED));
     }
 
     /** Halts if shutdown takes too long, for example on a hung disk. Acknowledged data does not depend on a graceful shutdown. */
-    private static void cutOffIfStuck() {
+    private static void haltIfShutdownHangs() {
         CompletableFuture.delayedExecutor(STOP_SECONDS_MAX, TimeUnit.SECONDS).execute(() -> {
             LOGGER.warn("shutdown did not finish within {} s; halting", STOP_SECONDS_MAX);
             Runtime.getRuntime().halt(EXIT_TERMINATED);
@@ -94,7 +94,7 @@ public final class RouterMain {
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(
                             () -> {
-                                cutOffIfStuck();
+                                haltIfShutdownHangs();
                                 server.close();
                                 stopped.countDown();
                             },
@@ -114,18 +114,19 @@ public final class RouterMain {
                 System.out.flush();
             }
         } catch (StartRefusedException e) {
-            tell("error: START_REFUSED " + e.getMessage());
-            tell("hint: " + e.hint());
+            reportFailure("error: START_REFUSED " + e.getMessage());
+            reportFailure("hint: " + e.hint());
             Runtime.getRuntime().halt(e.exitStatus());
         } catch (DamagedDataException e) {
-            tell("error: DAMAGED " + e.getMessage());
-            tell("hint: " + DamagedDataException.WAY_BACK);
+            reportFailure("error: DAMAGED " + e.getMessage());
+            reportFailure("hint: " + DamagedDataException.RECOVERY_HINT);
             Runtime.getRuntime().halt(EXIT_DAMAGED);
         } catch (IOException | RuntimeException e) {
-            tell("error: the router cannot start: " + e.getMessage());
+            reportFailure("error: the router cannot start: " + e.getMessage());
             if (e instanceof AccessDeniedException || e.getCause() instanceof AccessDeniedException) {
-                tell("hint: permission denied; if the router previously ran as another user, such as root, restore"
-                        + " the ownership of its data with chown -R");
+                reportFailure(
+                        "hint: permission denied; if the router previously ran as another user, such as root, restore"
+                                + " the ownership of its data with chown -R");
             }
             // Ratis leaves threads behind when its start fails.
             Runtime.getRuntime().halt(EXIT_FAILED);
@@ -147,21 +148,21 @@ public final class RouterMain {
                 environment.putIfAbsent("PEERLINK_DEVELOPMENT", "true");
                 return Optional.of(ConfigLoader.load(Optional.empty(), environment));
             }
-            tell("error: " + USAGE);
+            reportFailure("error: " + USAGE);
         } catch (ConfigException e) {
-            tell(e, RouterMain::tell);
+            printProblems(e, RouterMain::reportFailure);
         }
         return Optional.empty();
     }
 
     /** Prints each problem on a separate line. */
-    static void tell(ConfigException refusal, Consumer<String> out) {
+    static void printProblems(ConfigException refusal, Consumer<String> out) {
         refusal.problems().forEach(problem -> out.accept("error: CONFIG " + problem));
         out.accept("hint: conf/peerlink.conf documents every key");
     }
 
     /** Reports a startup failure on standard error, or through the logger if the log format is JSON. */
-    private static void tell(String line) {
+    private static void reportFailure(String line) {
         if (RouterLogging.JSON) {
             LOGGER.error("{}", line);
         } else {

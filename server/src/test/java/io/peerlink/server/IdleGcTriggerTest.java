@@ -14,7 +14,7 @@ class IdleGcTriggerTest {
             new IdleGcTrigger(commands::get, worthwhile::get, collections::incrementAndGet);
 
     @Test
-    void collectsWhenATickComesInAPauseOfTheLoad() {
+    void collectsOnTickWhenIdle() {
         periods(10, 100);
         periods(5, 0);
         assertThat(collections).hasValue(0);
@@ -24,7 +24,7 @@ class IdleGcTriggerTest {
     }
 
     @Test
-    void doesNotCollectWhileNothingComesThrough() {
+    void doesNotCollectWithoutTicks() {
         periods(1, 100);
         periods(100, 0);
 
@@ -32,7 +32,7 @@ class IdleGcTriggerTest {
     }
 
     @Test
-    void aMomentWithoutLoadIsNoPause() {
+    void briefLullDoesNotCountAsIdle() {
         for (int i = 0; i < 10; i++) {
             periods(1, 100);
             periods(4, 0);
@@ -42,7 +42,7 @@ class IdleGcTriggerTest {
     }
 
     @Test
-    void doesNotCollectForLittle() {
+    void doesNotCollectIfHeapHasBarelyGrown() {
         worthwhile.set(false);
         periods(10, 0);
         periods(1, 1);

@@ -25,7 +25,7 @@ final class RouterLoggingTest {
     }
 
     @Test
-    void levelsAreThoseOfTheFile() {
+    void appliesLevelsFromFile() {
         RouterLogging.setLevels(context, Path.of("../conf/log-levels.properties"));
 
         assertThat(levelOf("io.peerlink.server.PeerLinkServer")).isEqualTo(Level.INFO);
@@ -40,13 +40,13 @@ final class RouterLoggingTest {
     void aMistypedLevelChangesNothing() throws IOException {
         Path file = Files.writeString(scratch.resolve("levels"), "io.grpc = WARM\nroot = ERROR\n");
 
-        ListAppender<ILoggingEvent> told = new ListAppender<>();
-        told.start();
-        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(told);
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(events);
 
         RouterLogging.setLevels(context, file);
 
-        assertThat(told.list)
+        assertThat(events.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .containsExactly(file + ": invalid level for logger io.grpc: WARM");
         assertThat(levelOf("io.grpc")).isEqualTo(Level.ERROR);
@@ -64,7 +64,7 @@ final class RouterLoggingTest {
     }
 
     @Test
-    void withoutTheFileARouterDoesNotTellAll() {
+    void defaultsToInfoIfFileIsMissing() {
         RouterLogging.setLevels(context, scratch.resolve("none"));
 
         assertThat(levelOf("io.grpc")).isEqualTo(Level.INFO);

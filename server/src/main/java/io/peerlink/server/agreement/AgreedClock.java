@@ -30,7 +30,7 @@ public final class AgreedClock implements InstantSource {
     /** The polling interval while the time is unconfirmed. */
     static final long RETRY_MS = 1_000;
     /** How long a new leader waits for a reading, or a jump for confirmation. During this time every poll queries the other routers. */
-    static final long PATIENCE_MS = 5_000;
+    static final long CONFIRMATION_TIMEOUT_MS = 5_000;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(AgreedClock.class);
 
@@ -47,7 +47,7 @@ public final class AgreedClock implements InstantSource {
     private boolean followsOwn = true;
 
     /** True after startup or a clock jump, until the other routers' readings settle the time. */
-    private boolean inDoubt = true;
+    private boolean unconfirmed = true;
     /** When the wait for a confirmed time began, or 0 if it has not begun. */
     private long awaitedSinceMs;
     /** True if the last log message reported that the local clock is wrong. */
@@ -59,17 +59,17 @@ public final class AgreedClock implements InstantSource {
 
     /** One round of requests to the other routers. Each offset is a remote clock minus the local monotonic clock. */
     private static final class Round {
-        private final long askedMs;
-        private final List<CompletableFuture<Long>> questions;
+        private final long startedMs;
+        private final List<CompletableFuture<Long>> requests;
         private final List<Long> offsets = new ArrayList<>();
 
-        private Round(long askedMs, List<CompletableFuture<Long>> questions) {
-            this.askedMs = askedMs;
-            this.questions = questions;
+        private Round(long startedMs, List<CompletableFuture<Long>> requests) {
+            this.startedMs = startedMs;
+            this.requests = requests;
         }
 
-        private boolean isOver() {
-            return questions.stream().allMatch(CompletableFuture::isDone);
+        private boolean isComplete() {
+            return requests.stream().allMatch(CompletableFuture::isDone);
         }
     }
 
@@ -95,15 +95,15 @@ public final class AgreedClock implements InstantSource {
 
     /**
      * Returns true if entries may be timestamped: another router reported its clock, there is no other router, or none responded within
-     * {@value #PATIENCE_MS} ms of the first call. Only a leader may call this, because the other routers may not be running before an
-     * election.
+     * {@value #CONFIRMATION_TIMEOUT_MS} ms of the first call. Only a leader may call this, because the other routers may not be running
+     * before an election.
      */
-    public synchronized boolean isFit() {
+    public synchronized boolean isTrusted() {
         long now = monotonicMs.getAsLong();
         if (awaitedSinceMs == 0) {
             awaitedSinceMs = now;
         }
-        return compared || now - awaitedSinceMs > PATIENCE_MS;
+        return compared || now - awaitedSinceMs > CONFIRMATION_TIMEOUT_MS;
     }
 
     /** Returns how far the local clock was ahead of the median in the last round. A negative value means that it was behind. */
@@ -117,23 +117,23 @@ public final class AgreedClock implements InstantSource {
         long ownMs = ownOffsetMs(now);
         if (compared && Math.abs(ownMs - seenMs) > TOLERANCE_MS) {
             followsOwn = false;
-            inDoubt = true;
+            unconfirmed = true;
             awaitedSinceMs = now;
         }
         seenMs = ownMs;
         if (followsOwn) {
             offsetMs = ownMs;
         }
-        if (latest.isOver() && now - latest.askedMs >= pauseMs(now)) {
-            ask(now);
+        if (latest.isComplete() && now - latest.startedMs >= pauseMs(now)) {
+            startRound(now);
         }
     }
 
     private long pauseMs(long now) {
-        if (!inDoubt) {
+        if (!unconfirmed) {
             return PERIOD_MS;
         }
-        boolean awaited = awaitedSinceMs != 0 && now - awaitedSinceMs <= PATIENCE_MS;
+        boolean awaited = awaitedSinceMs != 0 && now - awaitedSinceMs <= CONFIRMATION_TIMEOUT_MS;
         return awaited ? 0 : RETRY_MS;
     }
 
@@ -141,31 +141,31 @@ public final class AgreedClock implements InstantSource {
         return own.millis() - now;
     }
 
-    private void ask(long now) {
+    private void startRound(long now) {
         Round round = new Round(now, others.get());
         latest = round;
-        if (round.questions.isEmpty()) {
+        if (round.requests.isEmpty()) {
             decide(List.of(), now);
         }
-        round.questions.forEach(question -> question.thenAccept(toldMs -> hear(round, toldMs)));
+        round.requests.forEach(request -> request.thenAccept(remoteMs -> onReading(round, remoteMs)));
     }
 
-    private synchronized void hear(Round round, long toldMs) {
+    private synchronized void onReading(Round round, long remoteMs) {
         long now = monotonicMs.getAsLong();
-        round.offsets.add(toldMs - (round.askedMs + now) / 2);
+        round.offsets.add(remoteMs - (round.startedMs + now) / 2);
         decide(round.offsets, now);
     }
 
-    private void decide(List<Long> told, long now) {
+    private void decide(List<Long> remoteOffsets, long now) {
         long ownMs = ownOffsetMs(now);
-        List<Long> voices = new ArrayList<>(told);
-        voices.add(ownMs);
-        if (compared && voices.size() % 2 == 0) {
-            voices.add(offsetMs);
+        List<Long> samples = new ArrayList<>(remoteOffsets);
+        samples.add(ownMs);
+        if (compared && samples.size() % 2 == 0) {
+            samples.add(offsetMs);
         }
-        Collections.sort(voices);
+        Collections.sort(samples);
         // With an even count, use the earlier value: expiring a message late is safer than expiring it early.
-        long median = voices.get((voices.size() - 1) / 2);
+        long median = samples.get((samples.size() - 1) / 2);
         aheadMs = ownMs - median;
         boolean agrees = Math.abs(aheadMs) <= TOLERANCE_MS;
         if (!agrees && !warned) {
@@ -180,8 +180,8 @@ public final class AgreedClock implements InstantSource {
         offsetMs = agrees ? ownMs : median;
         followsOwn = agrees;
         // Another reading may break a tie at any moment.
-        boolean isTie = !agrees && told.size() % 2 != 0;
-        inDoubt = inDoubt && isTie;
+        boolean isTie = !agrees && remoteOffsets.size() % 2 != 0;
+        unconfirmed = unconfirmed && isTie;
         compared = true;
     }
 }

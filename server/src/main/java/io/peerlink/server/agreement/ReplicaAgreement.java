@@ -36,19 +36,19 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaAgreement implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaAgreement.class);
     private static final long PERIOD_MS = 5_000;
-    private static final long ANSWER_MS = 3_000;
+    private static final long RESPONSE_TIMEOUT_MS = 3_000;
     /**
      * The delay before a vote. Followers apply entries in batches, so they compute the hash later than the leader. They retain the hashes
      * of compared entries.
      */
-    private static final long APPLIED_MS = 1_000;
+    private static final long VOTE_DELAY_MS = 1_000;
 
     private final Sources sources;
     private final CommandBatcher batcher;
     private final OtherRouters others;
     private final BiConsumer<String, Exception> onDiverged;
     private final AtomicBoolean leading = new AtomicBoolean();
-    private final AtomicBoolean underWay = new AtomicBoolean();
+    private final AtomicBoolean inFlight = new AtomicBoolean();
     /** True if this router was outvoted in the last comparison. Confined to the agreement thread. */
     private boolean suspected;
 
@@ -83,18 +83,18 @@ public final class ReplicaAgreement implements AutoCloseable {
 
     private void propose() {
         try {
-            if (leading.get() && underWay.compareAndSet(false, true)) {
+            if (leading.get() && inFlight.compareAndSet(false, true)) {
                 long index = sources.status.get().appliedIndex();
                 Optional<ByteString> hash = sources.hash.apply(index);
                 if (hash.isPresent()) {
-                    batcher.submit(CommandBatcher.ROUTER, comparison(index, hash.get()), new Compared());
+                    batcher.submit(CommandBatcher.ROUTER, comparison(index, hash.get()), new ComparisonListener());
                 } else {
                     // Ratis' internal entries have no hash. The next period retries.
-                    underWay.set(false);
+                    inFlight.set(false);
                 }
             }
         } catch (RuntimeException e) {
-            underWay.set(false);
+            inFlight.set(false);
             LOGGER.debug("skipping the state comparison", e);
         }
     }
@@ -105,15 +105,15 @@ public final class ReplicaAgreement implements AutoCloseable {
                 .build();
     }
 
-    private final class Compared implements OutcomeListener {
+    private final class ComparisonListener implements OutcomeListener {
         @Override
         public void onOutcome(Outcome outcome) {
-            underWay.set(false);
+            inFlight.set(false);
         }
 
         @Override
         public void onUnknown(String reason, Optional<String> leaderAddress) {
-            underWay.set(false);
+            inFlight.set(false);
         }
     }
 
@@ -122,7 +122,7 @@ public final class ReplicaAgreement implements AutoCloseable {
         boolean differs = compared.own().isPresent() && !compared.own().get().equals(compared.leader());
         if (differs || leading.get()) {
             try {
-                thread.schedule(() -> vote(compared), APPLIED_MS, TimeUnit.MILLISECONDS);
+                thread.schedule(() -> vote(compared), VOTE_DELAY_MS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOGGER.debug("closed");
             }
@@ -135,14 +135,14 @@ public final class ReplicaAgreement implements AutoCloseable {
             return;
         }
         List<Member> members = sources.status.get().members();
-        List<CompletableFuture<Optional<ByteString>>> questions = members.stream()
+        List<CompletableFuture<Optional<ByteString>>> requests = members.stream()
                 .filter(member -> !member.id().equals(sources.routerId))
                 .map(member -> others.stateHash(member, compared.index())
-                        .completeOnTimeout(Optional.empty(), ANSWER_MS, TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(Optional.empty(), RESPONSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                         .exceptionally(unreachable -> Optional.empty()))
                 .toList();
         List<ByteString> answers = new ArrayList<>();
-        questions.forEach(question -> question.join().ifPresent(answers::add));
+        requests.forEach(request -> request.join().ifPresent(answers::add));
         Verdict verdict = Verdict.of(own, answers, members.size());
         switch (verdict) {
             case AGREED -> LOGGER.debug("entry {}: {} routers agree", compared.index(), 1 + answers.size());

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Verifies the hash chain of an audit log across all of its files. Not thread-safe. */
 public final class AuditCheck {
     private final AuditFiles files;
-    private String before = "";
-    private String fileBefore = "";
+    private String previousLine = "";
+    private String previousFile = "";
     private long lines;
     /** The file before the oldest one present, until a line records its deletion; null if none is missing. */
     private @Nullable Path unexplained;
@@ -45,15 +45,15 @@ public final class AuditCheck {
     }
 
     private Verdict run() throws IOException {
-        SortedMap<Integer, Path> rotated = files.setAside();
+        SortedMap<Integer, Path> rotated = files.rotatedFiles();
         int number = rotated.isEmpty() ? 0 : rotated.firstKey() - 1;
-        unexplained = number == 0 ? null : files.setAside(number);
+        unexplained = number == 0 ? null : files.rotatedFile(number);
         for (Map.Entry<Integer, Path> older : rotated.entrySet()) {
             number++;
             if (older.getKey() != number) {
-                return new Verdict.Broken(files.setAside(number), "is missing");
+                return new Verdict.Broken(files.rotatedFile(number), "is missing");
             }
-            Optional<String> fault = follow(older.getValue());
+            Optional<String> fault = verifyFile(older.getValue());
             if (fault.isEmpty() && !FileEnd.of(older.getValue()).cutOff().isEmpty()) {
                 fault = Optional.of("is a rotated file but ends in a truncated line");
             }
@@ -68,7 +68,7 @@ public final class AuditCheck {
                     : new Verdict.Broken(
                             current, "is missing (or the router crashed while rotating the previous file)");
         }
-        Optional<String> fault = follow(current);
+        Optional<String> fault = verifyFile(current);
         if (fault.isPresent()) {
             return new Verdict.Broken(current, fault.get());
         }
@@ -81,7 +81,7 @@ public final class AuditCheck {
     }
 
     /** Verifies the complete lines of a file. Returns a description of the first line that breaks the chain. */
-    private Optional<String> follow(Path file) throws IOException {
+    private Optional<String> verifyFile(Path file) throws IOException {
         boolean cutOff = !FileEnd.of(file).cutOff().isEmpty();
         int number = 0;
         try (BufferedReader reader =
@@ -99,7 +99,7 @@ public final class AuditCheck {
                     return Optional.of("line " + number + " is not a valid entry");
                 }
                 boolean followsDeletedFile = lines == 0 && unexplained != null;
-                if (!followsDeletedFile && !line.get().previous().equals(AuditLine.previousOf(before))) {
+                if (!followsDeletedFile && !line.get().previous().equals(AuditLine.previousOf(previousLine))) {
                     return Optional.of("line " + number + predecessor(number));
                 }
                 if (unexplained != null
@@ -108,11 +108,11 @@ public final class AuditCheck {
                                 .equals(line.get().what())) {
                     unexplained = null;
                 }
-                before = text;
+                previousLine = text;
                 lines++;
             }
         }
-        fileBefore = String.valueOf(file.getFileName());
+        previousFile = String.valueOf(file.getFileName());
         return Optional.empty();
     }
 
@@ -120,8 +120,8 @@ public final class AuditCheck {
         if (number > 1) {
             return " does not follow the previous line";
         }
-        return before.isEmpty()
+        return previousLine.isEmpty()
                 ? " is not the first entry: earlier entries are missing"
-                : " does not follow the end of " + fileBefore;
+                : " does not follow the end of " + previousFile;
     }
 }

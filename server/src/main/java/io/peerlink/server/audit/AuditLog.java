@@ -149,7 +149,7 @@ public final class AuditLog implements AutoCloseable {
             cutOff = "";
         }
         if (end >= limits.fileBytes()) {
-            setAside();
+            rotate();
             deleteOldest();
         }
     }
@@ -159,7 +159,7 @@ public final class AuditLog implements AutoCloseable {
         if (limits.keepBytes() == 0) {
             return;
         }
-        Deque<Path> rotated = new ArrayDeque<>(files.setAside().values());
+        Deque<Path> rotated = new ArrayDeque<>(files.rotatedFiles().values());
         long bytes = rotated.stream().mapToLong(file -> file.toFile().length()).sum();
         while (bytes > limits.keepBytes() && rotated.size() > 1) {
             Path oldest = rotated.removeFirst();
@@ -169,7 +169,7 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    private void setAside() throws IOException {
+    private void rotate() throws IOException {
         // The file is missing if an earlier rotation moved it and then failed to create the new one.
         if (Files.exists(files.current())) {
             Files.move(files.current(), files.next());

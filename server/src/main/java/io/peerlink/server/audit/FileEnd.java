@@ -26,13 +26,13 @@ record FileEnd(long whole, String lastLine, String cutOff) {
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             long size = channel.size();
-            long whole = behindLastNewline(channel, size);
-            String last = whole == 0 ? "" : text(channel, behindLastNewline(channel, whole - 1), whole - 1);
+            long whole = afterLastNewline(channel, size);
+            String last = whole == 0 ? "" : text(channel, afterLastNewline(channel, whole - 1), whole - 1);
             return new FileEnd(whole, last, text(channel, whole, Math.min(size, whole + BLOCK)));
         }
     }
 
-    private static long behindLastNewline(FileChannel channel, long before) throws IOException {
+    private static long afterLastNewline(FileChannel channel, long before) throws IOException {
         for (long end = before; end > 0; end = Math.max(0, end - BLOCK)) {
             long begin = Math.max(0, end - BLOCK);
             byte[] block = bytes(channel, begin, end);

@@ -33,7 +33,7 @@ public final class Restore {
     private final ServerConfig config;
     private final BackupDirectory backup;
     /** The staging directory. Its presence marks an unfinished restore. */
-    private final Path aside;
+    private final Path staging;
 
     private final RestoredLog log;
     private final Checkpoint checkpoint;
@@ -49,8 +49,8 @@ public final class Restore {
     Restore(ServerConfig config, BackupDirectory backup) {
         this.config = config;
         this.backup = backup;
-        this.aside = DataDirectory.restoring(config.dataDir());
-        this.log = RestoredLog.in(DataDirectory.log(aside), config);
+        this.staging = DataDirectory.restoring(config.dataDir());
+        this.log = RestoredLog.in(DataDirectory.log(staging), config);
         LogPosition position = backup.position();
         this.checkpoint = new Checkpoint(log.checkpoints().resolve(position.term() + "_" + position.index()), position);
     }
@@ -66,11 +66,11 @@ public final class Restore {
     public static Restored run(ServerConfig config, Path directory, boolean otherCluster) throws IOException {
         Optional<Owner> router = DataDirectory.ownerOf(directory);
         if (router.isPresent()) {
-            refuseOther(config, router.get().clusterId(), otherCluster);
+            checkTarget(config, router.get().clusterId(), otherCluster);
             return restore(config, recovered(config, directory, router.get()));
         }
         BackupDirectory backup = BackupDirectory.read(directory);
-        refuseOther(config, backup.clusterId(), otherCluster);
+        checkTarget(config, backup.clusterId(), otherCluster);
         return restore(config, backup);
     }
 
@@ -81,7 +81,7 @@ public final class Restore {
         return new Restored(backup.position(), backup.digest());
     }
 
-    private static void refuseOther(ServerConfig config, String clusterId, boolean otherCluster) {
+    private static void checkTarget(ServerConfig config, String clusterId, boolean otherCluster) {
         if (!otherCluster && !clusterId.equals(config.clusterId())) {
             throw new RestoreException(
                     Kind.CONFLICT,
@@ -92,21 +92,22 @@ public final class Restore {
         if (DataDirectory.contents(data).isEmpty() || DataDirectory.isHalfRestored(data)) {
             return;
         }
-        String whose = DataDirectory.ownerOf(data)
+        String occupant = DataDirectory.ownerOf(data)
                 .map(owner -> owner.clusterId().equals(clusterId)
                         ? "data of router " + owner.routerId()
                         : "data of another cluster, " + owner.clusterId())
                 .orElse("other files");
-        throw new RestoreException(Kind.CONFLICT, data + " holds " + whose + "; a restore requires an empty directory");
+        throw new RestoreException(
+                Kind.CONFLICT, data + " holds " + occupant + "; a restore requires an empty directory");
     }
 
     /** Recovers the full state of a stopped router into a backup in the staging directory. */
     private static BackupDirectory recovered(ServerConfig config, Path directory, Owner router) throws IOException {
-        Path aside = DataDirectory.restoring(config.dataDir());
-        Path scratch = aside.resolve("recovered");
+        Path staging = DataDirectory.restoring(config.dataDir());
+        Path scratch = staging.resolve("recovered");
         // If an earlier restore was interrupted, its marker must survive a failure of this one.
-        Path mine = Files.exists(aside) ? scratch : aside;
-        makeDurably(aside);
+        Path cleanupTarget = Files.exists(staging) ? scratch : staging;
+        createDirectoryDurably(staging);
         CheckpointFiles.recreate(scratch);
         try {
             DataDirectory.open(directory, router.clusterId(), router.routerId(), false);
@@ -117,10 +118,10 @@ public final class Restore {
             }
             return BackupDirectory.of(router.clusterId(), stored.recover(scratch), scratch.resolve("digest"));
         } catch (StartRefusedException | DamagedDataException | UnsupportedFormatException e) {
-            CheckpointFiles.delete(mine);
+            CheckpointFiles.delete(cleanupTarget);
             throw new RestoreException(Kind.DAMAGED, String.valueOf(e.getMessage()));
         } catch (RestoreException e) {
-            CheckpointFiles.delete(mine);
+            CheckpointFiles.delete(cleanupTarget);
             throw e;
         }
     }
@@ -139,15 +140,15 @@ public final class Restore {
     }
 
     private void mark() throws IOException {
-        makeDurably(aside);
-        CheckpointFiles.delete(DataDirectory.log(aside));
+        createDirectoryDurably(staging);
+        CheckpointFiles.delete(DataDirectory.log(staging));
         CheckpointFiles.delete(DataDirectory.log(config.dataDir()));
     }
 
-    private static void makeDurably(Path directory) throws IOException {
+    private static void createDirectoryDurably(Path directory) throws IOException {
         Path parent = directory.toAbsolutePath().getParent();
         if (!Files.isDirectory(directory) && parent != null) {
-            makeDurably(parent);
+            createDirectoryDurably(parent);
             Files.createDirectory(directory);
             CheckpointFiles.sync(parent);
         }
@@ -176,7 +177,7 @@ public final class Restore {
         } catch (CheckpointException e) {
             throw new RestoreException(Kind.DAMAGED, String.valueOf(e.getMessage()));
         }
-        StateDigest digest = PinnedCheckpoint.digest(checkpoint, aside.resolve("live"));
+        StateDigest digest = PinnedCheckpoint.digest(checkpoint, staging.resolve("live"));
         String found = HexFormat.of().formatHex(digest.all().toByteArray());
         if (!found.equals(backup.digest())) {
             throw new RestoreException(
@@ -190,12 +191,12 @@ public final class Restore {
     }
 
     private void move() throws IOException {
-        Files.move(DataDirectory.log(aside), DataDirectory.log(config.dataDir()), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(DataDirectory.log(staging), DataDirectory.log(config.dataDir()), StandardCopyOption.ATOMIC_MOVE);
         CheckpointFiles.sync(config.dataDir());
     }
 
     private void unmark() {
-        CheckpointFiles.delete(aside);
+        CheckpointFiles.delete(staging);
         CheckpointFiles.sync(config.dataDir());
     }
 }

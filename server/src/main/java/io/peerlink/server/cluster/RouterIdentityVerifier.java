@@ -123,12 +123,13 @@ public final class RouterIdentityVerifier {
     /** Requests the other members' clocks, in epoch ms. A future fails if its member does not report one. Does not block. */
     public List<CompletableFuture<Long>> clocks(RouterStatus now) {
         if (now.members().stream().noneMatch(member -> member.id().equals(config.routerId()))) {
-            // This router is waiting to be added. An empty list would mean a single-router cluster, which trusts its own clock.
+            // This router is waiting to be added. An empty list would mean a single-router cluster, which trusts its
+            // own clock.
             return List.of(CompletableFuture.failedFuture(new IllegalStateException("not a member yet")));
         }
         return now.members().stream()
                 .filter(member -> !member.id().equals(config.routerId()))
-                .map(member -> ask(member).thenApply(response -> clock(member, response)))
+                .map(member -> introduceTo(member).thenApply(response -> clock(member, response)))
                 .toList();
     }
 
@@ -137,7 +138,7 @@ public final class RouterIdentityVerifier {
         return now.members().stream()
                 .filter(member -> !member.id().equals(config.routerId()))
                 .collect(Collectors.toMap(
-                        Member::id, member -> ask(member).thenApply(RouterIdentityVerifier::supportedFormat)));
+                        Member::id, member -> introduceTo(member).thenApply(RouterIdentityVerifier::supportedFormat)));
     }
 
     public static int supportedFormat(IntroduceResponse response) {
@@ -145,7 +146,7 @@ public final class RouterIdentityVerifier {
     }
 
     /** Calls a member, and fails if a different router responds at its address. */
-    private CompletableFuture<IntroduceResponse> ask(Member member) {
+    private CompletableFuture<IntroduceResponse> introduceTo(Member member) {
         return client.introduce(member.clientAddress(), self(config, data.owner()))
                 .thenApply(response -> {
                     RouterIdentity other = response.getSelf();
@@ -227,7 +228,7 @@ public final class RouterIdentityVerifier {
             return votes.refused(address, refusal.get(), others, leader || !knowsMajority());
         }
         votes.withdraw(address);
-        if (!data.meet(other.getRouterId(), other.getIncarnation())) {
+        if (!data.recordIncarnation(other.getRouterId(), other.getIncarnation())) {
             logOnce(address, other.getRouterId() + " restarted without its data and must not participate");
         } else if (response.getKnownIncarnation().equals(data.owner().incarnation())) {
             verified.add(address);

@@ -44,7 +44,7 @@ public final class ConfigLoader {
     static final String TOO_DEEP = ": objects or lists are nested too deeply";
 
     /** Variables of the start scripts, the log and the command line, which a router may have in its environment. */
-    private static final Set<String> OTHERS = Set.of(
+    private static final Set<String> NON_CONFIG_VARIABLES = Set.of(
             "PEERLINK_HOME",
             "PEERLINK_TARGET",
             "PEERLINK_NO_BUILD",
@@ -70,7 +70,7 @@ public final class ConfigLoader {
     private final List<String> problems = new ArrayList<>();
     private final Set<String> keys = new TreeSet<>();
     /** The keys whose value is unknown because of a problem that has already been reported. */
-    private final Set<String> lost = new HashSet<>();
+    private final Set<String> unresolved = new HashSet<>();
 
     private ConfigLoader() {}
 
@@ -88,16 +88,16 @@ public final class ConfigLoader {
     /**
      * Loads the configuration as a starting router does, and runs additional checks.
      *
-     * @param further receives the configuration, even an invalid one, and a callback for additional problems. The callback accepts the key
-     *     without {@code peerlink.} and a description.
+     * @param extraChecks receives the configuration, even an invalid one, and a callback for additional problems. The callback accepts the
+     *     key without {@code peerlink.} and a description.
      * @throws ConfigException listing every problem
      */
     public static ServerConfig check(
             Optional<Path> file,
             Map<String, String> environment,
-            BiConsumer<ServerConfig, BiConsumer<String, String>> further) {
+            BiConsumer<ServerConfig, BiConsumer<String, String>> extraChecks) {
         ConfigLoader loader = new ConfigLoader();
-        return loader.validate(loader.merge(file, environment), further);
+        return loader.validate(loader.merge(file, environment), extraChecks);
     }
 
     /**
@@ -129,7 +129,7 @@ public final class ConfigLoader {
         Config given = ConfigFactory.empty();
         if (file.isPresent()) {
             given = attempt(source, () -> parse(file.get())).orElseGet(() -> {
-                lost.addAll(keys);
+                unresolved.addAll(keys);
                 return ConfigFactory.empty();
             });
         }
@@ -157,7 +157,7 @@ public final class ConfigLoader {
             if (value.isPresent()) {
                 rest = rest.withValue(key, value.get());
             } else {
-                lost.add(key);
+                unresolved.add(key);
             }
         }
         return rest;
@@ -168,15 +168,15 @@ public final class ConfigLoader {
         try {
             return Optional.of(step.get());
         } catch (com.typesafe.config.ConfigException e) {
-            tell(String.valueOf(e.getMessage()));
+            addProblem(String.valueOf(e.getMessage()));
         } catch (StackOverflowError e) {
-            tell(source + TOO_DEEP);
+            addProblem(source + TOO_DEEP);
         }
         return Optional.empty();
     }
 
     /** Records a problem once, even if it affects several keys. */
-    private void tell(String problem) {
+    private void addProblem(String problem) {
         if (!problems.contains(problem)) {
             problems.add(problem);
         }
@@ -186,11 +186,11 @@ public final class ConfigLoader {
         return validate(merged, (config, problem) -> {});
     }
 
-    private ServerConfig validate(Config merged, BiConsumer<ServerConfig, BiConsumer<String, String>> further) {
+    private ServerConfig validate(Config merged, BiConsumer<ServerConfig, BiConsumer<String, String>> extraChecks) {
         ConfigReader reader =
-                new ConfigReader(merged.getConfig(ROOT), defaults().getConfig(ROOT), lost, problems);
+                new ConfigReader(merged.getConfig(ROOT), defaults().getConfig(ROOT), unresolved, problems);
         ServerConfig config = reader.read();
-        further.accept(config, reader::problem);
+        extraChecks.accept(config, reader::problem);
         failIfAny();
         return config;
     }
@@ -225,7 +225,7 @@ public final class ConfigLoader {
                 String guess = (keys.contains(inside) ? Optional.of(inside) : nearest(key, keys))
                         .map(nearest -> "; did you mean " + nearest + "?")
                         .orElse("");
-                tell(at(entry.getValue().origin()) + "unknown key " + key + guess);
+                addProblem(at(entry.getValue().origin()) + "unknown key " + key + guess);
             }
         }
     }
@@ -259,9 +259,9 @@ public final class ConfigLoader {
                         attempt(origin, () -> list ? list(text, origin) : ConfigValueFactory.fromAnyRef(text, origin));
                 if (value.isPresent()) {
                     result = result.withValue(key, value.get());
-                    lost.remove(key);
+                    unresolved.remove(key);
                 } else {
-                    lost.add(key);
+                    unresolved.add(key);
                 }
             }
         }
@@ -289,7 +289,7 @@ public final class ConfigLoader {
         for (String name : new TreeSet<>(environment.keySet())) {
             if (!name.startsWith(PREFIX)
                     || variables.containsKey(name)
-                    || OTHERS.contains(name)
+                    || NON_CONFIG_VARIABLES.contains(name)
                     || isService(name, String.valueOf(environment.get(name)))) {
                 continue;
             }

@@ -50,19 +50,19 @@ final class ConfigReader {
 
     private final Config config;
     private final Config defaults;
-    private final Set<String> lost;
+    private final Set<String> unresolved;
     private final List<String> problems;
 
     /**
      * @param config the tree under {@code peerlink}, including defaults
      * @param defaults the same tree with only the defaults
-     * @param lost the keys whose value is unknown because of an earlier problem; no further problems are reported for them
+     * @param unresolved the keys whose value is unknown because of an earlier problem; no further problems are reported for them
      * @param problems the list to which problems are added
      */
-    ConfigReader(Config config, Config defaults, Set<String> lost, List<String> problems) {
+    ConfigReader(Config config, Config defaults, Set<String> unresolved, List<String> problems) {
         this.config = config;
         this.defaults = defaults;
-        this.lost = lost;
+        this.unresolved = unresolved;
         this.problems = problems;
     }
 
@@ -114,13 +114,13 @@ final class ConfigReader {
         List<String> urls = texts("web.urls", BASE_URL, "a URL without a path, such as https://n1.example.com:7421");
         return new Web(
                 (int) number("web.port", 0, 65_535),
-                origins.stream().map(ConfigReader::asBrowsersSendIt).toList(),
+                origins.stream().map(ConfigReader::normalizeOrigin).toList(),
                 texts("web.hosts", HOST, "a host name without a port"),
-                urls.stream().map(ConfigReader::asBrowsersSendIt).distinct().toList());
+                urls.stream().map(ConfigReader::normalizeOrigin).distinct().toList());
     }
 
     /** Browsers omit the default port and the final slash from an origin. */
-    private static String asBrowsersSendIt(String origin) {
+    private static String normalizeOrigin(String origin) {
         return origin.replaceFirst("/$", "")
                 .replaceFirst("^(http:.*):80$", "$1")
                 .replaceFirst("^(https:.*):443$", "$1");
@@ -139,12 +139,12 @@ final class ConfigReader {
     }
 
     private Optional<Tls> tls() {
-        String least = text("tls.min-version", TlsVersion.V1_3.number());
+        String minVersion = text("tls.min-version", TlsVersion.V1_3.number());
         Optional<TlsVersion> version = Stream.of(TlsVersion.values())
-                .filter(known -> known.number().equals(least))
+                .filter(known -> known.number().equals(minVersion))
                 .findFirst();
         if (version.isEmpty()) {
-            problem("tls.min-version", "\"" + least + "\" must be 1.2 or 1.3");
+            problem("tls.min-version", "\"" + minVersion + "\" must be 1.2 or 1.3");
         }
         if (TLS_FILES.stream().allMatch(key -> text(key, "").isEmpty())) {
             return Optional.empty();
@@ -247,7 +247,7 @@ final class ConfigReader {
             problem("access.registration", "\"" + given + "\" must be auto, open, invite or closed");
         }
         OperatorsReader reader = new OperatorsReader(problems);
-        reader.takeEntries(entries("access.operators"), "peerlink.access.operators: ");
+        reader.addEntries(entries("access.operators"), "peerlink.access.operators: ");
         return new Access(
                 registration.orElse(Registration.CLOSED),
                 reader.operators(),
@@ -385,7 +385,7 @@ final class ConfigReader {
      * @param form describes the expected value
      */
     private <T> T value(String key, Function<String, T> getter, T otherwise, String form) {
-        if (isLost(key)) {
+        if (isUnresolved(key)) {
             return otherwise;
         }
         try {
@@ -396,21 +396,21 @@ final class ConfigReader {
                     String.valueOf(e.getMessage()).replaceFirst("(?<!\\.)\\b" + Pattern.quote(key), "peerlink." + key);
             problems.add(fault + "; expected " + form + defaultOf(key));
             // Later checks would see the substitute, and the key may have no value at all.
-            lost.add("peerlink." + key);
+            unresolved.add("peerlink." + key);
             return otherwise;
         }
     }
 
     /** Records a problem with a key. */
     void problem(String key, String what) {
-        if (!isLost(key)) {
+        if (!isUnresolved(key)) {
             problems.add(
                     ConfigLoader.at(config.getValue(key).origin()) + "peerlink." + key + " " + what + defaultOf(key));
         }
     }
 
-    private boolean isLost(String key) {
-        return lost.contains("peerlink." + key);
+    private boolean isUnresolved(String key) {
+        return unresolved.contains("peerlink." + key);
     }
 
     private String defaultOf(String key) {

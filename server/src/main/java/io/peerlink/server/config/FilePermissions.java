@@ -19,7 +19,7 @@ public final class FilePermissions {
 
     private static final Set<PosixFilePermission> WRITING =
             EnumSet.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
-    private static final Set<PosixFilePermission> EVERYBODY =
+    private static final Set<PosixFilePermission> WORLD_ACCESS =
             EnumSet.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
     private FilePermissions() {}
@@ -44,7 +44,7 @@ public final class FilePermissions {
             return Optional.empty();
         }
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(key);
-        return Collections.disjoint(permissions, EVERYBODY)
+        return Collections.disjoint(permissions, WORLD_ACCESS)
                 ? Optional.empty()
                 : Optional.of("is world-readable or world-writable (" + PosixFilePermissions.toString(permissions)
                         + "); run chmod o-rw");

@@ -15,16 +15,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The current operators: those in the configuration, plus those last loaded from {@code access.operators-file}. Only one thread may call
- * {@link #look}. The other methods are thread-safe.
+ * {@link #reload}. The other methods are thread-safe.
  */
 public final class OperatorList {
     private static final Logger LOGGER = LoggerFactory.getLogger(OperatorList.class);
 
     private final Access access;
     private volatile List<Operator> operators;
-    private String taken = "";
+    private String loadedText = "";
     /** The last logged load error, to avoid repeating it on every reload. */
-    private String complaint = "";
+    private String lastError = "";
     /** The number of failed reloads. */
     private final AtomicLong refused = new AtomicLong();
 
@@ -39,7 +39,7 @@ public final class OperatorList {
      */
     public static OperatorList of(ServerConfig config) {
         OperatorList list = new OperatorList(config.access());
-        list.look();
+        list.reload();
         return list;
     }
 
@@ -48,7 +48,7 @@ public final class OperatorList {
         OperatorList list = new OperatorList(config.access());
         try {
             if (config.access().operatorsFile().isPresent()) {
-                list.take(config.access().operatorsFile().get());
+                list.load(config.access().operatorsFile().get());
             }
             return Optional.empty();
         } catch (IOException e) {
@@ -57,37 +57,37 @@ public final class OperatorList {
     }
 
     /** Reloads the file if it has changed. If it is invalid, keeps the previous operators. Blocks to read a small file. */
-    public void look() {
+    public void reload() {
         access.operatorsFile().ifPresent(file -> {
             try {
-                take(file);
-                complaint = "";
+                load(file);
+                lastError = "";
             } catch (IOException e) {
                 refused.incrementAndGet();
                 String why = String.valueOf(e.getMessage());
-                if (!why.equals(complaint)) {
-                    complaint = why;
+                if (!why.equals(lastError)) {
+                    lastError = why;
                     LOGGER.error("{}; keeping the previous operators: {}", why, names());
                 }
             }
         });
     }
 
-    private void take(Path file) throws IOException {
+    private void load(Path file) throws IOException {
         UserText text = OperatorsReader.text(file);
-        if (text.content().equals(taken)) {
+        if (text.content().equals(loadedText)) {
             return;
         }
         List<String> problems = new ArrayList<>();
         OperatorsReader reader = new OperatorsReader(problems);
         // Add the configured operators first, to detect a name or key that appears in both places.
-        access.operators().forEach(known -> reader.take(known, ""));
-        reader.takeText(text, file);
+        access.operators().forEach(known -> reader.addOperator(known, ""));
+        reader.addFromText(text, file);
         if (!problems.isEmpty()) {
             throw new IOException(String.join("; ", problems));
         }
         operators = reader.operators();
-        taken = text.content();
+        loadedText = text.content();
         LOGGER.info("loaded {}; the operators are now {}", file, names());
     }
 

@@ -51,7 +51,7 @@ final class OperatorsReader {
     }
 
     /** Adds the operators from the text of an operators file, which is HOCON with the single key {@code operators}. */
-    void takeText(UserText text, Path file) {
+    void addFromText(UserText text, Path file) {
         try {
             Config content = new HoconText(text, file.toString(), ConfigSyntax.CONF)
                     .parse(new NoIncludes())
@@ -62,7 +62,7 @@ final class OperatorsReader {
                 }
             }
             if (content.hasPath(LIST)) {
-                takeEntries(content.getConfigList(LIST), "");
+                addEntries(content.getConfigList(LIST), "");
             }
         } catch (com.typesafe.config.ConfigException e) {
             problems.add(String.valueOf(e.getMessage()));
@@ -76,11 +76,11 @@ final class OperatorsReader {
      *
      * @param where the text between the file and line and the description in each problem
      */
-    void takeEntries(List<? extends Config> entries, String where) {
+    void addEntries(List<? extends Config> entries, String where) {
         for (Config entry : entries) {
             String place = ConfigLoader.at(entry.origin()) + where;
             try {
-                take(operator(place, entry), place);
+                addOperator(operator(place, entry), place);
             } catch (com.typesafe.config.ConfigException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }
@@ -88,7 +88,7 @@ final class OperatorsReader {
     }
 
     /** Adds one operator, and reports a duplicate name or key. */
-    void take(Operator read, String place) {
+    void addOperator(Operator read, String place) {
         if (operators.stream().anyMatch(known -> known.name().equals(read.name()))) {
             problems.add(place + "name \"" + read.name() + "\" is given twice");
         }

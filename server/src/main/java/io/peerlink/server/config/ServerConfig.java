@@ -45,10 +45,10 @@ public record ServerConfig(
     public static final String ROUTER_ITSELF = "router";
 
     /** The audit log's name for a caller that failed authentication. */
-    public static final String STRANGER = "stranger";
+    public static final String UNAUTHENTICATED = "stranger";
 
     /** Reserved names that an operator cannot have. */
-    static final List<String> NOT_OPERATORS = List.of(NO_OPERATOR, ROUTER_ITSELF, STRANGER);
+    static final List<String> NOT_OPERATORS = List.of(NO_OPERATOR, ROUTER_ITSELF, UNAUTHENTICATED);
 
     static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 

@@ -31,9 +31,9 @@ public final class InboxPump {
     private static final int PAGE_DELIVERIES_MAX = 500;
     private static final long PAGE_BYTES_MAX = 256 * 1024;
     /** The smaller page size for when many readers are stalled. A pushed page stays in memory for as long as its reader stalls. */
-    private static final long CROWDED_PAGE_BYTES_MAX = 32 * 1024;
+    private static final long REDUCED_PAGE_BYTES_MAX = 32 * 1024;
 
-    private static final int STALLED_FEW = 8;
+    private static final int STALLED_PUMPS_THRESHOLD = 8;
     /** The page limit per turn, so that one long backlog does not delay other pumps. */
     private static final int PAGES_PER_TURN = 4;
 
@@ -210,7 +210,7 @@ public final class InboxPump {
     private boolean pump() {
         for (int pages = 0; pages < PAGES_PER_TURN; pages++) {
             boolean reportDue = isReportDue();
-            if (closed || !(reportDue || (hasNews() && hasCredit()))) {
+            if (closed || !(reportDue || (hasUnreadEntries() && hasCredit()))) {
                 return false;
             }
             boolean ready = sink.isReady();
@@ -234,7 +234,7 @@ public final class InboxPump {
 
     /** Pushes one page without blocking. Returns true if anything is left for the pump executor. */
     private boolean pumpFromMemory() {
-        if (closed || !hasNews() || !hasCredit()) {
+        if (closed || !hasUnreadEntries() || !hasCredit()) {
             return unverified != null || isReportDue();
         }
         if (!started || unverified != null || isReportDue() || !sink.isReady()) {
@@ -253,7 +253,7 @@ public final class InboxPump {
         return ended != null && ended.isDue();
     }
 
-    private boolean hasNews() {
+    private boolean hasUnreadEntries() {
         return !reachedEnd || position < lastAppended.get();
     }
 
@@ -295,7 +295,9 @@ public final class InboxPump {
     }
 
     private long bytesMax() {
-        return Math.min(creditBytes.get(), stalledPumps.get() <= STALLED_FEW ? PAGE_BYTES_MAX : CROWDED_PAGE_BYTES_MAX);
+        return Math.min(
+                creditBytes.get(),
+                stalledPumps.get() <= STALLED_PUMPS_THRESHOLD ? PAGE_BYTES_MAX : REDUCED_PAGE_BYTES_MAX);
     }
 
     private void setStalled(boolean now) {

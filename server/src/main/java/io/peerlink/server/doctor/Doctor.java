@@ -301,10 +301,10 @@ public final class Doctor {
         }
     }
 
-    private void report(String what, String sound, List<String> damage) {
+    private void report(String what, String okDetail, List<String> damage) {
         if (damage.isEmpty()) {
-            findings.add(Finding.ok(what, sound));
+            findings.add(Finding.ok(what, okDetail));
         }
-        damage.forEach(each -> add(Level.FAIL, what, each, DamagedDataException.WAY_BACK));
+        damage.forEach(each -> add(Level.FAIL, what, each, DamagedDataException.RECOVERY_HINT));
     }
 }

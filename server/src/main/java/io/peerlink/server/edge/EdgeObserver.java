@@ -28,10 +28,10 @@ public interface EdgeObserver {
     void attachTimedOut();
 
     /** Records an attach that exceeded a rate limit. */
-    void attachLimited(AttachLimit beyond);
+    void attachLimited(AttachLimit exceeded);
 
     /** Records a connection that a limit closed, either on accept or later. */
-    void turnedAway(ConnectionCloseReason why);
+    void connectionClosed(ConnectionCloseReason why);
 
     /** Records a call that was refused before it reached a handler. */
     void callRefused(CallRefusalReason why);

@@ -1,6 +1,6 @@
 package io.peerlink.server.edge;
 
-/** Receives the web port's events for metrics. Any thread; must not block. */
+/** Receives the web port's events for metrics. Any thread may call it, and it must not block. */
 public interface WebObserver {
     /**
      * Records a response, or the head of a stream.

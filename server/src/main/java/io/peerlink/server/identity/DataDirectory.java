@@ -34,10 +34,10 @@ public final class DataDirectory {
     private static final String LOG = "raft";
     private static final String RESTORING = "restoring";
     /** Exists in the root of every ext4 volume. */
-    private static final String OF_THE_FILE_SYSTEM = "lost+found";
+    private static final String LOST_AND_FOUND = "lost+found";
 
     /** The files and directories that a restore creates. */
-    private static final Set<String> OF_A_RESTORE = Set.of(RESTORING, OWN_FILE, OWN_FILE + ".tmp", LOG);
+    private static final Set<String> RESTORE_FILES = Set.of(RESTORING, OWN_FILE, OWN_FILE + ".tmp", LOG);
 
     private final PropertiesFile own;
     private final PropertiesFile others;
@@ -63,7 +63,7 @@ public final class DataDirectory {
         }
 
         /** Returns the log index of the restored backup, or 0 if the directory was not restored. */
-        public long beganBehind() {
+        public long restoredIndex() {
             return origin.startsWith(ORIGIN_BACKUP)
                     ? Long.parseLong(
                             origin.substring(ORIGIN_BACKUP.length(), origin.indexOf('-', ORIGIN_BACKUP.length())))
@@ -126,7 +126,8 @@ public final class DataDirectory {
                     "check that the disk is mounted; if the data is lost, rejoin under a new id: peerlink cluster"
                             + " help replace");
         }
-        // The directory stays fresh until it has a log, so that a retried start is checked with the other routers again.
+        // The directory stays fresh until it has a log, so that a retried start is checked with the other routers
+        // again.
         return new DataDirectory(own, others, owner, !log);
     }
 
@@ -152,7 +153,7 @@ public final class DataDirectory {
     /** Returns true if the directory contains only the leftovers of an unfinished restore. */
     public static boolean isHalfRestored(Path directory) {
         List<String> names = contents(directory);
-        return names.contains(RESTORING) && OF_A_RESTORE.containsAll(names);
+        return names.contains(RESTORING) && RESTORE_FILES.containsAll(names);
     }
 
     /** Returns the names of a directory's entries, or an empty list if it does not exist. */
@@ -179,7 +180,7 @@ public final class DataDirectory {
             return List.of();
         }
         try (Stream<Path> found = Files.list(directory)) {
-            return found.filter(path -> !path.endsWith(OF_THE_FILE_SYSTEM)).toList();
+            return found.filter(path -> !path.endsWith(LOST_AND_FOUND)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list " + directory, e);
         }
@@ -192,7 +193,7 @@ public final class DataDirectory {
                         new PropertiesFile(directory.resolve(OTHERS_FILE)),
                         owner,
                         true)
-                .noteUsed();
+                .markUsed();
     }
 
     public Owner owner() {
@@ -212,7 +213,7 @@ public final class DataDirectory {
     }
 
     /** Records that the directory has a log. Afterwards, a missing log counts as data loss. */
-    public void noteUsed() {
+    public void markUsed() {
         SortedMap<String, String> values = values();
         values.put(USED, "true");
         if (!own.read().equals(values)) {
@@ -224,7 +225,7 @@ public final class DataDirectory {
      * Marks the directory as diverged, which prevents further starts. Otherwise a supervisor would restart the router, and it could vote
      * and become leader.
      */
-    public void noteDiverged(String why) {
+    public void markDiverged(String why) {
         SortedMap<String, String> values = values();
         values.put(DIVERGED, why);
         own.write(values);
@@ -248,7 +249,7 @@ public final class DataDirectory {
      *
      * @return true if the router is new or its incarnation matches the recorded one
      */
-    public synchronized boolean meet(String routerId, String incarnation) {
+    public synchronized boolean recordIncarnation(String routerId, String incarnation) {
         String before = known.putIfAbsent(routerId, incarnation);
         if (before == null) {
             others.write(known);

@@ -27,7 +27,7 @@ public final class EdgeMeters implements EdgeObserver {
     private final Counter sent;
     private final Counter done;
     private final Counter unknown;
-    private final Map<ConnectionCloseReason, Counter> turnedAway;
+    private final Map<ConnectionCloseReason, Counter> connectionClosed;
     private final Map<CallRefusalReason, Counter> callsRefused;
     private final Map<AttachLimit, Counter> attachesLimited;
     private final Counter deliveries;
@@ -41,7 +41,7 @@ public final class EdgeMeters implements EdgeObserver {
         this.sent = outcomes("SENT");
         this.done = outcomes("DONE");
         this.unknown = outcomes("UNKNOWN");
-        this.turnedAway = byReason(
+        this.connectionClosed = byReason(
                 ConnectionCloseReason.class,
                 "peerlink.connections.refused",
                 "Connections closed by a limit. Per-address limits: too_many, too_many_unattached, too_fast. Router"
@@ -133,13 +133,13 @@ public final class EdgeMeters implements EdgeObserver {
     }
 
     @Override
-    public void attachLimited(AttachLimit beyond) {
-        Objects.requireNonNull(attachesLimited.get(beyond)).increment();
+    public void attachLimited(AttachLimit exceeded) {
+        Objects.requireNonNull(attachesLimited.get(exceeded)).increment();
     }
 
     @Override
-    public void turnedAway(ConnectionCloseReason why) {
-        Objects.requireNonNull(turnedAway.get(why)).increment();
+    public void connectionClosed(ConnectionCloseReason why) {
+        Objects.requireNonNull(connectionClosed.get(why)).increment();
     }
 
     @Override

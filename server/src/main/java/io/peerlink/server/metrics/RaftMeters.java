@@ -52,7 +52,7 @@ final class RaftMeters {
         gauge(
                 "peerlink.raft.led",
                 "1 if this router knows a leader that appears to have a majority",
-                now -> now.isLed() ? 1 : 0);
+                now -> now.hasLeader() ? 1 : 0);
         gauge(
                 "peerlink.checkpoint.index",
                 "Index of the last entry in the latest checkpoint",

@@ -91,7 +91,7 @@ public final class RouterMeters implements AutoCloseable {
         gauge(
                 "peerlink.ready",
                 "1 if the router knows a leader and has caught up",
-                () -> sources.readiness().look().ready() ? 1 : 0);
+                () -> sources.readiness().check().ready() ? 1 : 0);
         gauge(
                 "peerlink.disk.low",
                 "1 if free space is below disk-free-min",

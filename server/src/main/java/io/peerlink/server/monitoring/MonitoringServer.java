@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Limits: {@value #CONNECTIONS_MAX} connections and as many daemon threads (none while idle), {@value #WAITING_MAX}
  * queued requests (further ones are dropped), {@value #REQUEST_SECONDS_MAX} s to receive a request, and {@value
- * #ANSWER_SECONDS_MAX} s for the client to read the response.
+ * #RESPONSE_SECONDS_MAX} s for the client to read the response.
  */
 public final class MonitoringServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MonitoringServer.class);
@@ -34,14 +34,14 @@ public final class MonitoringServer implements AutoCloseable {
     /** Short, because an incomplete request occupies a thread and a connection. */
     private static final int REQUEST_SECONDS_MAX = 3;
 
-    private static final int ANSWER_SECONDS_MAX = 10;
+    private static final int RESPONSE_SECONDS_MAX = 10;
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
     private static final Gson GSON = new Gson();
 
     static {
         // The JDK's server reads its limits only from these properties, once, on first use.
         System.setProperty("sun.net.httpserver.maxReqTime", String.valueOf(REQUEST_SECONDS_MAX));
-        System.setProperty("sun.net.httpserver.maxRspTime", String.valueOf(ANSWER_SECONDS_MAX));
+        System.setProperty("sun.net.httpserver.maxRspTime", String.valueOf(RESPONSE_SECONDS_MAX));
         System.setProperty("sun.net.httpserver.nodelay", "true");
         System.setProperty("jdk.httpserver.maxConnections", String.valueOf(CONNECTIONS_MAX));
     }
@@ -67,7 +67,7 @@ public final class MonitoringServer implements AutoCloseable {
      * @throws IOException if the port cannot be bound
      */
     public MonitoringServer(String routerId, InetSocketAddress address) throws IOException {
-        Page later = () -> refusal(
+        Page unavailable = () -> refusal(
                 HttpURLConnection.HTTP_UNAVAILABLE,
                 new Refusal(
                         "STARTING", "the router is starting (replaying its log) or shutting down", "try again later"));
@@ -75,9 +75,9 @@ public final class MonitoringServer implements AutoCloseable {
                 "/healthz",
                 () -> Content.json(HttpURLConnection.HTTP_OK, GSON.toJson(new Alive(routerId, true))),
                 "/metrics",
-                later,
+                unavailable,
                 "/readyz",
-                later);
+                unavailable);
         this.pages = starting;
         try {
             this.server = HttpServer.create(address, 0);
@@ -93,7 +93,7 @@ public final class MonitoringServer implements AutoCloseable {
                 MonitoringServer::daemon);
         threads.allowCoreThreadTimeOut(true);
         server.setExecutor(threads);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
         LOGGER.info("serving /metrics, /healthz and /readyz on {}", server.getAddress());
     }
@@ -108,7 +108,7 @@ public final class MonitoringServer implements AutoCloseable {
     public AutoCloseable serve(Readiness readiness, Supplier<String> metrics) {
         Map<String, Page> all = new HashMap<>(starting);
         all.put("/metrics", () -> new Content(HttpURLConnection.HTTP_OK, PROMETHEUS_TEXT, metrics.get()));
-        all.put("/readyz", () -> readiness(readiness.look()));
+        all.put("/readyz", () -> readiness(readiness.check()));
         pages = Map.copyOf(all);
         return () -> pages = starting;
     }
@@ -124,7 +124,7 @@ public final class MonitoringServer implements AutoCloseable {
                 report.ready() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE, GSON.toJson(report));
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             Content content;
             try {

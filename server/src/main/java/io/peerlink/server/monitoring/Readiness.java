@@ -54,7 +54,7 @@ public final class Readiness {
     }
 
     /** Runs all checks. */
-    public Report look() {
+    public Report check() {
         try {
             RouterStatus now = status.get();
             return report(serving.getAsBoolean(), List.of(leader(now), caughtUp(now)));
@@ -70,7 +70,7 @@ public final class Readiness {
 
     private static Check leader(RouterStatus now) {
         String known = now.leaderId().map(leader -> leader + " is the leader").orElse("no leader is known");
-        return new Check("leader", now.isLed(), known + " in term " + now.term());
+        return new Check("leader", now.hasLeader(), known + " in term " + now.term());
     }
 
     private static Check caughtUp(RouterStatus now) {

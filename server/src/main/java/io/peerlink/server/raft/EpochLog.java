@@ -12,26 +12,26 @@ import java.util.function.Supplier;
 public final class EpochLog implements CommandLog {
     private final CommandLog log;
     private final Supplier<LogPosition> applied;
-    private final long begin;
+    private final long restoredIndex;
     private final long epoch;
     private boolean begun;
 
     /**
      * @param applied supplies the last applied position
-     * @param begin the log index of the restored backup; 0 if there was none
+     * @param restoredIndex the log index of the restored backup; 0 if there was none
      * @param epoch the timestamp that identifies the new history, if one begins
      */
-    public EpochLog(CommandLog log, Supplier<LogPosition> applied, long begin, long epoch) {
+    public EpochLog(CommandLog log, Supplier<LogPosition> applied, long restoredIndex, long epoch) {
         this.log = log;
         this.applied = applied;
-        this.begin = begin;
+        this.restoredIndex = restoredIndex;
         this.epoch = epoch;
     }
 
     @Override
     public CompletableFuture<AppendResult> append(Batch batch) {
         // A leader has applied all earlier terms. If no entry follows the initial state, no epoch has been written yet.
-        begun = begun || applied.get().index() > begin;
+        begun = begun || applied.get().index() > restoredIndex;
         return log.append(begun ? batch : batch.toBuilder().setEpoch(epoch).build());
     }
 }

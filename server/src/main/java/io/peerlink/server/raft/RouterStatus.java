@@ -24,7 +24,7 @@ public record RouterStatus(
         List<Member> members) {
 
     /** Returns true if a leader is known. A leader that loses its majority steps down within two election timeouts. */
-    public boolean isLed() {
+    public boolean hasLeader() {
         return leaderId.isPresent();
     }
 

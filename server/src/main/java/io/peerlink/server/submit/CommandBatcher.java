@@ -270,14 +270,14 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     private boolean hasEnoughSenders() {
-        return queue.askers() >= awaited || isWorthAnEntry();
+        return queue.senders() >= awaited || hasFullBatch();
     }
 
     private boolean isDue() {
-        return queue.waiting() > 0 && (inFlight == 0 || (inFlight < settings.batchesInFlight() && isWorthAnEntry()));
+        return queue.waiting() > 0 && (inFlight == 0 || (inFlight < settings.batchesInFlight() && hasFullBatch()));
     }
 
-    private boolean isWorthAnEntry() {
+    private boolean hasFullBatch() {
         return queue.waitingBytes() >= Math.min(PIPELINE_BYTES_MIN, settings.batchBytes())
                 || queue.waiting() >= settings.batchCommands();
     }
@@ -285,17 +285,17 @@ public final class CommandBatcher implements AutoCloseable {
     private List<Pending> takeBatch() {
         inFlight++;
         linger.onSubmitted(System.nanoTime());
-        int askers = queue.askers();
+        int senders = queue.senders();
         List<Pending> batch = queue.take(settings.batchBytes(), settings.batchCommands());
-        groupCommit.onSubmitted(askers - queue.askers());
+        groupCommit.onSubmitted(senders - queue.senders());
         return batch;
     }
 
-    private void arrived(List<Pending> entry, long nanos) {
+    private void completed(List<Pending> entry, long nanos) {
         lock.lock();
         try {
             inFlight--;
-            queue.arrived(entry);
+            queue.completed(entry);
             groupCommit.onApplied(nanos);
             linger.onApplied(nanos);
             if (isDue()) {
@@ -311,13 +311,13 @@ public final class CommandBatcher implements AutoCloseable {
         pending.forEach(each -> batch.addCommands(each.submission().command()));
         long left = System.nanoTime();
         log.append(batch.build()).thenAccept(result -> {
-            List<Pending> told = result instanceof AppendResult.Unknown ? withWaiting(pending) : pending;
+            List<Pending> finished = result instanceof AppendResult.Unknown ? withQueued(pending) : pending;
             try {
-                replies.execute(() -> settle(told, result));
+                replies.execute(() -> settle(finished, result));
             } catch (RejectedExecutionException e) {
                 LOGGER.debug("closed with {} commands still awaiting an outcome", pending.size());
             }
-            result.done().thenRun(() -> arrived(pending, System.nanoTime() - left));
+            result.done().thenRun(() -> completed(pending, System.nanoTime() - left));
         });
     }
 
@@ -325,7 +325,7 @@ public final class CommandBatcher implements AutoCloseable {
      * Adds all queued commands to those of a failed entry. A queued command may depend on a failed one, as a read mark does on a
      * confirmation. It must not enter the log alone if this router immediately becomes the leader again.
      */
-    private List<Pending> withWaiting(List<Pending> lost) {
+    private List<Pending> withQueued(List<Pending> lost) {
         List<Pending> all = new ArrayList<>(lost);
         lock.lock();
         try {
@@ -337,48 +337,49 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     private void settle(List<Pending> pending, AppendResult result) {
-        Map<Executor, List<Integer>> places = new LinkedHashMap<>();
+        Map<Executor, List<Integer>> indexesByExecutor = new LinkedHashMap<>();
         for (int i = 0; i < pending.size(); i++) {
-            places.computeIfAbsent(pending.get(i).submission().listener().executor(), any -> new ArrayList<>())
+            indexesByExecutor
+                    .computeIfAbsent(pending.get(i).submission().listener().executor(), any -> new ArrayList<>())
                     .add(i);
         }
-        places.forEach((executor, those) -> {
+        indexesByExecutor.forEach((executor, indexes) -> {
             try {
-                executor.execute(() -> tell(pending, result, those));
+                executor.execute(() -> notifyListener(pending, result, indexes));
             } catch (RejectedExecutionException e) {
-                LOGGER.debug("a connection closed with {} outcomes pending", those.size());
+                LOGGER.debug("a connection closed with {} outcomes pending", indexes.size());
             }
         });
-        free(pending);
+        resumeReaders(pending);
     }
 
-    private static void tell(List<Pending> pending, AppendResult result, List<Integer> places) {
-        for (int place : places) {
+    private static void notifyListener(List<Pending> pending, AppendResult result, List<Integer> indexesByExecutor) {
+        for (int index : indexesByExecutor) {
             try {
-                tell(pending.get(place).submission().listener(), result, place);
+                notifyListener(pending.get(index).submission().listener(), result, index);
             } catch (RuntimeException e) {
                 LOGGER.error("failed to deliver an outcome to its listener", e);
             }
         }
     }
 
-    private static void tell(OutcomeListener listener, AppendResult result, int place) {
+    private static void notifyListener(OutcomeListener listener, AppendResult result, int index) {
         if (result instanceof AppendResult.Applied applied) {
-            Outcome outcome = applied.outcomes().get(place);
+            Outcome outcome = applied.outcomes().get(index);
             listener.onOutcome(outcome);
         } else if (result instanceof AppendResult.Unknown unknown) {
             listener.onUnknown(unknown.reason(), unknown.leaderAddress());
         }
     }
 
-    private void free(List<Pending> settled) {
+    private void resumeReaders(List<Pending> settled) {
         List<Runnable> tasks = new ArrayList<>();
         lock.lock();
         try {
             queue.settled(settled);
             // If nothing is unsettled, check all readers, because no later entry will trigger a check.
-            int looks = queue.isSettled() ? readers.size() : Math.min(readers.size(), READERS_PER_ENTRY);
-            for (int i = 0; i < looks; i++) {
+            int checks = queue.isSettled() ? readers.size() : Math.min(readers.size(), READERS_PER_ENTRY);
+            for (int i = 0; i < checks; i++) {
                 Reader reader = readers.remove();
                 if (queue.hasRoom(reader.source())) {
                     tasks.add(reader.task());

@@ -26,7 +26,7 @@ final class FairQueue {
     static final int QUANTUM_BYTES = 16 * 1024;
     static final int SHARE_BYTES = 32 * 1024;
     /** A source counts as the sole source if no other has sent a request for this long. */
-    static final long ALONE_MS = 1_000;
+    static final long SOLE_SOURCE_MS = 1_000;
 
     private final long bytesMax;
     private final InstantSource clock;
@@ -38,7 +38,7 @@ final class FairQueue {
     /** The number of commands in those lanes. */
     private int waiting;
 
-    private int askers;
+    private int senders;
     private long waitingBytes;
     private long unsettledBytes;
     private String latest = "";
@@ -56,7 +56,7 @@ final class FairQueue {
         /** The deficit counter: the bytes that the lane may still send in this turn. It is negative if the last turn overshot. */
         private long allowance;
 
-        private long underWayBytes;
+        private long inFlightBytes;
         private long unsettledBytes;
         private boolean held;
     }
@@ -69,18 +69,19 @@ final class FairQueue {
 
     void add(Pending pending) {
         String source = pending.source();
-        // Ignore confirmations and ticks. They are small, and a sender with an online recipient would never be the sole source.
-        boolean asks = asks(pending);
-        if (asks && !source.equals(latest)) {
+        // Ignore confirmations and ticks. They are small, and a sender with an online recipient would never be the sole
+        // source.
+        boolean hasRequests = hasRequests(pending);
+        if (hasRequests && !source.equals(latest)) {
             latest = source;
             latestSinceMs = clock.millis();
         }
         Lane lane = lanes.computeIfAbsent(source, name -> new Lane());
-        if (asks && lane.requests++ == 0) {
-            askers++;
+        if (hasRequests && lane.requests++ == 0) {
+            senders++;
         }
         if (lane.waiting.isEmpty()) {
-            lane.held = isToBeHeld(lane, isShared());
+            lane.held = shouldHold(lane, isShared());
             if (!lane.held) {
                 turns.add(lane);
             }
@@ -106,8 +107,8 @@ final class FairQueue {
     }
 
     /** Returns the number of sources with queued requests. Confirmations do not count, because no client waits for their outcome. */
-    int askers() {
-        return askers;
+    int senders() {
+        return senders;
     }
 
     /** Removes the commands for the next entry, until a limit is reached. Commands that must share an entry are never split. */
@@ -123,17 +124,17 @@ final class FairQueue {
             while (!lane.waiting.isEmpty()
                     && (joined
                             || (lane.allowance > 0
-                                    && !isToBeHeld(lane, shared)
+                                    && !shouldHold(lane, shared)
                                     && bytes < entryBytes
                                     && entry.size() < entryCommands))) {
                 Pending next = lane.waiting.remove();
-                if (asks(next) && --lane.requests == 0) {
-                    askers--;
+                if (hasRequests(next) && --lane.requests == 0) {
+                    senders--;
                 }
                 entry.add(next);
                 bytes += next.bytes();
                 lane.waitingBytes -= next.bytes();
-                lane.underWayBytes += next.bytes();
+                lane.inFlightBytes += next.bytes();
                 lane.allowance -= next.bytes();
                 joined = next.withNext();
             }
@@ -147,19 +148,19 @@ final class FairQueue {
     }
 
     private boolean isShared() {
-        return Math.abs(clock.millis() - latestSinceMs) < ALONE_MS;
+        return Math.abs(clock.millis() - latestSinceMs) < SOLE_SOURCE_MS;
     }
 
-    private static boolean asks(Pending pending) {
+    private static boolean hasRequests(Pending pending) {
         return pending.submission().command().hasSessionRequests();
     }
 
-    private static boolean isToBeHeld(Lane lane, boolean shared) {
-        return shared && lane.underWayBytes >= SHARE_BYTES;
+    private static boolean shouldHold(Lane lane, boolean shared) {
+        return shared && lane.inFlightBytes >= SHARE_BYTES;
     }
 
     private void holdOrQueue(Lane lane, boolean shared) {
-        if (isToBeHeld(lane, shared)) {
+        if (shouldHold(lane, shared)) {
             lane.held = true;
             waiting -= lane.waiting.size();
             waitingBytes -= lane.waitingBytes;
@@ -169,11 +170,11 @@ final class FairQueue {
     }
 
     /** Records that the entry with these commands is no longer in flight, because it was applied or failed. */
-    void arrived(List<Pending> entry) {
+    void completed(List<Pending> entry) {
         for (Pending each : entry) {
             Lane lane = lane(each);
-            lane.underWayBytes -= each.bytes();
-            if (lane.held && lane.underWayBytes < SHARE_BYTES) {
+            lane.inFlightBytes -= each.bytes();
+            if (lane.held && lane.inFlightBytes < SHARE_BYTES) {
                 lane.held = false;
                 waiting += lane.waiting.size();
                 waitingBytes += lane.waitingBytes;
@@ -183,7 +184,7 @@ final class FairQueue {
         }
     }
 
-    /** Records that these commands have outcomes. It may be called before or after {@link #arrived}. */
+    /** Records that these commands have outcomes. It may be called before or after {@link #completed}. */
     void settled(List<Pending> entry) {
         for (Pending each : entry) {
             Lane lane = lane(each);
@@ -194,7 +195,7 @@ final class FairQueue {
     }
 
     private void drop(String source, Lane lane) {
-        if (lane.unsettledBytes == 0 && lane.underWayBytes == 0) {
+        if (lane.unsettledBytes == 0 && lane.inFlightBytes == 0) {
             lanes.remove(source);
         }
     }
@@ -215,7 +216,7 @@ final class FairQueue {
         }
         turns.clear();
         waiting = 0;
-        askers = 0;
+        senders = 0;
         waitingBytes = 0;
         return all;
     }

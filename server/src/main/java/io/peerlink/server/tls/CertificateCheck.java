@@ -30,19 +30,19 @@ public final class CertificateCheck {
      *
      * @param problem receives the key and the description of each problem
      */
-    public static void look(ServerConfig config, BiConsumer<String, String> problem) {
+    public static void check(ServerConfig config, BiConsumer<String, String> problem) {
         config.tls().ifPresent(tls -> {
             CertificateCheck check = new CertificateCheck(problem);
             Optional<RouterAddress> self = config.routers().stream()
                     .filter(router -> router.id().equals(config.routerId()))
                     .findFirst();
-            check.look("tls.", tls.clients(), self.map(RouterAddress::client));
-            check.look("tls.raft.", tls.raft(), self.map(RouterAddress::raft));
+            check.check("tls.", tls.clients(), self.map(RouterAddress::client));
+            check.check("tls.raft.", tls.raft(), self.map(RouterAddress::raft));
         });
     }
 
     /** Checks one set of files. The host of {@code own} is empty if the configured address is invalid. */
-    private void look(String section, PemFiles files, Optional<HostPort> own) {
+    private void check(String section, PemFiles files, Optional<HostPort> own) {
         List<X509Certificate> chain = certificates(section + "certificate", files.certificate());
         certificates(section + "ca", files.authority());
         Optional<PrivateKey> key = key(section + "key", files.key());
@@ -50,14 +50,14 @@ public final class CertificateCheck {
             try {
                 Credentials.requirePair(key.get(), chain.get(0));
             } catch (GeneralSecurityException e) {
-                tell(section + "key", files.key(), "does not match the certificate in " + files.certificate());
+                report(section + "key", files.key(), "does not match the certificate in " + files.certificate());
             }
         }
         if (!chain.isEmpty()) {
             own.map(HostPort::host)
                     .filter(host -> !host.isEmpty())
                     .flatMap(host -> HostnameMatcher.missing(chain.get(0), host))
-                    .ifPresent(fault -> tell(section + "certificate", files.certificate(), fault));
+                    .ifPresent(fault -> report(section + "certificate", files.certificate(), fault));
         }
     }
 
@@ -72,7 +72,7 @@ public final class CertificateCheck {
             }
             return found;
         } catch (IOException | GeneralSecurityException e) {
-            tell(key, file, "contains no readable certificate");
+            report(key, file, "contains no readable certificate");
             return List.of();
         }
     }
@@ -81,13 +81,13 @@ public final class CertificateCheck {
         try {
             certificate.checkValidity();
         } catch (CertificateExpiredException e) {
-            tell(
+            report(
                     key,
                     file,
                     "expired at " + certificate.getNotAfter().toInstant() + " (" + certificate.getSubjectX500Principal()
                             + ")");
         } catch (CertificateNotYetValidException e) {
-            tell(
+            report(
                     key,
                     file,
                     "is not valid until " + certificate.getNotBefore().toInstant() + " ("
@@ -100,10 +100,10 @@ public final class CertificateCheck {
             return Optional.empty();
         }
         try {
-            FilePermissions.exposure(file).ifPresent(fault -> tell(key, file, fault));
+            FilePermissions.exposure(file).ifPresent(fault -> report(key, file, fault));
             return Optional.of(Credentials.key(Credentials.text(file), file));
         } catch (IOException | GeneralSecurityException e) {
-            tell(key, file, "contains no PKCS#8 RSA or EC key");
+            report(key, file, "contains no PKCS#8 RSA or EC key");
             return Optional.empty();
         }
     }
@@ -112,12 +112,12 @@ public final class CertificateCheck {
         boolean named = !file.toString().isEmpty();
         boolean readable = named && Files.isReadable(file) && Files.isRegularFile(file);
         if (named && !readable) {
-            tell(key, file, "cannot be read");
+            report(key, file, "cannot be read");
         }
         return readable;
     }
 
-    private void tell(String key, Path file, String what) {
+    private void report(String key, Path file, String what) {
         problem.accept(key, "\"" + file + "\" " + what);
     }
 }

@@ -34,19 +34,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class Credentials {
     private static final Logger LOGGER = LoggerFactory.getLogger(Credentials.class);
-    private static final Duration SOON = Duration.ofDays(30);
-    private static final Duration WARN_EACH = Duration.ofDays(1);
+    private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
+    private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
     private static final byte[] PROBE = "peerlink".getBytes(StandardCharsets.US_ASCII);
 
     private final PemFiles files;
     private final String host;
     private final AdvancedTlsX509KeyManager identity = new AdvancedTlsX509KeyManager();
     private final AdvancedTlsX509TrustManager trust;
-    private List<String> taken;
+    private List<String> loaded;
     private Instant warned = Instant.EPOCH;
     private volatile Instant validUntil = Instant.MIN;
     /** The last logged load error, to avoid repeating it on every reload. */
-    private String complaint = "";
+    private String lastError = "";
 
     private Credentials(PemFiles files, String host) throws IOException, GeneralSecurityException {
         this.files = files;
@@ -54,8 +54,8 @@ public final class Credentials {
         this.trust = AdvancedTlsX509TrustManager.newBuilder()
                 .setVerification(Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION)
                 .build();
-        this.taken = contents();
-        take(taken);
+        this.loaded = contents();
+        load(loaded);
     }
 
     /**
@@ -80,7 +80,7 @@ public final class Credentials {
     /** Reloads the files if they have changed and are valid. Warns once a day if the certificate expires soon. */
     void look() {
         Instant now = Instant.now();
-        if (now.isAfter(validUntil.minus(SOON)) && now.isAfter(warned.plus(WARN_EACH))) {
+        if (now.isAfter(validUntil.minus(EXPIRY_WARNING_PERIOD)) && now.isAfter(warned.plus(WARNING_INTERVAL))) {
             warned = now;
             LOGGER.warn(
                     "the certificate in {} expires at {}: renew it (peerlink tls issue --replace); the router reloads"
@@ -88,21 +88,21 @@ public final class Credentials {
                     files.certificate(),
                     validUntil);
         }
-        takeNewFiles();
+        reloadFiles();
     }
 
-    private void takeNewFiles() {
+    private void reloadFiles() {
         try {
             List<String> now = contents();
-            if (!now.equals(taken)) {
-                take(now);
-                taken = now;
-                complaint = "";
+            if (!now.equals(loaded)) {
+                load(now);
+                loaded = now;
+                lastError = "";
             }
         } catch (IOException | GeneralSecurityException e) {
             String why = describe(files, e);
-            if (!why.equals(complaint)) {
-                complaint = why;
+            if (!why.equals(lastError)) {
+                lastError = why;
                 LOGGER.error("{}; keeping the previous certificate", why);
             }
         }
@@ -124,7 +124,7 @@ public final class Credentials {
         return new String(UserText.pem(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
     }
 
-    private void take(List<String> contents) throws IOException, GeneralSecurityException {
+    private void load(List<String> contents) throws IOException, GeneralSecurityException {
         X509Certificate[] chain = certificates(contents.get(0), files.certificate());
         PrivateKey key = key(contents.get(1), files.key());
         X509Certificate[] authorities = certificates(contents.get(2), files.authority());
@@ -134,7 +134,8 @@ public final class Credentials {
         if (missing.isPresent() && !validUntil.equals(Instant.MIN)) {
             throw new CertificateException("the certificate " + missing.get());
         }
-        // At startup there is no previous certificate to keep, and clients that use another host name may still accept this one.
+        // At startup there is no previous certificate to keep, and clients that use another host name may still accept
+        // this one.
         missing.ifPresent(fault -> LOGGER.error("the certificate in {} {}", files.certificate(), fault));
         identity.updateIdentityCredentials(chain, key);
         trust.updateTrustCredentials(authorities);

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A router's TLS credentials for its client and Raft ports. Thread-safe, except for {@link #look}. */
+/** A router's TLS credentials for its client and Raft ports. Thread-safe, except for {@link #reload}. */
 public final class RouterTls {
-    private static final List<String> MODERN = List.of("TLSv1.3");
-    private static final List<String> OLDER_TOO = List.of("TLSv1.3", "TLSv1.2");
+    private static final List<String> TLS_1_3_ONLY = List.of("TLSv1.3");
+    private static final List<String> WITH_TLS_1_2 = List.of("TLSv1.3", "TLSv1.2");
 
     private final Credentials clients;
     private final Credentials raft;
@@ -20,7 +20,7 @@ public final class RouterTls {
     private RouterTls(ServerConfig.Tls files, RouterAddress self) throws IOException {
         this.clients = Credentials.read(files.clients(), self.client().host());
         this.raft = Credentials.read(files.raft(), self.raft().host());
-        this.clientProtocols = files.minVersion() == TlsVersion.V1_3 ? MODERN : OLDER_TOO;
+        this.clientProtocols = files.minVersion() == TlsVersion.V1_3 ? TLS_1_3_ONLY : WITH_TLS_1_2;
     }
 
     /**
@@ -35,7 +35,7 @@ public final class RouterTls {
     }
 
     /** Reloads changed files for new connections. Reads six small files. Only one thread may call this. */
-    public void look() {
+    public void reload() {
         clients.look();
         raft.look();
     }
@@ -62,6 +62,6 @@ public final class RouterTls {
 
     /** Returns the JDK names of the TLS versions that routers use with each other. */
     public List<String> routerProtocols() {
-        return MODERN;
+        return TLS_1_3_ONLY;
     }
 }

@@ -14,222 +14,223 @@ import org.junit.jupiter.api.Test;
 final class AgreedClockTest {
     private static final long START = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     private static final long DAY = Duration.ofDays(1).toMillis();
-    private static final long LOOK = 200;
+    private static final long POLL_MS = 200;
 
     /** Each clock's offset from the true time. Index 0 is this router. */
     private final long[] ahead = new long[3];
     /** Whether each router responds. */
     private final boolean[] answers = {true, true, true};
 
-    private final List<Long> asked = new ArrayList<>();
+    private final List<Long> requestTimes = new ArrayList<>();
     private long monotonic = 77;
     /** How long all machines were suspended, which the monotonic clock does not count. */
-    private long slept;
+    private long suspendedMs;
 
     private AgreedClock clock;
 
     @BeforeEach
     void start() {
-        clock = new AgreedClock(() -> Instant.ofEpochMilli(own()), () -> monotonic, this::ask);
+        clock = new AgreedClock(() -> Instant.ofEpochMilli(own()), () -> monotonic, this::requestClocks);
     }
 
     private long truth() {
-        return START + monotonic + slept;
+        return START + monotonic + suspendedMs;
     }
 
     private long own() {
         return truth() + ahead[0];
     }
 
-    private List<CompletableFuture<Long>> ask() {
-        asked.add(monotonic);
-        List<CompletableFuture<Long>> told = new ArrayList<>();
+    private List<CompletableFuture<Long>> requestClocks() {
+        requestTimes.add(monotonic);
+        List<CompletableFuture<Long>> reported = new ArrayList<>();
         for (int other = 1; other < ahead.length; other++) {
-            told.add(
+            reported.add(
                     answers[other]
                             ? CompletableFuture.completedFuture(truth() + ahead[other])
                             : CompletableFuture.failedFuture(new IllegalStateException("down")));
         }
-        return told;
+        return reported;
     }
 
-    private void pass(long millis) {
-        for (long passed = 0; passed < millis; passed += LOOK) {
-            monotonic += LOOK;
+    private void advance(long millis) {
+        for (long passed = 0; passed < millis; passed += POLL_MS) {
+            monotonic += POLL_MS;
             clock.look();
         }
     }
 
     @Test
-    void aClockThatOthersAgreeWithIsFollowed() {
+    void followsLocalClockWithinTolerance() {
         ahead[0] = 3_000;
         start();
-        pass(LOOK);
+        advance(POLL_MS);
         assertThat(clock.millis()).isEqualTo(own());
         assertThat(clock.aheadMs()).isEqualTo(3_000);
         // Slew the clock in small steps, as NTP does.
         for (int step = 0; step < 20; step++) {
             ahead[0] -= 100;
-            pass(LOOK);
+            advance(POLL_MS);
             assertThat(clock.millis()).isEqualTo(own());
         }
     }
 
     @Test
-    void aWrongClockIsNotFollowedForAMoment() {
-        pass(LOOK);
+    void neverFollowsWrongLocalClock() {
+        advance(POLL_MS);
         for (long wrong : List.of(DAY, -DAY, 40 * 365 * DAY)) {
             ahead[0] = wrong;
-            assertThat(clock.millis()).as("before the next look").isEqualTo(truth());
-            pass(3 * AgreedClock.PERIOD_MS);
+            assertThat(clock.millis()).as("before the next poll").isEqualTo(truth());
+            advance(3 * AgreedClock.PERIOD_MS);
             assertThat(clock.millis()).isEqualTo(truth());
             assertThat(clock.aheadMs()).isEqualTo(wrong);
         }
         ahead[0] = 0;
-        pass(LOOK);
+        advance(POLL_MS);
         assertThat(clock.aheadMs()).isZero();
     }
 
     @Test
-    void aRouterThatBeginsWithAWrongClockGoesByTheOthers() {
+    void usesMajorityTimeIfLocalClockIsWrongAtStartup() {
         ahead[0] = DAY;
         start();
-        assertThat(clock.isFit()).isFalse();
-        pass(LOOK);
-        assertThat(clock.isFit()).isTrue();
+        assertThat(clock.isTrusted()).isFalse();
+        advance(POLL_MS);
+        assertThat(clock.isTrusted()).isTrue();
         assertThat(clock.millis()).isEqualTo(truth());
     }
 
     @Test
-    void anothersWrongClockDoesNotCount() {
+    void ignoresOneWrongRemoteClock() {
         ahead[2] = DAY;
-        pass(AgreedClock.PERIOD_MS);
+        advance(AgreedClock.PERIOD_MS);
         assertThat(clock.millis()).isEqualTo(truth());
         ahead[2] = -DAY;
-        pass(AgreedClock.PERIOD_MS);
+        advance(AgreedClock.PERIOD_MS);
         assertThat(clock.millis()).isEqualTo(truth());
     }
 
     @Test
-    void withOneOtherTheTimeSoFarDecides() {
-        pass(LOOK);
+    void previousAgreedTimeBreaksTie() {
+        advance(POLL_MS);
         answers[2] = false;
         ahead[0] = DAY;
-        pass(AgreedClock.PERIOD_MS);
+        advance(AgreedClock.PERIOD_MS);
         assertThat(clock.millis()).isEqualTo(truth());
         ahead[0] = 0;
-        pass(AgreedClock.PERIOD_MS);
+        advance(AgreedClock.PERIOD_MS);
         ahead[1] = -DAY;
-        pass(AgreedClock.PERIOD_MS);
+        advance(AgreedClock.PERIOD_MS);
         assertThat(clock.millis()).isEqualTo(truth());
     }
 
     @Test
-    void ofTwoThatNeverAgreedTheEarlierOneCounts() {
+    void usesEarlierOfTwoClocksThatNeverAgreed() {
         answers[2] = false;
         ahead[1] = -DAY;
-        pass(LOOK);
+        advance(POLL_MS);
         assertThat(clock.millis()).isEqualTo(truth() - DAY);
 
         answers[2] = true;
-        pass(AgreedClock.RETRY_MS + LOOK);
-        assertThat(clock.millis()).as("a third one decides soon").isEqualTo(truth());
+        advance(AgreedClock.RETRY_MS + POLL_MS);
+        assertThat(clock.millis()).as("a third clock breaks the tie").isEqualTo(truth());
     }
 
     @Test
-    void whomNobodyAnswersFollowsItsClockAlsoWhenThatLeaps() {
+    void followsLocalJumpIfNoRouterHasEverResponded() {
         answers[1] = false;
         answers[2] = false;
-        assertThat(clock.isFit()).isFalse();
-        pass(2 * AgreedClock.PATIENCE_MS);
+        assertThat(clock.isTrusted()).isFalse();
+        advance(2 * AgreedClock.CONFIRMATION_TIMEOUT_MS);
         ahead[0] = -DAY;
-        pass(LOOK);
-        assertThat(clock.isFit()).as("it goes on serving").isTrue();
+        advance(POLL_MS);
+        assertThat(clock.isTrusted()).as("it keeps serving").isTrue();
         assertThat(clock.millis()).isEqualTo(own());
     }
 
     @Test
-    void afterAllSleptTheirTimeCounts() {
-        pass(AgreedClock.PERIOD_MS);
-        slept = DAY;
-        assertThat(clock.millis()).as("nobody has confirmed it").isEqualTo(truth() - DAY);
-        pass(LOOK);
+    void acceptsJumpAfterAllMachinesWereSuspended() {
+        advance(AgreedClock.PERIOD_MS);
+        suspendedMs = DAY;
+        assertThat(clock.millis()).as("the jump is unconfirmed").isEqualTo(truth() - DAY);
+        advance(POLL_MS);
         assertThat(clock.millis()).isEqualTo(truth());
     }
 
     @Test
-    void aLeapThatNobodyConfirmsIsNotFollowed() {
-        pass(LOOK);
+    void ignoresUnconfirmedJump() {
+        advance(POLL_MS);
         answers[1] = false;
         answers[2] = false;
         ahead[0] = DAY;
-        pass(3 * AgreedClock.PERIOD_MS);
+        advance(3 * AgreedClock.PERIOD_MS);
         assertThat(clock.millis()).isEqualTo(truth());
     }
 
     @Test
-    void whomNobodyAnswersGoesByItsOwnClockInTheEnd() {
+    void fallsBackToLocalClockIfNoRouterResponds() {
         answers[1] = false;
         answers[2] = false;
-        assertThat(clock.isFit()).isFalse();
-        pass(AgreedClock.PATIENCE_MS);
-        assertThat(clock.isFit()).isFalse();
-        assertThat(asked).as("at each look").hasSize((int) (AgreedClock.PATIENCE_MS / LOOK));
-        pass(LOOK);
-        assertThat(clock.isFit()).isTrue();
+        assertThat(clock.isTrusted()).isFalse();
+        advance(AgreedClock.CONFIRMATION_TIMEOUT_MS);
+        assertThat(clock.isTrusted()).isFalse();
+        assertThat(requestTimes).as("one request per poll").hasSize((int)
+                (AgreedClock.CONFIRMATION_TIMEOUT_MS / POLL_MS));
+        advance(POLL_MS);
+        assertThat(clock.isTrusted()).isTrue();
         assertThat(clock.millis()).isEqualTo(own());
-        int before = asked.size();
-        pass(3 * AgreedClock.RETRY_MS);
-        assertThat(asked).as("it is in no hurry any more").hasSize(before + 3);
+        int before = requestTimes.size();
+        advance(3 * AgreedClock.RETRY_MS);
+        assertThat(requestTimes).as("it falls back to the retry interval").hasSize(before + 3);
     }
 
     @Test
-    void aRouterThatWaitsLongForTheOthersStillAsksThemBeforeItLeads() {
+    void confirmationTimeoutStartsWhenRouterBecomesLeader() {
         ahead[0] = DAY;
         start();
         answers[1] = false;
         answers[2] = false;
-        pass(10 * AgreedClock.PATIENCE_MS);
+        advance(10 * AgreedClock.CONFIRMATION_TIMEOUT_MS);
         // The router becomes leader with the vote of a router whose client port is not open yet.
-        assertThat(clock.isFit()).isFalse();
-        pass(LOOK);
-        assertThat(clock.isFit()).isFalse();
+        assertThat(clock.isTrusted()).isFalse();
+        advance(POLL_MS);
+        assertThat(clock.isTrusted()).isFalse();
         answers[1] = true;
-        pass(LOOK);
-        assertThat(clock.isFit()).isTrue();
+        advance(POLL_MS);
+        assertThat(clock.isTrusted()).isTrue();
         assertThat(clock.millis()).isEqualTo(truth());
     }
 
     @Test
-    void anAnswerThatTakesManyLooksCounts() {
+    void acceptsResponseThatSpansSeveralPolls() {
         CompletableFuture<Long> slow = new CompletableFuture<>();
         clock = new AgreedClock(() -> Instant.ofEpochMilli(own() + DAY), () -> monotonic, () -> List.of(slow));
-        assertThat(clock.isFit()).isFalse();
-        pass(8 * LOOK);
+        assertThat(clock.isTrusted()).isFalse();
+        advance(8 * POLL_MS);
         slow.complete(truth());
-        assertThat(clock.isFit()).isTrue();
-        assertThat(clock.millis()).isBetween(truth() - 4 * LOOK, truth() + 4 * LOOK);
+        assertThat(clock.isTrusted()).isTrue();
+        assertThat(clock.millis()).isBetween(truth() - 4 * POLL_MS, truth() + 4 * POLL_MS);
     }
 
     @Test
-    void whoIsAloneIsRight() {
+    void singleRouterTrustsLocalClock() {
         clock = new AgreedClock(() -> Instant.ofEpochMilli(own()), () -> monotonic, List::of);
-        pass(LOOK);
-        assertThat(clock.isFit()).isTrue();
+        advance(POLL_MS);
+        assertThat(clock.isTrusted()).isTrue();
         ahead[0] = DAY;
-        pass(LOOK);
+        advance(POLL_MS);
         assertThat(clock.millis()).isEqualTo(own());
     }
 
     @Test
-    void halfOfTheWayIsAdded() {
+    void correctsReadingByHalfTheRoundTrip() {
         CompletableFuture<Long> slow = new CompletableFuture<>();
         clock = new AgreedClock(() -> Instant.ofEpochMilli(own() + DAY), () -> monotonic, () -> List.of(slow));
         clock.look();
         monotonic += 500;
-        long told = truth();
+        long reported = truth();
         monotonic += 500;
-        slow.complete(told);
+        slow.complete(reported);
         assertThat(clock.millis()).isEqualTo(truth());
     }
 }

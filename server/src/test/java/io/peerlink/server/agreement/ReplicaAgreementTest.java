@@ -31,8 +31,8 @@ final class ReplicaAgreementTest {
     }
 
     @Test
-    void whoStandsAloneTwiceIsTold() {
-        Queue<String> told = new ConcurrentLinkedQueue<>();
+    void reportsDivergenceAfterTwoMismatches() {
+        Queue<String> reasons = new ConcurrentLinkedQueue<>();
         ReplicaAgreement.Sources sources =
                 new ReplicaAgreement.Sources("n1", ReplicaAgreementTest::follower, index -> Optional.of(OWN));
         try (CommandBatcher batcher = new CommandBatcher(
@@ -43,11 +43,11 @@ final class ReplicaAgreementTest {
                         sources,
                         batcher,
                         (router, index) -> CompletableFuture.completedFuture(Optional.of(THEIRS)),
-                        (why, cause) -> told.add(why))) {
+                        (why, cause) -> reasons.add(why))) {
             agreement.onCompared(new StateCompared(7, THEIRS, Optional.of(OWN)));
             agreement.onCompared(new StateCompared(8, THEIRS, Optional.of(OWN)));
-            await().until(() -> !told.isEmpty());
-            assertThat(told).containsExactly("after entry 8 this router's state does not match any majority");
+            await().until(() -> !reasons.isEmpty());
+            assertThat(reasons).containsExactly("after entry 8 this router's state does not match any majority");
         }
     }
 }

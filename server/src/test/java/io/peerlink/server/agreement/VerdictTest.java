@@ -15,25 +15,25 @@ final class VerdictTest {
     @Test
     void sameStatesAgree() {
         assertThat(Verdict.of(A, List.of(A, A), 3)).isEqualTo(Verdict.AGREED);
-        assertThat(Verdict.of(A, List.of(), 3)).as("nobody answers").isEqualTo(Verdict.AGREED);
+        assertThat(Verdict.of(A, List.of(), 3)).as("no other router responds").isEqualTo(Verdict.AGREED);
         assertThat(Verdict.of(A, List.of(), 1)).isEqualTo(Verdict.AGREED);
     }
 
     @Test
-    void theOneAgainstTwoIsWrong() {
+    void minorityOfOneHasDiverged() {
         assertThat(Verdict.of(A, List.of(B, B), 3)).isEqualTo(Verdict.SELF_DIVERGED);
         assertThat(Verdict.of(B, List.of(B, A), 3)).isEqualTo(Verdict.OTHER_DIVERGED);
     }
 
     @Test
-    void oneAgainstOneIsNobodysFault() {
+    void tieIsUndecided() {
         assertThat(Verdict.of(A, List.of(B), 3)).as("the third does not answer").isEqualTo(Verdict.UNDECIDED);
 
         assertThat(Verdict.of(A, List.of(A, B, B), 5)).isEqualTo(Verdict.UNDECIDED);
     }
 
     @Test
-    void withoutAnyMajorityAllStop() {
+    void everyRouterHasDivergedIfNoMajorityExists() {
         assertThat(Verdict.of(A, List.of(B, C), 3)).isEqualTo(Verdict.SELF_DIVERGED);
         assertThat(Verdict.of(A, List.of(B), 2)).isEqualTo(Verdict.SELF_DIVERGED);
     }

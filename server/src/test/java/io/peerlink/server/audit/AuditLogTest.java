@@ -49,7 +49,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void chainsLinesOverRestarts() throws IOException {
+    void chainsLinesAcrossRestarts() throws IOException {
         List<String> lines = Files.readAllLines(file);
 
         assertThat(lines).hasSize(3);
@@ -69,7 +69,8 @@ final class AuditLogTest {
             }
         }
 
-        List<Path> rotated = List.copyOf(new AuditFiles(directory).setAside().values());
+        List<Path> rotated =
+                List.copyOf(new AuditFiles(directory).rotatedFiles().values());
         assertThat(rotated.stream().mapToLong(path -> path.toFile().length()).sum())
                 .isBetween(2_000L, 4_000L);
         assertThat(verdict()).isInstanceOf(Verdict.Whole.class);
@@ -79,7 +80,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void noticesALineThatWasChangedOrTakenOut() throws IOException {
+    void detectsModifiedOrRemovedLine() throws IOException {
         List<String> lines = Files.readAllLines(file);
         List<String> changed = new ArrayList<>(lines);
         changed.set(1, lines.get(1).replace("bob", "eve"));
@@ -98,7 +99,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void tellsALineThatACrashCutOffFromAChange() throws IOException {
+    void distinguishesTornLineFromTampering() throws IOException {
         String torn = "{\"time\":\"2026-";
         Files.writeString(file, torn, StandardOpenOption.APPEND);
         assertThat(verdict()).isEqualTo(new Verdict.CutOff(file, 3));
@@ -107,15 +108,17 @@ final class AuditLogTest {
 
         assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 5));
         assertThat(AuditLine.parse(Files.readAllLines(file).get(3)))
-                .as("what was there is kept")
+                .as("the torn line is recorded")
                 .hasValueSatisfying(line -> assertThat(line.toString())
                         .contains("operator=router", "call=Start", "what=" + torn, "result=CUT_OFF"));
         Files.writeString(file, torn + "\n", StandardOpenOption.APPEND);
-        assertThat(verdict()).as("no crash writes a line's end alone").isInstanceOf(Verdict.Broken.class);
+        assertThat(verdict())
+                .as("a crash cannot leave a terminated partial line")
+                .isInstanceOf(Verdict.Broken.class);
     }
 
     @Test
-    void goesOnThoughOneCrashFollowsTheOther() throws IOException {
+    void recoversFromConsecutiveCrashes() throws IOException {
         Files.writeString(file, "{\"time\":\"20", StandardOpenOption.APPEND);
         AuditLog.open(directory, LARGE, NOON).close();
         assertThat(verdict()).as("nothing was written yet").isEqualTo(new Verdict.CutOff(file, 3));
@@ -127,7 +130,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void beginsAnewBehindAVeryFirstLineThatWasCutOff() throws IOException {
+    void recoversFromTornFirstLine() throws IOException {
         Files.writeString(file, "{\"time\"");
         assertThat(verdict()).isEqualTo(new Verdict.CutOff(file, 0));
 
@@ -147,7 +150,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void leavesNoHalfLineOfAFullDisk() throws IOException {
+    void removesPartialLineAfterDiskFull() throws IOException {
         SmallDisk disk = new SmallDisk(AuditLog.appendTo(file));
         try (AuditLog log = AuditLog.open(directory, LARGE, NOON, Executors.newSingleThreadExecutor(), path -> disk)) {
             disk.room = 20;
@@ -169,7 +172,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void setsALargeFileAsideAndGoesOnWithTheChain() throws IOException {
+    void rotatesLargeFileAndContinuesChain() throws IOException {
         try (AuditLog log = AuditLog.open(directory, new AuditLog.Limits(500, 0), NOON)) {
             for (int i = 0; i < 10; i++) {
                 log.write("ann", "LockPeer", "peer=p" + i, "asked").join();
@@ -183,11 +186,11 @@ final class AuditLogTest {
         assertThat(verdict()).isEqualTo(new Verdict.Whole(files, 13));
 
         write("ann");
-        assertThat(verdict()).as("a restart goes on").isEqualTo(new Verdict.Whole(files, 14));
+        assertThat(verdict()).as("the chain continues after a restart").isEqualTo(new Verdict.Whole(files, 14));
     }
 
     @Test
-    void saysWhichFileIsMissingOrWasChanged() throws IOException {
+    void reportsMissingOrModifiedFile() throws IOException {
         try (AuditLog log = AuditLog.open(directory, new AuditLog.Limits(1, 0), NOON)) {
             for (int i = 0; i < 3; i++) {
                 log.write("ann", "LockPeer", "peer=p" + i, "asked").join();
@@ -222,7 +225,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void goesOnWhereACrashCameBetweenSettingAsideAndBeginning() throws IOException {
+    void recoversFromCrashDuringRotation() throws IOException {
         Files.move(file, directory.resolve("audit.log.1"));
 
         write("ann");
@@ -231,7 +234,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void triesAgainIfANewFileCannotBeMade() throws IOException {
+    void retriesIfNewFileCannotBeCreated() throws IOException {
         AtomicBoolean trouble = new AtomicBoolean();
         try (AuditLog log =
                 AuditLog.open(directory, new AuditLog.Limits(1, 0), NOON, Executors.newSingleThreadExecutor(), path -> {
@@ -250,7 +253,7 @@ final class AuditLogTest {
     }
 
     @Test
-    void hasNothingToCheckWhereNothingWasWritten() throws IOException {
+    void missingLogIsReportedAsEmpty() throws IOException {
         assertThat(AuditCheck.of(directory.resolve("none"))).isEqualTo(new Verdict.Empty());
     }
 }

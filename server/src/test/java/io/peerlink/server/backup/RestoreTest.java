@@ -86,7 +86,7 @@ final class RestoreTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
-    void cutOffBehindAnyStepItIsRefusedAndDoneAgain(int done) throws IOException {
+    void restoreInterruptedAfterAnyStepBlocksStartAndCanBeRepeated(int done) throws IOException {
         Restore first = new Restore(config, BackupDirectory.read(backup));
         assertThat(first.steps()).hasSize(STEPS);
         for (Restore.Step step : first.steps().subList(0, done)) {
@@ -95,12 +95,12 @@ final class RestoreTest {
         assertRefused();
 
         assertThat(Restore.run(config, backup, false).digest()).isEqualTo(digest);
-        assertWhole();
+        assertRestored();
     }
 
     /** Uses a symbolic link loop, because permissions do not stop root. */
     @Test
-    void aBackupThatCannotBeReadIsNotSaidToBeMissing() throws IOException {
+    void unreadableBackupIsNotReportedAsMissing() throws IOException {
         Path manifest = backup.resolve("backup.json");
         Files.delete(manifest);
         assertThatThrownBy(() -> Restore.run(config, backup, false))
@@ -110,7 +110,7 @@ final class RestoreTest {
     }
 
     @Test
-    void cutOffInTheMiddleOfCopyingItIsRefusedAndDoneAgain() throws IOException {
+    void restoreThatFailsDuringCopyBlocksStartAndCanBeRepeated() throws IOException {
         Path table = table();
         byte[] bytes = Files.readAllBytes(table);
         Files.write(table, new byte[] {1});
@@ -119,11 +119,11 @@ final class RestoreTest {
 
         Files.write(table, bytes);
         Restore.run(config, backup, false);
-        assertWhole();
+        assertRestored();
     }
 
     @Test
-    void whatIsNotOfARestoreIsNotTouchedEvenBesideTheMark() throws IOException {
+    void refusesDirectoryWithOtherFilesDespiteRestoreMarker() throws IOException {
         Path data = config.dataDir();
         Files.createDirectories(data.resolve("restoring"));
         Files.writeString(data.resolve("known-routers.properties"), "n2=x");
@@ -135,23 +135,23 @@ final class RestoreTest {
     }
 
     @Test
-    void aNewVolumeIsEmpty() throws IOException {
-        Path ofTheFileSystem = Files.createDirectories(config.dataDir().resolve("lost+found"));
+    void ignoresLostAndFoundDirectory() throws IOException {
+        Path lostAndFound = Files.createDirectories(config.dataDir().resolve("lost+found"));
         Restore.run(config, backup, false);
-        Files.delete(ofTheFileSystem);
-        assertWhole();
+        Files.delete(lostAndFound);
+        assertRestored();
     }
 
     @Test
     void aRestoredDirectoryIsNotRestoredAgain() throws IOException {
         Restore.run(config, backup, false);
         assertThatThrownBy(() -> Restore.run(config, backup, false)).hasMessageContaining("data of router n1");
-        assertWhole();
+        assertRestored();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"../secret", "/etc/hostname", "", ".", "..", "below/secret", "a\\u0000b"})
-    void aFileThatIsNotOfTheBackupIsNotTaken(String name) throws IOException {
+    void rejectsManifestPathOutsideBackup(String name) throws IOException {
         Files.writeString(backup.resolveSibling("secret"), "x");
         Files.writeString(Files.createDirectory(backup.resolve("below")).resolve("secret"), "x");
         Path manifest = backup.resolve("backup.json");
@@ -175,7 +175,7 @@ final class RestoreTest {
                         && finding.advice().contains("delete the directory"));
     }
 
-    private void assertWhole() throws IOException {
+    private void assertRestored() throws IOException {
         DataDirectory data = open();
         assertThat(data.isFresh()).isFalse();
         assertThat(data.owner().origin()).isEqualTo("backup-7-" + digest.substring(0, 16));

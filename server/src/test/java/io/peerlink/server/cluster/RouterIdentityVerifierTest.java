@@ -50,37 +50,37 @@ final class RouterIdentityVerifierTest {
 
     @Test
     void oneStaleRouterDoesNotStopAHealthyOne() {
-        meetBoth();
+        verifyBothOthers();
         assertThat(onResponse("n2", "acme", "another")).isEmpty();
         assertThat(onResponse("n2", "acme", "another"))
-                .as("said twice is one voice")
+                .as("a repeated rejection counts once")
                 .isEmpty();
     }
 
     @Test
-    void aMajorityOfTheOthersStopsIt() {
-        meetBoth();
+    void majorityOfRejectionsStopsRouter() {
+        verifyBothOthers();
         assertThat(onResponse("n2", "acme", "another")).isEmpty();
         assertThat(onResponse("n3", "acme", "another")).isPresent();
     }
 
     @Test
-    void aVoiceThatWasTakenBackDoesNotCount() {
-        meetBoth();
+    void withdrawnRejectionDoesNotCount() {
+        verifyBothOthers();
         assertThat(onResponse("n2", "acme", "another")).isEmpty();
         assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
         assertThat(onResponse("n3", "acme", "another")).isEmpty();
     }
 
     @Test
-    void theLeaderThatItFollowsStopsIt() {
-        meetBoth();
+    void rejectionByLeaderStopsRouter() {
+        verifyBothOthers();
         assertThat(identityVerifier.onResponse("127.0.0.1:2", response("n2", "acme", "another"), status("n2"), OTHERS))
                 .isPresent();
     }
 
     @Test
-    void anotherClusterIsNeverBelieved() {
+    void ignoresRejectionsFromAnotherCluster() {
         assertThat(onResponse("n2", "other", "another")).isEmpty();
         assertThat(onResponse("n3", "other", "another")).isEmpty();
         assertThat(identityVerifier.onResponse("127.0.0.1:2", response("n2", "other", "another"), status("n2"), OTHERS))
@@ -88,20 +88,20 @@ final class RouterIdentityVerifierTest {
     }
 
     @Test
-    void aWipedRouterIsStoppedByTheFirstThatKnewIt() {
+    void firstRejectionStopsWipedRouter() {
         assertThat(onResponse("n2", "acme", "another")).isPresent();
     }
 
     /** This happens when a machine with data from an earlier cluster is switched on. */
     @Test
-    void oneStaleRouterStopsNobodyWhoHasAMajorityWithAnother() {
+    void singleRejectionDoesNotStopRouterThatKnowsAMajority() {
         assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
         assertThat(onResponse("n3", "acme", "another")).isEmpty();
     }
 
     @Test
-    void aSuccessorAtAKnownAddressIsMetToo() {
-        meetBoth();
+    void verifiesReplacementAtKnownAddress() {
+        verifyBothOthers();
         assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n2"))).isTrue();
         assertThat(identityVerifier.isVerified("127.0.0.1:2", status("", "n4"))).isFalse();
 
@@ -114,14 +114,14 @@ final class RouterIdentityVerifierTest {
 
     /** Otherwise the router would trust its own clock, and use it if it became leader right after joining. */
     @Test
-    void whoWaitsToBeAddedHasAskedNobodyForTheTime() {
+    void joiningRouterIsNotTreatedAsSoleClock() {
         assertThat(identityVerifier.clocks(status("")))
                 .singleElement()
                 .matches(CompletableFuture::isCompletedExceptionally);
         assertThat(identityVerifier.clocks(status("", "n1"))).isEmpty();
     }
 
-    private void meetBoth() {
+    private void verifyBothOthers() {
         assertThat(onResponse("n2", "acme", data.owner().incarnation())).isEmpty();
         assertThat(onResponse("n3", "acme", data.owner().incarnation())).isEmpty();
     }

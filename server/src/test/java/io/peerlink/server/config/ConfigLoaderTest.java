@@ -34,13 +34,13 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void httpIsOffUnlessAskedForAndThenOnLoopback() {
+    void monitoringPortIsOffByDefaultAndBindsToLoopback() {
         assertThat(ConfigLoader.load(Optional.empty(), Map.of()).http().port()).isZero();
 
-        ServerConfig.Http asked = ConfigLoader.load(Optional.empty(), Map.of("PEERLINK_HTTP_PORT", "7481"))
+        ServerConfig.Http configured = ConfigLoader.load(Optional.empty(), Map.of("PEERLINK_HTTP_PORT", "7481"))
                 .http();
 
-        assertThat(asked).isEqualTo(new ServerConfig.Http("127.0.0.1", 7481));
+        assertThat(configured).isEqualTo(new ServerConfig.Http("127.0.0.1", 7481));
     }
 
     @Test
@@ -81,7 +81,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void allProblemsAreToldAtOnceWithOriginAndRange() throws IOException {
+    void reportsAllProblemsWithOriginAndRange() throws IOException {
         Path file = write("peerlink {\n  raft.batches-in-flight = 65\n  tick = soon\n  router-id = \"Big Name\"\n}");
 
         List<String> problems = problems(file, Map.of("PEERLINK_LIMITS_SESSIONS", "0"));
@@ -115,7 +115,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void routersHaveNoOtherKeysAndNoAddressTwice() throws IOException {
+    void rejectsUnknownRouterKeysAndDuplicateAddresses() throws IOException {
         Path file = write("peerlink.routers = [ { id = n1, client = \"a:1\", raft = \"a:1\", weight = 3 } ]");
 
         assertThat(problems(file, Map.of()))
@@ -124,7 +124,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void missingFileAndBrokenSyntaxAreNamed() throws IOException {
+    void reportsMissingFileAndSyntaxError() throws IOException {
         assertThat(problems(directory.resolve("none.conf"), Map.of()))
                 .singleElement()
                 .asString()
@@ -155,7 +155,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void aVariableNamedAfterASectionMustBeAKey() throws IOException {
+    void rejectsUnknownVariableWithSectionPrefix() throws IOException {
         Path file = write("peerlink { tick = 1h, tack = 1 }");
 
         assertThat(problems(file, Map.of("PEERLINK_RAFT_BATCHES_IN_FLIHGT", "3", "PEERLINK_HOME", "/opt")))
@@ -168,7 +168,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void aProblemComesWithTheDefault() throws IOException {
+    void problemIncludesDefaultValue() throws IOException {
         Path file = write("peerlink { tick = 1h, limits.sessions = many }");
 
         assertThat(problems(file, Map.of()))
@@ -177,7 +177,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void listensBeyondLoopbackOnlyByTlsOrIfToldThatItIsInsecure() throws IOException {
+    void nonLoopbackAddressRequiresTlsOrInsecureFlag() throws IOException {
         Path file = write("peerlink.bind-host = \"0.0.0.0\"");
 
         assertThat(problems(file, Map.of()))
@@ -211,7 +211,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void aPathThatIsNoneIsAProblemLikeAnyOther() throws IOException {
+    void invalidPathIsReportedWithOtherProblems() throws IOException {
         Path file = write("peerlink { data-dir = \"a\\u0000b\", tick = 1h }");
 
         assertThat(problems(file, Map.of()))
@@ -221,20 +221,20 @@ final class ConfigLoaderTest {
 
     /** The library treats these as empty files, so a router would start with open registration and its data in the working directory. */
     @Test
-    void whatIsNoFileIsNoConfiguration() {
+    void rejectsDirectoryOrDeviceAsConfigFile() {
         assertThat(problems(directory, Map.of())).containsExactly(directory + ": is not a file");
         assertThat(problems(Path.of("/dev/null"), Map.of())).containsExactly("/dev/null: is not a file");
     }
 
     /** A file with only comments is also valid. */
     @Test
-    void aFileMayLeaveAllToTheDefaults() throws IOException {
+    void emptyFileYieldsDefaults() throws IOException {
         assertThat(ConfigLoader.load(Optional.of(write("")), Map.of())).isEqualTo(defaults());
         assertThat(ConfigLoader.load(Optional.of(write("# n1\n")), Map.of())).isEqualTo(defaults());
     }
 
     @Test
-    void objectsWithoutEndAreAProblem() throws IOException {
+    void rejectsExcessiveNesting() throws IOException {
         String deep = "a{".repeat(20_000);
         assertThat(problems(write("peerlink{" + deep), Map.of()))
                 .containsExactly(directory.resolve("node.conf") + ": objects or lists are nested too deeply");
@@ -245,7 +245,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void whatCannotBeReadIsToldWithWhatIsNeeded() throws IOException {
+    void invalidValueIsReportedWithExpectedForm() throws IOException {
         Path file = write("peerlink {\n tick = soon\n insecure = perhaps\n raft.batch-bytes = much\n routers = 3\n}");
 
         assertThat(problems(file, Map.of()))
@@ -260,7 +260,7 @@ final class ConfigLoaderTest {
 
     /** HOCON would read 86400 as milliseconds, which is about 1.5 minutes instead of a day. */
     @Test
-    void aTimeNeedsAUnit() throws IOException {
+    void durationRequiresUnit() throws IOException {
         Path file = write("peerlink { limits.ttl = 86400, retention.history = \"604800 \", tick = 1000ms }");
 
         assertThat(problems(file, Map.of()))
@@ -271,7 +271,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void aListInTheEnvironmentIsWrittenAsInAFile() {
+    void listVariableUsesHoconSyntax() {
         String routers = "[ { id = n1, client = \"a:1\", raft = \"a:2\" } ]";
 
         ServerConfig config =
@@ -286,7 +286,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void hostsToBindAreHostsAndTheDataLieInADirectory() throws IOException {
+    void validatesBindHostsAndDataDirectory() throws IOException {
         Path file =
                 write("peerlink {\n http.bind = \"not an ip!\"\n bind-host = \"\"\n data-dir = \"/etc/passwd/n1\"\n}");
 
@@ -304,7 +304,7 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void aVariableLikeAKeyThatIsNoneIsWarnedOf() throws IOException {
+    void warnsAboutMisspelledVariable() throws IOException {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         Logger logger = (Logger) LoggerFactory.getLogger(ConfigLoader.class);
         logger.addAppender(lines);

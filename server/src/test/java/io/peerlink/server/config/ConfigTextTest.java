@@ -118,7 +118,7 @@ final class ConfigTextTest {
                 "` /srv/data`|U+0020",
                 "`/srv/data\r`|U+000D"
             })
-    void aPathThatWouldMeanAnotherDirectoryIsRefused(String value, String cause) {
+    void rejectsMisleadingPath(String value, String cause) {
         assertThat(problems(Optional.empty(), Map.of("PEERLINK_DATA_DIR", value)))
                 .singleElement()
                 .asString()
@@ -161,7 +161,7 @@ final class ConfigTextTest {
     }
 
     @Test
-    void nullIsAProblemForEveryKeyAndSection() throws IOException {
+    void rejectsNullForEveryKeyAndSection() throws IOException {
         for (Setting setting : ConfigLoader.settings(Optional.empty(), Map.of())) {
             String section = setting.key().substring(0, setting.key().lastIndexOf('.'));
             for (String key : List.of(setting.key(), section)) {
@@ -175,7 +175,7 @@ final class ConfigTextTest {
     }
 
     @Test
-    void aSectionThatIsNoObjectIsAProblem() throws IOException {
+    void rejectsSectionThatIsNotAnObject() throws IOException {
         assertThat(problems(Optional.of(write("peerlink.raft = 5")), Map.of()))
                 .isNotEmpty()
                 .allMatch(problem -> problem.contains("rather than OBJECT"));

@@ -52,7 +52,7 @@ final class DocumentedKeysTest {
     }
 
     @Test
-    void everyRangeIsWritten() throws IOException {
+    void everyRangeIsDocumented() throws IOException {
         Map<String, String> ranges = problemsOf(keys.stream()
                         .map(key -> "peerlink." + key + " = 9999999999999999" + (isTime(key) ? "ms" : ""))
                         .collect(Collectors.joining("\n")))

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class FilePermissionsTest {
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
     /** A uid without a passwd entry. */
-    private static final int NOBODY_KNOWN = 54_321;
+    private static final int UNKNOWN_UID = 54_321;
 
     @TempDir
     private Path directory;
 
     @Test
-    void ownFileIsBelieved() throws IOException {
+    void trustsOwnFile() throws IOException {
         Path file = Files.writeString(directory.resolve("own"), "");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
@@ -31,31 +31,31 @@ final class FilePermissionsTest {
 
     /** Containers often run under such a uid. The test needs root to start a process as another user. */
     @Test
-    void ownFileIsBelievedOfAUserWithoutAnEntryInPasswd() throws IOException, InterruptedException {
+    void trustsOwnFileOfUserWithoutPasswdEntry() throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("own"), "");
         assumeTrue((int) Files.getAttribute(file, "unix:uid") == 0 && Files.isExecutable(SETPRIV), "not root");
-        Files.setAttribute(file, "unix:uid", NOBODY_KNOWN);
+        Files.setAttribute(file, "unix:uid", UNKNOWN_UID);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         copyOf(FilePermissions.class);
-        copyOf(Look.class);
+        copyOf(PermissionCheck.class);
 
-        Process look = new ProcessBuilder(
+        Process process = new ProcessBuilder(
                         SETPRIV.toString(),
-                        "--reuid=" + NOBODY_KNOWN,
-                        "--regid=" + NOBODY_KNOWN,
+                        "--reuid=" + UNKNOWN_UID,
+                        "--regid=" + UNKNOWN_UID,
                         "--clear-groups",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         directory.toString(),
-                        Look.class.getName(),
+                        PermissionCheck.class.getName(),
                         file.toString())
                 .redirectErrorStream(true)
                 .start();
 
-        assertThat(new String(look.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("Optional.empty");
-        assertThat(look.waitFor()).isZero();
+        assertThat(process.waitFor()).isZero();
     }
 
     /** Copies a class file to a directory that the other user can read. */
@@ -69,8 +69,8 @@ final class FilePermissionsTest {
     }
 
     /** Prints the result of the permission check for the user that runs it. */
-    static final class Look {
-        private Look() {}
+    static final class PermissionCheck {
+        private PermissionCheck() {}
 
         public static void main(String[] arguments) throws IOException {
             System.out.print(FilePermissions.fault(Path.of(arguments[0])));

@@ -60,7 +60,7 @@ final class OperatorListTest {
     }
 
     @Test
-    void followsTheFile() throws IOException {
+    void reloadsChangedFile() throws IOException {
         OperatorList list = OperatorList.of(config());
         assertThat(name(list, ann)).contains("ann");
         assertThat(name(list, bea)).contains("bea");
@@ -68,18 +68,18 @@ final class OperatorListTest {
 
         ByteString cem = key();
         Files.writeString(file, entry("cem", cem));
-        list.look();
+        list.reload();
         assertThat(name(list, ann)).contains("ann");
         assertThat(name(list, bea)).isEmpty();
         assertThat(name(list, cem)).contains("cem");
 
         Files.writeString(file, "");
-        list.look();
+        list.reload();
         assertThat(name(list, cem)).isEmpty();
     }
 
     @Test
-    void keepsWhatItHasIfTheFileIsBad() throws IOException {
+    void keepsPreviousOperatorsIfFileIsInvalid() throws IOException {
         OperatorList list = OperatorList.of(config());
         Path others = Files.writeString(directory.resolve("others.conf"), entry("cem", bea));
         for (String bad : new String[] {
@@ -96,41 +96,41 @@ final class OperatorListTest {
             "include classpath(\"others.conf\")",
         }) {
             Files.writeString(file, bad);
-            list.look();
+            list.reload();
             assertThat(name(list, bea)).as(bad).contains("bea");
         }
         Files.delete(file);
-        list.look();
+        list.reload();
         assertThat(name(list, bea)).contains("bea");
 
         Files.writeString(file, entry("cem", bea));
-        list.look();
+        list.reload();
         assertThat(name(list, bea)).contains("cem");
     }
 
     @Test
-    void doesNotBelieveAFileThatOthersMayWrite() throws IOException {
+    void rejectsFileWritableByOthers() throws IOException {
         OperatorList list = OperatorList.of(config());
         ByteString thief = key();
         for (String rights : new String[] {"rw-rw----", "rw-r---w-"}) {
             Files.writeString(file, entry("cem", thief));
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(rights));
             long before = list.refused();
-            list.look();
-            list.look();
-            assertThat(list.refused() - before).as("counted at each look").isEqualTo(2);
+            list.reload();
+            list.reload();
+            assertThat(list.refused() - before).as("counted on each reload").isEqualTo(2);
             assertThat(name(list, thief)).as(rights).isEmpty();
             assertThat(name(list, bea)).as(rights).contains("bea");
             assertThat(OperatorList.fault(config()))
                     .contains(file + ": the file is writable by group or others (" + rights + "); run chmod go-w");
         }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        list.look();
+        list.reload();
         assertThat(name(list, thief)).contains("cem");
     }
 
     @Test
-    void theOwnerIsRootOrTheRoutersUser() {
+    void ownerMustBeRootOrRouterUser() {
         Set<PosixFilePermission> rights = PosixFilePermissions.fromString("rw-r--r--");
         assertThat(FilePermissions.fault(rights, 0, 1000)).isEmpty();
         assertThat(FilePermissions.fault(rights, 1000, 1000)).isEmpty();
@@ -144,7 +144,7 @@ final class OperatorListTest {
 
     /** A typo in the file must not prevent a router from restarting. */
     @Test
-    void aRouterStartsWithABadFileAndTakesItOnceItIsGood() throws IOException {
+    void startsWithInvalidFileAndLoadsItOnceFixed() throws IOException {
         Files.writeString(file, "operators += { name = bea, key = guess }\n" + entry("ann", bea) + "more = 1");
         assertThat(OperatorList.fault(config()).orElseThrow())
                 .contains(file + ": 1: the key of \"bea\" is not a Base64 Ed25519 public key")
@@ -152,7 +152,7 @@ final class OperatorListTest {
                 .contains(file + ": unknown key more");
 
         OperatorList list = OperatorList.of(config());
-        assertThat(config().needsOperator()).as("nobody gets in without a key").isTrue();
+        assertThat(config().needsOperator()).as("a key is still required").isTrue();
         assertThat(list.refused()).isOne();
         assertThat(name(list, ann)).contains("ann");
         assertThat(name(list, bea)).isEmpty();
@@ -161,7 +161,7 @@ final class OperatorListTest {
                 .contains(file + ": must be a readable file of at most 1 MiB");
 
         Files.writeString(file, entry("bea", bea));
-        list.look();
+        list.reload();
         assertThat(name(list, bea)).contains("bea");
     }
 }

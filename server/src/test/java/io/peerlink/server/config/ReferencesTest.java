@@ -45,7 +45,7 @@ final class ReferencesTest {
     }
 
     @Test
-    void withoutTheFileTheEnvironmentIsCheckedAlone() throws IOException {
+    void validatesEnvironmentIfFileIsUnreadable() throws IOException {
         for (Path unread : List.of(directory, write("peerlink { tick = "))) {
             assertThat(problems(unread, Map.of("PEERLINK_ROUTER_ID", "n2", "PEERLINK_TICK", "1h")))
                     .anyMatch(problem -> problem.contains(unread.toString()))
@@ -55,7 +55,7 @@ final class ReferencesTest {
     }
 
     @Test
-    void whatIsNoSectionIsNamed() throws IOException {
+    void reportsRootThatIsNotAnObject() throws IOException {
         for (String none : List.of("7", "null", "${nope}")) {
             assertThat(problems(write("peerlink = " + none), Map.of()))
                     .singleElement()
@@ -65,7 +65,7 @@ final class ReferencesTest {
     }
 
     @Test
-    void aKeyIsUnknownWhetherItsReferenceHasAValueOrNot() throws IOException {
+    void reportsUnknownKeyEvenWithUnresolvedSubstitution() throws IOException {
         assertThat(problems(write("peerlink.tack = ${?nope}"), Map.of()))
                 .singleElement()
                 .asString()
@@ -77,7 +77,7 @@ final class ReferencesTest {
     }
 
     @Test
-    void aSectionMayBeMadeOfOthers() throws IOException {
+    void sectionMayUseSubstitutions() throws IOException {
         Path file = write("peerlink.limits = ${peerlink.limits}\npeerlink.limits { sessions = 12 }");
 
         assertThat(ConfigLoader.load(Optional.of(file), Map.of("PEERLINK_LIMITS_SESSIONS_PER_PEER", "5"))

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 /** Runs the pump on a task queue that the test drains. There are no threads, so every interleaving is deterministic. */
 final class InboxPumpTest {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-    private final Screen screen = new Screen();
+    private final RecordingSink sink = new RecordingSink();
     private final Inbox inbox = new Inbox();
     private final AtomicInteger stalled = new AtomicInteger();
     private final InboxPump pump =
-            new InboxPump(new InboxPump.Subscription("bob", 0, InboxFilter.ALL), screen, inbox, tasks::add, stalled);
+            new InboxPump(new InboxPump.Subscription("bob", 0, InboxFilter.ALL), sink, inbox, tasks::add, stalled);
 
     @Test
     void pushesNothingWithoutCredit() {
@@ -39,53 +39,53 @@ final class InboxPumpTest {
         pump.wake();
         runTasks();
 
-        assertThat(screen.sequences).isEmpty();
+        assertThat(sink.sequences).isEmpty();
     }
 
     @Test
-    void pushesWithinCreditAndGoesOnWhenMoreIsGranted() {
+    void pushesWithinCreditAndResumesWhenMoreIsGranted() {
         inbox.head = 5;
 
         pump.addCredit(3);
         runTasks();
-        assertThat(screen.sequences).containsExactly(1L, 2L, 3L);
+        assertThat(sink.sequences).containsExactly(1L, 2L, 3L);
         pump.addCredit(10);
         runTasks();
 
-        assertThat(screen.sequences).containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(sink.sequences).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
     @Test
     void stopsWhileTheSinkIsNotReady() {
         inbox.head = 5;
-        screen.ready = false;
+        sink.ready = false;
 
         pump.addCredit(10);
         runTasks();
-        assertThat(screen.sequences).isEmpty();
-        screen.ready = true;
+        assertThat(sink.sequences).isEmpty();
+        sink.ready = true;
         pump.wake();
         runTasks();
 
-        assertThat(screen.sequences).hasSize(5);
+        assertThat(sink.sequences).hasSize(5);
     }
 
     @Test
     void countsAsStalledUntilTheSinkIsReadyOrThePumpIsClosed() {
         inbox.head = 5;
-        screen.ready = false;
+        sink.ready = false;
         pump.addCredit(10);
         runTasks();
         pump.wake();
         runTasks();
         assertThat(stalled).hasValue(1);
-        screen.ready = true;
+        sink.ready = true;
         pump.wake();
         runTasks();
         assertThat(stalled).hasValue(0);
 
         inbox.head = 6;
-        screen.ready = false;
+        sink.ready = false;
         pump.headMoved(6);
         runTasks();
         assertThat(stalled).hasValue(1);
@@ -94,7 +94,7 @@ final class InboxPumpTest {
     }
 
     @Test
-    void readsLessAtATimeWhileManySinksStall() {
+    void readsSmallerPagesWhileManySinksStall() {
         inbox.head = 1;
         pump.addCredit(10);
         runTasks();
@@ -109,7 +109,7 @@ final class InboxPumpTest {
     }
 
     @Test
-    void readsNothingMoreAtTheEndUntilAnAppend() {
+    void stopsReadingAtEndOfInboxUntilNextAppend() {
         inbox.head = 2;
         pump.addCredit(10);
         runTasks();
@@ -122,7 +122,7 @@ final class InboxPumpTest {
         pump.headMoved(3);
         runTasks();
 
-        assertThat(screen.sequences).containsExactly(1L, 2L, 3L);
+        assertThat(sink.sequences).containsExactly(1L, 2L, 3L);
     }
 
     @Test
@@ -134,7 +134,7 @@ final class InboxPumpTest {
 
         pump.headMoved(2);
 
-        assertThat(screen.sequences).containsExactly(1L, 2L);
+        assertThat(sink.sequences).containsExactly(1L, 2L);
         assertThat(tasks).isEmpty();
     }
 
@@ -149,28 +149,28 @@ final class InboxPumpTest {
         assertThat(inbox.tableReads).isEqualTo(tableReads);
         runTasks();
 
-        assertThat(screen.sequences).containsExactly(1L, 2L);
+        assertThat(sink.sequences).containsExactly(1L, 2L);
     }
 
     @Test
-    void aPushFromMemoryKeepsToCreditAndReadiness() {
+    void pushFromMemoryRespectsCreditAndReadiness() {
         pump.addCredit(2);
         runTasks();
         inbox.inMemory = true;
         inbox.head = 3;
-        screen.ready = false;
+        sink.ready = false;
 
         pump.headMoved(3);
         runTasks();
-        assertThat(screen.sequences).isEmpty();
-        screen.ready = true;
+        assertThat(sink.sequences).isEmpty();
+        sink.ready = true;
         pump.headMoved(3);
         runTasks();
-        assertThat(screen.sequences).containsExactly(1L, 2L);
+        assertThat(sink.sequences).containsExactly(1L, 2L);
         pump.addCredit(1);
         runTasks();
 
-        assertThat(screen.sequences).containsExactly(1L, 2L, 3L);
+        assertThat(sink.sequences).containsExactly(1L, 2L, 3L);
     }
 
     @Test
@@ -188,13 +188,13 @@ final class InboxPumpTest {
         pump.headMoved(1);
         runTasks();
 
-        assertThat(screen.sequences).containsExactly(1L, 2L);
+        assertThat(sink.sequences).containsExactly(1L, 2L);
     }
 
     /** The caller is the apply thread, where an exception halts the router. */
     @Test
     void aStoppedEventLoopClosesThePump() {
-        screen.eventLoop = task -> {
+        sink.eventLoop = task -> {
             throw new RejectedExecutionException();
         };
         inbox.head = 1;
@@ -217,7 +217,7 @@ final class InboxPumpTest {
         pump.addCredit(10);
         runTasks();
 
-        assertThat(screen.sequences).containsExactly(1L, 2L, 3L);
+        assertThat(sink.sequences).containsExactly(1L, 2L, 3L);
     }
 
     @Test
@@ -227,9 +227,9 @@ final class InboxPumpTest {
         pump.addCredit(10_000);
         tasks.remove().run();
 
-        assertThat(screen.sequences).hasSizeLessThan(10_000);
+        assertThat(sink.sequences).hasSizeLessThan(10_000);
         runTasks();
-        assertThat(screen.sequences).hasSize(10_000).isSorted().doesNotHaveDuplicates();
+        assertThat(sink.sequences).hasSize(10_000).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
@@ -240,11 +240,11 @@ final class InboxPumpTest {
         pump.close();
         runTasks();
 
-        assertThat(screen.sequences).isEmpty();
+        assertThat(sink.sequences).isEmpty();
     }
 
     @Test
-    void failureOfTheStateIsToldOnce() {
+    void readFailureIsReportedOnce() {
         inbox.head = 5;
         inbox.afterRead = () -> {
             throw new LogUnavailableException("closed");
@@ -255,7 +255,7 @@ final class InboxPumpTest {
         pump.wake();
         runTasks();
 
-        assertThat(screen.failures).isEqualTo(1);
+        assertThat(sink.failures).isEqualTo(1);
     }
 
     private void runTasks() {
@@ -308,7 +308,7 @@ final class InboxPumpTest {
         }
     }
 
-    private static final class Screen implements DeliverySink {
+    private static final class RecordingSink implements DeliverySink {
         private final List<Long> sequences = new ArrayList<>();
         private boolean ready = true;
         private int failures;

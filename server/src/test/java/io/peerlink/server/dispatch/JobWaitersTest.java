@@ -11,7 +11,7 @@ final class JobWaitersTest {
     private final List<String> attempts = new ArrayList<>();
 
     @Test
-    void wakesOnlyAsManyWorkersAsThereAreJobsFor() {
+    void wakesOnlyEnoughWorkersForAvailableJobs() {
         join("a", 1).park();
         join("b", 5).park();
         join("c", 1).park();
@@ -35,7 +35,7 @@ final class JobWaitersTest {
     }
 
     @Test
-    void aWokenWorkerThatFailsPassesItsTurnOn() {
+    void failureOfWokenWorkerWakesNextOne() {
         JobWaiters.Waiter first = join("a", 1);
         JobWaiters.Waiter second = join("b", 1);
         first.park();

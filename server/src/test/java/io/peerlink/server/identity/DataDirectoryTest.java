@@ -18,7 +18,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void keepsItsIncarnationFromTheFirstStartOn() {
+    void keepsIncarnationAcrossRestarts() {
         DataDirectory first = open();
         assertThat(first.isFresh()).isTrue();
         first.claim();
@@ -28,14 +28,14 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aJoinedRouterStaysOneWithoutBeingToldAgain() {
+    void remembersJoinAcrossRestarts() {
         DataDirectory.open(directory, "acme", "n1", true).claim();
         assertThat(open().owner().joined()).isTrue();
     }
 
     /** This happens if a router was first started without --join while the others were unreachable. */
     @Test
-    void refusesToJoinWithDataThatWereNotBegunSo() {
+    void refusesJoinIfDirectoryWasInitializedWithoutIt() {
         open().claim();
         assertThatThrownBy(() -> DataDirectory.open(directory, "acme", "n1", true))
                 .isInstanceOf(StartRefusedException.class)
@@ -53,31 +53,33 @@ class DataDirectoryTest {
     }
 
     @Test
-    void noticesThatItsLogIsGone() {
+    void detectsLostLog() {
         DataDirectory data = open();
         data.claim();
         // A crash before the log is created is harmless.
         assertThat(open().owner()).isEqualTo(data.owner());
-        data.noteUsed();
+        data.markUsed();
         assertThatThrownBy(this::open)
                 .isInstanceOf(StartRefusedException.class)
                 .hasMessageContaining("is missing from");
     }
 
     @Test
-    void isNotOpenedAgainWhenItsStateWasNotTheOthers() {
+    void refusesDirectoryMarkedAsDiverged() {
         DataDirectory data = open();
         data.claim();
-        data.noteDiverged("after entry 7 this router's state does not match any majority");
+        data.markDiverged("after entry 7 this router's state does not match any majority");
         assertThatThrownBy(this::open).isInstanceOfSatisfying(StartRefusedException.class, refusal -> {
             assertThat(refusal).hasMessage("after entry 7 this router's state does not match any majority");
             assertThat(refusal.hint()).contains("cluster help replace");
-            assertThat(refusal.exitStatus()).as("as when that was found out").isEqualTo(73);
+            assertThat(refusal.exitStatus())
+                    .as("the same status as on detection")
+                    .isEqualTo(73);
         });
     }
 
     @Test
-    void takesDataWithoutAnOwnerForWhatTheySeem() throws Exception {
+    void acceptsExistingLogWithoutIdentityFile() throws Exception {
         Path current = directory.resolve("raft").resolve("group").resolve("current");
         Files.createDirectories(current);
         Files.writeString(current.resolve("raft-meta"), "term=1");
@@ -86,7 +88,7 @@ class DataDirectoryTest {
 
     /** Uses symbolic link loops, because permissions do not stop root. */
     @Test
-    void whatCannotBeReadIsNotTakenForMissing() throws Exception {
+    void unreadableFileIsNotTreatedAsMissing() throws Exception {
         Path group = Files.createDirectories(directory.resolve("raft").resolve("group"));
         Path log = Files.createSymbolicLink(group.resolve("current"), Path.of("current"));
         assertThatThrownBy(this::open).isInstanceOf(UncheckedIOException.class).hasMessageContaining(log.toString());
@@ -98,11 +100,11 @@ class DataDirectoryTest {
 
     @Test
     void remembersTheIncarnationsOfOthers() {
-        assertThat(open().meet("n2", "first")).isTrue();
+        assertThat(open().recordIncarnation("n2", "first")).isTrue();
         DataDirectory later = open();
         assertThat(later.incarnationOf("n2")).contains("first");
-        assertThat(later.meet("n2", "first")).isTrue();
-        assertThat(later.meet("n2", "second")).isFalse();
+        assertThat(later.recordIncarnation("n2", "first")).isTrue();
+        assertThat(later.recordIncarnation("n2", "second")).isFalse();
         assertThat(open().incarnationOf("n2")).contains("first");
     }
 }

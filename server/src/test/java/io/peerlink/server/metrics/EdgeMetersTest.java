@@ -48,7 +48,7 @@ final class EdgeMetersTest {
     }
 
     @Test
-    void whatWaitedForTheReaderIsDeliveredButNotTimed() {
+    void messagesSentBeforeSubscriptionAreCountedButNotTimed() {
         Consumer<InboxPage> pages = meters.subscribed();
         pages.accept(page(System.currentTimeMillis() - 60_000));
         assertThat(meters.deliveries()).isEqualTo(2);

@@ -30,12 +30,12 @@ final class MeteredLogTest {
     @Test
     void anEntryIsTimedOnceItIsApplied() {
         assertThat(log.p99Micros()).isZero();
-        CompletableFuture<AppendResult> told = log.append(batch());
+        CompletableFuture<AppendResult> appended = log.append(batch());
         assertThat(committed()).isZero();
 
         result.complete(new AppendResult.Applied(List.of(), CompletableFuture.completedFuture(null)));
 
-        assertThat(told).isCompleted();
+        assertThat(appended).isCompleted();
         assertThat(committed()).isEqualTo(1);
         assertThat(log.p99Micros()).isPositive();
         assertThat(registry.get("peerlink.batch.commands").summary().totalAmount())
@@ -44,7 +44,7 @@ final class MeteredLogTest {
     }
 
     @Test
-    void oneThatIsLostIsCountedAndNotTimed() {
+    void entryWithUnknownOutcomeIsCountedButNotTimed() {
         log.append(batch());
         result.complete(new AppendResult.Unknown("planned", Optional.empty()));
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 final class MonitoringServerTest {
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile Optional<String> leader = Optional.of("n1");
@@ -68,7 +68,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void metricsAreServedAsPrometheusWantsThem() throws Exception {
+    void servesMetricsInPrometheusFormat() throws Exception {
         HttpResponse<String> answer = call("GET", "/metrics");
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).isEqualTo("peerlink_x 1\n");
@@ -77,7 +77,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void readinessFollowsTheRouterAndLifeDoesNot() throws Exception {
+    void losingLeaderFailsReadinessButNotLiveness() throws Exception {
         assertThat(call("GET", "/readyz").statusCode()).isEqualTo(200);
         assertThat(call("GET", "/readyz").body())
                 .contains("\"ready\":true", "\"serving\":true", "n1 is the leader in term 3");
@@ -93,7 +93,7 @@ final class MonitoringServerTest {
 
     /** Otherwise a liveness probe would keep restarting a router with a long log during its replay. */
     @Test
-    void aRouterThatReadsItsLogLivesButIsNotReady() throws Exception {
+    void startingRouterIsLiveButNotReady() throws Exception {
         http.close();
         http = new MonitoringServer("n1", anyPort());
 
@@ -105,7 +105,7 @@ final class MonitoringServerTest {
         AutoCloseable pages = http.serve(readiness(), () -> "");
         assertThat(call("GET", "/readyz").statusCode()).isEqualTo(200);
         pages.close();
-        assertThat(call("GET", "/readyz").statusCode()).as("it ends").isEqualTo(503);
+        assertThat(call("GET", "/readyz").statusCode()).as("during shutdown").isEqualTo(503);
     }
 
     @Test
@@ -122,7 +122,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void garbageEndsItsConnectionAndNothingElse() throws Exception {
+    void garbageClosesOnlyItsOwnConnection() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), http.port())) {
             socket.getOutputStream().write("\0\1\2 no HTTP\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
             socket.getInputStream().readAllBytes();
@@ -131,7 +131,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void requestsThatNeverEndKeepNobodyElseWaiting() throws Exception {
+    void incompleteRequestsDoNotBlockOthers() throws Exception {
         List<Socket> unfinished = new ArrayList<>();
         try {
             for (int i = 0; i < 30; i++) {
@@ -143,7 +143,7 @@ final class MonitoringServerTest {
             Socket last = unfinished.get(29);
             last.getOutputStream().write("rics HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
             assertThat(new String(last.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
-                    .as("the others had not been cut off when this was answered")
+                    .as("the incomplete requests were still open")
                     .contains("peerlink_x 1");
         } finally {
             for (Socket socket : unfinished) {
@@ -153,22 +153,22 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void requestsThatNeverEndDoNotHoldTheThreadsForLong() throws Exception {
+    void incompleteRequestsTimeOut() throws Exception {
         try (Socket first = new Socket(InetAddress.getLoopbackAddress(), http.port());
                 Socket second = new Socket(InetAddress.getLoopbackAddress(), http.port())) {
             for (Socket socket : List.of(first, second)) {
                 socket.getOutputStream().write("GET /metrics HT".getBytes(StandardCharsets.ISO_8859_1));
             }
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> call("GET", "/healthz").statusCode() == 200);
-            first.setSoTimeout((int) PATIENCE.toMillis());
+            first.setSoTimeout((int) TIMEOUT.toMillis());
             assertThat(first.getInputStream().read()).as("it was cut off").isEqualTo(-1);
         }
     }
 
     @Test
-    void aFailureIsAnAnswer() throws Exception {
+    void handlerFailureReturns500() throws Exception {
         try (MonitoringServer failing = new MonitoringServer("n1", anyPort())) {
             failing.serve(readiness(), () -> {
                 throw new IllegalStateException("planned");
@@ -183,7 +183,7 @@ final class MonitoringServerTest {
     }
 
     @Test
-    void aPortThatIsTakenIsNamed() {
+    void bindFailureNamesThePort() {
         InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), http.port());
         assertThatThrownBy(() -> new MonitoringServer("n1", taken).close())
                 .isInstanceOf(IOException.class)

@@ -23,8 +23,8 @@ final class ReadinessTest {
 
     private List<String> failing(Supplier<RouterStatus> status, long floorBytes) {
         FreeSpace freeSpace = new FreeSpace(directory, floorBytes);
-        freeSpace.look();
-        Readiness.Report report = new Readiness("n1", status, () -> false, freeSpace).look();
+        freeSpace.refresh();
+        Readiness.Report report = new Readiness("n1", status, () -> false, freeSpace).check();
         assertThat(report.ready())
                 .isEqualTo(report.checks().stream()
                         .allMatch(check -> check.ok() || check.name().equals("disk")));
@@ -41,25 +41,25 @@ final class ReadinessTest {
     }
 
     @Test
-    void withoutALeaderNobodyIs() {
+    void notReadyWithoutLeader() {
         assertThat(failing(() -> status(Role.CANDIDATE, Optional.empty(), 5, 5), 0))
                 .containsExactly("leader");
     }
 
     @Test
-    void whoHasMoreToApplyThanASecondsWorkIsNot() {
+    void notReadyIfApplyLagExceedsLimit() {
         assertThat(failing(() -> status(Role.FOLLOWER, Optional.of("n2"), 2_001, 1_000), 0))
                 .containsExactly("caught_up");
     }
 
     @Test
-    void whoWaitsToBeAddedIsNot() {
+    void notReadyWhileWaitingToJoin() {
         assertThat(failing(() -> status(Role.STARTING, Optional.of("n2"), 0, 0), 0))
                 .containsExactly("caught_up");
     }
 
     @Test
-    void whoHasNothingOfTheLogCannotElectAndIsNot() {
+    void notReadyWithEmptyLog() {
         assertThat(failing(() -> status(Role.FOLLOWER, Optional.of("n2"), 5, -1), 0))
                 .containsExactly("caught_up");
     }
@@ -71,7 +71,7 @@ final class ReadinessTest {
     }
 
     @Test
-    void aClosedLogIsTold() {
+    void reportsClosedLog() {
         assertThat(failing(
                         () -> {
                             throw new LogUnavailableException("closed");

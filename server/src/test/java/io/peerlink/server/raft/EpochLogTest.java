@@ -30,7 +30,7 @@ final class EpochLogTest {
     }
 
     @Test
-    void whatFollowsABackupBeginsAHistoryUntilItIsApplied() {
+    void stampsEpochAfterRestoreUntilAnEntryIsApplied() {
         EpochLog log = log(40);
         append(log);
         append(log);
@@ -41,7 +41,7 @@ final class EpochLogTest {
     }
 
     @Test
-    void aHistoryThatHasBegunGoesOn() {
+    void doesNotStampEpochOnExistingHistory() {
         append(log(39));
 
         assertThat(epochs).containsExactly(0L);

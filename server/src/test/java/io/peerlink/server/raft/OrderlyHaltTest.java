@@ -11,7 +11,7 @@ final class OrderlyHaltTest {
     private final OrderlyHalt halt = new OrderlyHalt((fault, reason, cause) -> halts.add(fault));
 
     @Test
-    void whatFailsOnTheWayOutHaltsNobody() {
+    void ignoresFaultsDuringShutdown() {
         halt.halt(FatalFault.LOG_CLOSED, "closed", new IllegalStateException());
         assertThat(halts).containsExactly(FatalFault.LOG_CLOSED);
         halt.stop();

@@ -35,7 +35,7 @@ final class CommandBatcherTest {
     private static final String PEER = "p";
 
     private final HeldLog log = new HeldLog();
-    private final List<String> told = new CopyOnWriteArrayList<>();
+    private final List<String> reported = new CopyOnWriteArrayList<>();
     private CommandBatcher batcher = batcher(Map.of("PEERLINK_RAFT_BATCHES_IN_FLIGHT", "2"));
 
     @AfterEach
@@ -45,7 +45,7 @@ final class CommandBatcherTest {
 
     @Test
     void idleBatcherSendsABatchOfOneAtOnce() {
-        batcher.submit(PEER, command(1), new Told(1));
+        batcher.submit(PEER, command(1), new Recorder(1));
 
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1));
         assertThat(log.batches.peek().getTimeMs()).isEqualTo(NOW.toEpochMilli());
@@ -53,11 +53,11 @@ final class CommandBatcherTest {
     }
 
     @Test
-    void aFewWaitForWhatIsUnderWay() {
-        batcher.submit(PEER, command(1), new Told(1));
+    void smallBatchWaitsForEntryInFlight() {
+        batcher.submit(PEER, command(1), new Recorder(1));
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1));
-        batcher.submit(PEER, command(2), new Told(2));
-        batcher.submit(PEER, command(3), new Told(3));
+        batcher.submit(PEER, command(2), new Recorder(2));
+        batcher.submit(PEER, command(3), new Recorder(3));
         assertThat(batcher.appendNext()).isFalse();
 
         log.completeNext();
@@ -66,12 +66,12 @@ final class CommandBatcherTest {
     }
 
     @Test
-    void outcomesAreToldBeforeTheirEntryIsDoneWith() {
-        batcher.submit(PEER, command(1), new Told(1));
+    void outcomesAreReportedBeforeEntryIsDone() {
+        batcher.submit(PEER, command(1), new Recorder(1));
         CompletableFuture<Void> done = new CompletableFuture<>();
         log.completeNext(done);
-        await().untilAsserted(() -> assertThat(told).containsExactly("1"));
-        batcher.submit(PEER, command(2), new Told(2));
+        await().untilAsserted(() -> assertThat(reported).containsExactly("1"));
+        batcher.submit(PEER, command(2), new Recorder(2));
         assertThat(batcher.load().entriesInFlight()).isEqualTo(1);
         assertThat(batcher.appendNext()).isFalse();
 
@@ -79,47 +79,47 @@ final class CommandBatcherTest {
 
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1, 1));
         log.completeNext();
-        await().untilAsserted(() -> assertThat(told).containsExactly("1", "2"));
+        await().untilAsserted(() -> assertThat(reported).containsExactly("1", "2"));
         await().untilAsserted(() -> assertThat(batcher.load().unsettledBytes()).isZero());
     }
 
     @Test
-    void whoHearsInOnePlaceIsToldInOnePiece() {
-        List<Runnable> pieces = new CopyOnWriteArrayList<>();
-        Executor place = pieces::add;
+    void listenersWithSameExecutorAreCalledInOneTask() {
+        List<Runnable> tasks = new CopyOnWriteArrayList<>();
+        Executor target = tasks::add;
         batcher.submit(
                 PEER,
                 List.of(
-                        new Submission(command(1), new Told(1, place)),
-                        new Submission(command(2), new Told(2)),
-                        new Submission(command(3), new Told(3, place))));
+                        new Submission(command(1), new Recorder(1, target)),
+                        new Submission(command(2), new Recorder(2)),
+                        new Submission(command(3), new Recorder(3, target))));
 
         log.completeNext();
 
-        await().untilAsserted(() -> assertThat(told).containsExactly("2"));
-        await().untilAsserted(() -> assertThat(pieces).hasSize(1));
-        pieces.get(0).run();
-        assertThat(told).containsExactly("2", "1", "3");
+        await().untilAsserted(() -> assertThat(reported).containsExactly("2"));
+        await().untilAsserted(() -> assertThat(tasks).hasSize(1));
+        tasks.get(0).run();
+        assertThat(reported).containsExactly("2", "1", "3");
     }
 
     @Test
-    void whoComesAloneAfterManyLeavesAllTheSame() {
-        batcher.submit(PEER, request(), new Told(0));
+    void loneSenderAfterLargeGroupIsStillSubmitted() {
+        batcher.submit(PEER, request(), new Recorder(0));
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1));
         for (int number = 1; number <= 30; number++) {
-            batcher.submit("p" + number, request(), new Told(number));
+            batcher.submit("p" + number, request(), new Recorder(number));
         }
         log.completeNext();
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1, 30));
         log.completeNext();
 
-        batcher.submit(PEER, request(), new Told(31));
+        batcher.submit(PEER, request(), new Recorder(31));
 
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1, 30, 1));
     }
 
     @Test
-    void whereEntriesTakeLongTheNextOneTakesWhatComesALittleLater() {
+    void slowCommitsMakeNextBatchLinger() {
         // Retry, because a long pause of the test's thread lets the first command be submitted alone.
         await().pollDelay(Duration.ZERO).until(() -> {
             for (int entry = 0; entry < 10; entry++) {
@@ -129,9 +129,9 @@ final class CommandBatcherTest {
             }
             appendOne();
             log.complete();
-            batcher.submit(PEER, command(1), new Told(1));
+            batcher.submit(PEER, command(1), new Recorder(1));
             LockSupport.parkNanos(AdaptiveLinger.LATENCY_NANOS_MAX / 10);
-            batcher.submit(PEER, command(2), new Told(2));
+            batcher.submit(PEER, command(2), new Recorder(2));
             log.completeNext();
             boolean together = log.sizes().contains(2);
             if (!together) {
@@ -143,18 +143,18 @@ final class CommandBatcherTest {
 
     private void appendOne() {
         int before = log.batches.size();
-        batcher.submit(PEER, command(0), new Told(0));
+        batcher.submit(PEER, command(0), new Recorder(0));
         while (log.batches.size() == before) {
             Thread.onSpinWait();
         }
     }
 
     @Test
-    void manyGoBesideWhatIsUnderWay() {
-        batcher.submit(PEER, command(1), new Told(1));
+    void largeBatchIsPipelined() {
+        batcher.submit(PEER, command(1), new Recorder(1));
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1));
-        batcher.submit(PEER, command(2), new Told(2));
-        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Told(3));
+        batcher.submit(PEER, command(2), new Recorder(2));
+        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Recorder(3));
 
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1, 2));
     }
@@ -163,9 +163,9 @@ final class CommandBatcherTest {
     void commandsPileUpWhileTheWindowIsFull() {
         fillWindow();
         for (int number = 3; number <= 12; number++) {
-            batcher.submit(PEER, command(number), new Told(number));
+            batcher.submit(PEER, command(number), new Recorder(number));
         }
-        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Told(13));
+        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Recorder(13));
         assertThat(batcher.appendNext()).isFalse();
         assertThat(log.sizes()).containsExactly(1, 1);
 
@@ -174,8 +174,8 @@ final class CommandBatcherTest {
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1, 1, 11));
         log.completeNext();
         log.completeNext();
-        await().untilAsserted(() ->
-                assertThat(told).containsExactly("1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13"));
+        await().untilAsserted(() -> assertThat(reported)
+                .containsExactly("1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13"));
     }
 
     @Test
@@ -184,7 +184,7 @@ final class CommandBatcherTest {
         batcher = batcher(Map.of("PEERLINK_RAFT_BATCHES_IN_FLIGHT", "2", "PEERLINK_RAFT_BATCH_COMMANDS", "4"));
         fillWindow();
         for (int number = 3; number <= 12; number++) {
-            batcher.submit(PEER, command(number), new Told(number));
+            batcher.submit(PEER, command(number), new Recorder(number));
         }
 
         log.completeNext();
@@ -194,15 +194,17 @@ final class CommandBatcherTest {
     }
 
     @Test
-    void whatBelongsTogetherIsNeverSplit() {
+    void groupedCommandsAreNeverSplit() {
         batcher.close();
         batcher = batcher(Map.of("PEERLINK_RAFT_BATCHES_IN_FLIGHT", "2", "PEERLINK_RAFT_BATCH_COMMANDS", "4"));
         fillWindow();
         for (int number = 3; number <= 5; number++) {
-            batcher.submit(PEER, command(number), new Told(number));
+            batcher.submit(PEER, command(number), new Recorder(number));
         }
-        batcher.submit(PEER, List.of(new Submission(command(6), new Told(6)), new Submission(command(7), new Told(7))));
-        batcher.submit(PEER, command(8), new Told(8));
+        batcher.submit(
+                PEER,
+                List.of(new Submission(command(6), new Recorder(6)), new Submission(command(7), new Recorder(7))));
+        batcher.submit(PEER, command(8), new Recorder(8));
 
         log.completeNext();
         log.completeNext();
@@ -218,7 +220,7 @@ final class CommandBatcherTest {
         batcher = batcher(Map.of("PEERLINK_RAFT_BATCHES_IN_FLIGHT", "2", "PEERLINK_RAFT_BATCH_BYTES", "1024"));
         fillWindow();
         for (int number = 3; number <= 14; number++) {
-            batcher.submit(PEER, command(number), new Told(number));
+            batcher.submit(PEER, command(number), new Recorder(number));
         }
 
         log.completeNext();
@@ -230,33 +232,33 @@ final class CommandBatcherTest {
 
     @Test
     void unknownResultReachesEveryCommandOfTheBatch() {
-        batcher.submit(PEER, command(1), new Told(1));
+        batcher.submit(PEER, command(1), new Recorder(1));
         await().untilAsserted(() -> assertThat(log.sizes()).hasSize(1));
 
         log.results.remove().complete(new CommandLog.AppendResult.Unknown("gone", Optional.of("other:1")));
 
-        await().untilAsserted(() -> assertThat(told).containsExactly("1 unknown gone other:1"));
+        await().untilAsserted(() -> assertThat(reported).containsExactly("1 unknown gone other:1"));
     }
 
     @Test
-    void whatWaitsBehindALostEntryDoesNotComeIntoTheLogWithoutIt() {
-        batcher.submit(PEER, command(1), new Told(1));
+    void failedEntryAlsoFailsQueuedCommands() {
+        batcher.submit(PEER, command(1), new Recorder(1));
         await().untilAsserted(() -> assertThat(log.sizes()).hasSize(1));
-        batcher.submit(PEER, command(2), new Told(2));
+        batcher.submit(PEER, command(2), new Recorder(2));
 
         log.results.remove().complete(new CommandLog.AppendResult.Unknown("gone", Optional.empty()));
 
-        await().untilAsserted(() -> assertThat(told).containsExactly("1 unknown gone ", "2 unknown gone "));
-        batcher.submit(PEER, command(3), new Told(3));
+        await().untilAsserted(() -> assertThat(reported).containsExactly("1 unknown gone ", "2 unknown gone "));
+        batcher.submit(PEER, command(3), new Recorder(3));
         await().untilAsserted(() -> assertThat(log.sizes()).containsExactly(1, 1));
     }
 
     @Test
-    void readersWaitForRoomAndAreWokenWhenItComes() {
+    void pausedReaderResumesWhenQueueHasRoom() {
         batcher.close();
         batcher = batcher(Map.of("PEERLINK_RAFT_BATCHES_IN_FLIGHT", "1", "PEERLINK_RAFT_WAITING_BYTES", "1 MiB"));
         AtomicInteger reads = new AtomicInteger();
-        batcher.submit(PEER, large(1_200_000), new Told(1));
+        batcher.submit(PEER, large(1_200_000), new Recorder(1));
         await().untilAsserted(() -> assertThat(log.sizes()).hasSize(1));
 
         batcher.whenRoom(PEER, reads::incrementAndGet);
@@ -269,15 +271,15 @@ final class CommandBatcherTest {
     }
 
     @Test
-    void whoFloodsTheRouterIsReadNoFurtherAndOthersAre() {
+    void pausesOnlyTheFloodingSource() {
         batcher.close();
         batcher = batcher(Map.of("PEERLINK_RAFT_WAITING_BYTES", "1 MiB"));
         AtomicInteger reads = new AtomicInteger();
-        batcher.submit(PEER, large(600_000), new Told(1));
+        batcher.submit(PEER, large(600_000), new Recorder(1));
         await().untilAsserted(() -> assertThat(log.sizes()).hasSize(1));
 
         batcher.whenRoom(PEER, reads::incrementAndGet);
-        assertThat(reads).as("has more than is free").hasValue(0);
+        assertThat(reads).as("the source holds more than the free bytes").hasValue(0);
         batcher.whenRoom("other", reads::incrementAndGet);
         assertThat(reads).hasValue(1);
         log.completeNext();
@@ -286,21 +288,21 @@ final class CommandBatcherTest {
     }
 
     @Test
-    void closingTellsWaitingCommandsThatTheirOutcomeIsUnknown() {
+    void closeReportsUnknownOutcomeForQueuedCommands() {
         fillWindow();
-        batcher.submit(PEER, command(3), new Told(3));
+        batcher.submit(PEER, command(3), new Recorder(3));
 
         batcher.close();
 
-        await().untilAsserted(() -> assertThat(told).containsExactly("3 unknown the router is shutting down "));
-        batcher.submit(PEER, command(4), new Told(4));
-        assertThat(told).hasSize(2);
+        await().untilAsserted(() -> assertThat(reported).containsExactly("3 unknown the router is shutting down "));
+        batcher.submit(PEER, command(4), new Recorder(4));
+        assertThat(reported).hasSize(2);
     }
 
     private void fillWindow() {
-        batcher.submit(PEER, command(1), new Told(1));
+        batcher.submit(PEER, command(1), new Recorder(1));
         await().untilAsserted(() -> assertThat(log.sizes()).hasSize(1));
-        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Told(2));
+        batcher.submit(PEER, large(CommandBatcher.PIPELINE_BYTES_MIN), new Recorder(2));
         await().untilAsserted(() -> assertThat(log.sizes()).hasSize(2));
     }
 
@@ -371,32 +373,32 @@ final class CommandBatcherTest {
         }
     }
 
-    private final class Told implements OutcomeListener {
+    private final class Recorder implements OutcomeListener {
         private final int number;
-        private final Executor place;
+        private final Executor target;
 
-        private Told(int number) {
+        private Recorder(int number) {
             this(number, DIRECT);
         }
 
-        private Told(int number, Executor place) {
+        private Recorder(int number, Executor target) {
             this.number = number;
-            this.place = place;
+            this.target = target;
         }
 
         @Override
         public Executor executor() {
-            return place;
+            return target;
         }
 
         @Override
         public void onOutcome(Outcome outcome) {
-            told.add(String.valueOf(number));
+            reported.add(String.valueOf(number));
         }
 
         @Override
         public void onUnknown(String reason, Optional<String> leaderAddress) {
-            told.add(number + " unknown " + reason + " " + leaderAddress.orElse(""));
+            reported.add(number + " unknown " + reason + " " + leaderAddress.orElse(""));
         }
     }
 }

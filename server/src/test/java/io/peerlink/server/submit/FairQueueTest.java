@@ -19,18 +19,18 @@ final class FairQueueTest {
     private static final int MANY = 1_000_000;
     private static final int TURN = FairQueue.QUANTUM_BYTES;
 
-    private final AtomicLong nowMs = new AtomicLong(FairQueue.ALONE_MS);
+    private final AtomicLong nowMs = new AtomicLong(FairQueue.SOLE_SOURCE_MS);
     private final FairQueue queue = new FairQueue(LIMIT, () -> Instant.ofEpochMilli(nowMs.get()));
 
     @Test
-    void aSourceKeepsItsOrderAndOthersTakeTurns() {
+    void servesSourcesRoundRobinInFifoOrder() {
         add("flood", TURN);
         add("flood", TURN);
         add("flood", TURN);
         add("a", 100);
         add("b", 100);
         add("a", 101);
-        leaveAlone();
+        becomeSoleSource();
 
         assertThat(take(MANY, MANY))
                 .containsExactly("flood " + TURN, "a 100", "a 101", "b 100", "flood " + TURN, "flood " + TURN);
@@ -39,26 +39,26 @@ final class FairQueueTest {
     }
 
     @Test
-    void oneThatHasJustComeIsInTheNextEntry() {
+    void newSourceGetsIntoNextEntry() {
         for (int i = 0; i < 40; i++) {
             add("flood", TURN / 4);
         }
-        leaveAlone();
+        becomeSoleSource();
         assertThat(take(2 * TURN, MANY)).hasSize(8);
         add("late", 100);
-        leaveAlone();
+        becomeSoleSource();
 
         assertThat(take(2 * TURN, MANY)).hasSize(9).contains("late 100");
     }
 
     @Test
-    void whatIsTakenTooMuchIsADebt() {
+    void deficitCarriesOverToLaterTurns() {
         add("large", 3 * TURN);
         add("large", 10);
         for (int i = 0; i < 8; i++) {
             add("small", TURN / 2);
         }
-        leaveAlone();
+        becomeSoleSource();
 
         assertThat(take(MANY, MANY).indexOf("large 10"))
                 .as("after three turns of the other")
@@ -66,7 +66,7 @@ final class FairQueueTest {
     }
 
     @Test
-    void whatBelongsTogetherIsTakenTogether() {
+    void groupedCommandsShareAnEntry() {
         queue.add(pending("a", TURN, true));
         queue.add(pending("a", TURN, true));
         queue.add(pending("a", TURN, false));
@@ -77,7 +77,7 @@ final class FairQueueTest {
     }
 
     @Test
-    void aSourceThatIsNotAloneIsHeldWhileItsShareIsUnderWay() {
+    void competingSourceIsHeldWhileItsShareIsInFlight() {
         for (int i = 0; i < 4; i++) {
             add("flood", TURN);
         }
@@ -90,16 +90,16 @@ final class FairQueueTest {
         assertThat(queue.waitingBytes()).isEqualTo(50);
         assertThat(take(MANY, MANY)).containsExactly("other 50");
 
-        queue.arrived(entry);
+        queue.completed(entry);
 
         assertThat(queue.waiting()).isEqualTo(3);
         assertThat(queue.waitingBytes()).isEqualTo(2 * TURN + 1);
-        leaveAlone();
+        becomeSoleSource();
         assertThat(take(MANY, MANY)).hasSize(3);
     }
 
     @Test
-    void whatComesWhileTheShareIsUnderWayDoesNotCount() {
+    void commandsOfHeldLaneDoNotCountAsWaiting() {
         add("other", 100);
         add("flood", FairQueue.SHARE_BYTES);
         List<Pending> entry = queue.take(MANY, MANY);
@@ -107,42 +107,44 @@ final class FairQueueTest {
         queue.settled(entry);
 
         add("flood", TURN);
-        assertThat(queue.waiting()).as("for an entry that would be empty").isZero();
+        assertThat(queue.waiting())
+                .as("a held lane must not trigger an empty entry")
+                .isZero();
 
-        queue.arrived(entry);
+        queue.completed(entry);
         assertThat(take(MANY, MANY)).containsExactly("flood " + TURN);
     }
 
     @Test
-    void aSourceIsAloneAlsoWhereOthersConfirm() {
+    void confirmationsDoNotCountAsCompetingSources() {
         for (int i = 0; i < 4; i++) {
             add("flood", TURN);
         }
-        leaveAlone();
+        becomeSoleSource();
         confirm("other");
         assertThat(take(MANY, MANY)).hasSize(5);
     }
 
     @Test
-    void whoAsksIsCountedOnceAsLongAsItWaits() {
+    void countsEachSourceWithQueuedRequestsOnce() {
         add("a", 10);
         add("a", 10);
         add("b", 10);
         confirm("c");
-        assertThat(queue.askers()).isEqualTo(2);
+        assertThat(queue.senders()).isEqualTo(2);
 
         assertThat(take(MANY, 1)).containsExactly("a 10");
-        assertThat(queue.askers()).isEqualTo(2);
+        assertThat(queue.senders()).isEqualTo(2);
         assertThat(take(MANY, MANY)).hasSize(3);
-        assertThat(queue.askers()).isZero();
+        assertThat(queue.senders()).isZero();
 
         add("a", 10);
         queue.takeAll();
-        assertThat(queue.askers()).isZero();
+        assertThat(queue.senders()).isZero();
     }
 
     @Test
-    void takingAllTakesWhatIsHeldToo() {
+    void takeAllIncludesHeldLanes() {
         add("other", 100);
         for (int i = 0; i < 4; i++) {
             add("flood", TURN);
@@ -151,7 +153,7 @@ final class FairQueueTest {
         List<Pending> rest = queue.takeAll();
         assertThat(rest).hasSize(2);
         queue.settled(rest);
-        queue.arrived(entry);
+        queue.completed(entry);
         queue.settled(entry);
         assertThat(queue.isSettled()).isTrue();
         assertThat(queue.waitingBytes()).isZero();
@@ -159,7 +161,7 @@ final class FairQueueTest {
     }
 
     @Test
-    void aSourceMayHaveAsMuchAsIsFree() {
+    void sourceIsLimitedToRemainingFreeBytes() {
         assertThat(queue.hasRoom("flood")).isTrue();
         add("flood", LIMIT / 2);
         assertThat(queue.hasRoom("flood")).isFalse();
@@ -169,7 +171,9 @@ final class FairQueueTest {
         assertThat(queue.hasRoom("third")).isTrue();
 
         List<Pending> entry = queue.takeAll();
-        assertThat(queue.hasRoom("flood")).as("an entry is no outcome").isFalse();
+        assertThat(queue.hasRoom("flood"))
+                .as("dequeued commands are still unsettled")
+                .isFalse();
         queue.settled(entry);
         assertThat(queue.hasRoom("flood")).isTrue();
         assertThat(queue.isSettled()).isTrue();
@@ -183,19 +187,19 @@ final class FairQueueTest {
         Command ack = Command.newBuilder()
                 .setAdvanceCursor(AdvanceCursor.getDefaultInstance())
                 .build();
-        queue.add(new Pending(source, new Submission(ack, new Deaf()), 10, false));
+        queue.add(new Pending(source, new Submission(ack, new IgnoredOutcome()), 10, false));
     }
 
     private static Pending pending(String source, int bytes, boolean withNext) {
         Command command = Command.newBuilder()
                 .setSessionRequests(SessionRequests.getDefaultInstance())
                 .build();
-        return new Pending(source, new Submission(command, new Deaf()), bytes, withNext);
+        return new Pending(source, new Submission(command, new IgnoredOutcome()), bytes, withNext);
     }
 
     /** Advances the clock until the flooding source counts as the sole source. */
-    private void leaveAlone() {
-        nowMs.addAndGet(FairQueue.ALONE_MS);
+    private void becomeSoleSource() {
+        nowMs.addAndGet(FairQueue.SOLE_SOURCE_MS);
     }
 
     private List<String> take(int bytes, int commands) {
@@ -208,7 +212,7 @@ final class FairQueueTest {
                 .toList();
     }
 
-    private static final class Deaf implements OutcomeListener {
+    private static final class IgnoredOutcome implements OutcomeListener {
         @Override
         public void onOutcome(Outcome outcome) {}
 

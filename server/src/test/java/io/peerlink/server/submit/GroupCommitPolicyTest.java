@@ -8,7 +8,7 @@ final class GroupCommitPolicyTest {
     private final GroupCommitPolicy policy = new GroupCommitPolicy();
 
     @Test
-    void manyTravelInHalves() {
+    void manySendersSplitIntoTwoHalves() {
         policy.onSubmitted(1);
         policy.onSubmitted(63);
         assertThat(policy.targetSenders()).isEqualTo(32);
@@ -19,14 +19,14 @@ final class GroupCommitPolicyTest {
     }
 
     @Test
-    void aFewDoNotWaitForEachOther() {
+    void doesNotWaitWithFewSenders() {
         policy.onSubmitted(7);
         policy.onSubmitted(8);
         assertThat(policy.targetSenders()).isZero();
     }
 
     @Test
-    void itWaitsNoLongerThanTheLastEntryTookAndNotLongAfterAStall() {
+    void waitEqualsLastCommitLatencyUpToCap() {
         assertThat(policy.waitNanos()).isZero();
         policy.onApplied(2_000_000);
         assertThat(policy.waitNanos()).isEqualTo(2_000_000);

@@ -106,8 +106,8 @@ final class AccessAdministration {
 
     CompletableFuture<ListInvitesResponse> listInvites(ListInvitesRequest request) {
         ByteString after = request.getAfterCodeHash().isEmpty() ? ByteString.EMPTY : hash(request.getAfterCodeHash());
-        long asked = Integer.toUnsignedLong(request.getPageSize());
-        int max = asked == 0 ? INVITES_MAX : (int) Math.min(asked, INVITES_MAX);
+        long requested = Integer.toUnsignedLong(request.getPageSize());
+        int max = requested == 0 ? INVITES_MAX : (int) Math.min(requested, INVITES_MAX);
         return reads.awaitReadIndex().thenApplyAsync(proven -> page(after, max), context.work());
     }
 

@@ -182,7 +182,7 @@ public final class AdminHandler {
     /** Runs a read on the leader without auditing it, because consoles repeat it every second. */
     public <T> CompletableFuture<T> onLeaderUnaudited(
             OperatorCall<?> call, Function<String, CompletableFuture<T>> task) {
-        return CompletableFuture.supplyAsync(() -> gate.requireWritten(call), context.work())
+        return CompletableFuture.supplyAsync(() -> gate.requireAndAuditDenial(call), context.work())
                 .thenCompose(operator -> {
                     context.leadership().requireServing();
                     return task.apply(operator);

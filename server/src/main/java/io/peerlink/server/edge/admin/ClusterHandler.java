@@ -50,7 +50,7 @@ public final class ClusterHandler {
     }
 
     public CompletableFuture<GetLeaderResponse> getLeader() {
-        return later(this::leader, context.work());
+        return runOn(this::leader, context.work());
     }
 
     private GetLeaderResponse leader() {
@@ -68,7 +68,7 @@ public final class ClusterHandler {
      * audited.
      */
     public CompletableFuture<GetRouterResponse> getRouter(OperatorCall<GetRouterRequest> call) {
-        return later(() -> describe(call), context.work()).thenCompose(Function.identity());
+        return runOn(() -> describe(call), context.work()).thenCompose(Function.identity());
     }
 
     private CompletableFuture<GetRouterResponse> describe(OperatorCall<GetRouterRequest> call) {
@@ -81,7 +81,7 @@ public final class ClusterHandler {
     }
 
     public CompletableFuture<GetStateHashResponse> getStateHash(GetStateHashRequest request) {
-        return later(() -> hashAfter(request.getIndex()), context.work());
+        return runOn(() -> hashAfter(request.getIndex()), context.work());
     }
 
     private GetStateHashResponse hashAfter(long index) {
@@ -93,7 +93,7 @@ public final class ClusterHandler {
                 .build();
     }
 
-    private static <T> CompletableFuture<T> later(Supplier<T> answer, Executor executor) {
+    private static <T> CompletableFuture<T> runOn(Supplier<T> answer, Executor executor) {
         try {
             return CompletableFuture.supplyAsync(answer, executor);
         } catch (RejectedExecutionException e) {
@@ -155,15 +155,16 @@ public final class ClusterHandler {
     }
 
     public CompletableFuture<IntroduceResponse> introduce(IntroduceRequest request) {
-        return later(() -> meet(request.getSelf()), context.work());
+        return runOn(() -> introduction(request.getSelf()), context.work());
     }
 
-    private IntroduceResponse meet(RouterIdentity caller) {
+    private IntroduceResponse introduction(RouterIdentity caller) {
         String id = caller.getRouterId();
         DataDirectory data = cluster.data();
         RouterStatus now = cluster.status().get();
         boolean member = now.members().stream().anyMatch(known -> known.id().equals(id));
-        // The caller is unauthenticated, so its identity is not recorded. This router learns identities by calling the others itself.
+        // The caller is unauthenticated, so its identity is not recorded. This router learns identities by calling the
+        // others itself.
         return IntroduceResponse.newBuilder()
                 .setSelf(RouterIdentityVerifier.self(context.config(), data.owner()))
                 .setKnownIncarnation(data.incarnationOf(id).orElse(""))

@@ -44,7 +44,7 @@ final class DeniedCallAuditor {
         }
         long others = suppressed.getAndSet(0);
         String what = "from=" + from + " " + why + (others == 0 ? "" : "; " + others + " others were refused before");
-        audit.write(ServerConfig.STRANGER, call, what, ErrorCode.OPERATOR_NEEDED.name())
+        audit.write(ServerConfig.UNAUTHENTICATED, call, what, ErrorCode.OPERATOR_NEEDED.name())
                 .whenComplete((written, failure) -> {
                     if (failure != null) {
                         LOGGER.error("failed to write denied call {} to the audit log", call, failure);

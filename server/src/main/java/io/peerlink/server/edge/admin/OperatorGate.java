@@ -97,10 +97,11 @@ public final class OperatorGate {
      */
     public <T> CompletableFuture<T> admit(
             OperatorCall<?> call, Executor work, Function<String, CompletableFuture<T>> task) {
-        String operator = requireWritten(call);
-        CompletableFuture<Void> asked = write(operator, call, "asked");
-        return asked.thenComposeAsync(written -> task.apply(operator), work)
-                .handle((answer, failure) -> asked.isCompletedExceptionally()
+        String operator = requireAndAuditDenial(call);
+        CompletableFuture<Void> requestAudited = write(operator, call, "asked");
+        return requestAudited
+                .thenComposeAsync(written -> task.apply(operator), work)
+                .handle((answer, failure) -> requestAudited.isCompletedExceptionally()
                         ? CompletableFuture.<T>failedFuture(unwritable(call, failure))
                         : audited(operator, call, answer, failure))
                 .thenCompose(Function.identity());
@@ -124,7 +125,7 @@ public final class OperatorGate {
      * @return false if this router needs no proof, and so has not redeemed the challenge
      */
     boolean admitForRelay(OperatorCall<?> call) {
-        String unused = requireWritten(call);
+        String unused = requireAndAuditDenial(call);
         return proofNeeded;
     }
 
@@ -161,7 +162,7 @@ public final class OperatorGate {
     }
 
     /** Returns the operator's name. Audits only a refusal. */
-    String requireWritten(OperatorCall<?> call) {
+    String requireAndAuditDenial(OperatorCall<?> call) {
         try {
             return require(call);
         } catch (RouterException e) {
@@ -173,7 +174,7 @@ public final class OperatorGate {
     /** Authenticates the call and returns the operator's name, without auditing. */
     public String require(OperatorCall<?> call) {
         try {
-            String operator = proven(call);
+            String operator = authenticate(call);
             observer.operatorCalled(true);
             return operator;
         } catch (RouterException e) {
@@ -182,7 +183,7 @@ public final class OperatorGate {
         }
     }
 
-    private String proven(OperatorCall<?> call) {
+    private String authenticate(OperatorCall<?> call) {
         // Verify a token even if none is required, so that a client cannot mistake a bad token for a valid one.
         if (call.proof().isEmpty() && !call.bearerToken().isEmpty()) {
             return tokens.verify(call.bearerToken(), System.currentTimeMillis());
@@ -232,11 +233,11 @@ public final class OperatorGate {
     }
 
     private CompletableFuture<Void> write(String operator, OperatorCall<?> call, String result) {
-        return audit.write(operator, call.name(), what(call.request()), result);
+        return audit.write(operator, call.name(), describe(call.request()), result);
     }
 
     /** Formats a request for the audit log. Hashes appear in hex, as on the command line. */
-    private static String what(MessageOrBuilder request) {
+    private static String describe(MessageOrBuilder request) {
         return request.getAllFields().entrySet().stream()
                 .map(field -> field.getKey().getName() + "=" + text(field.getValue()))
                 .collect(Collectors.joining(" "));
@@ -246,6 +247,6 @@ public final class OperatorGate {
         if (value instanceof ByteString bytes) {
             return HexFormat.of().formatHex(bytes.toByteArray());
         }
-        return value instanceof MessageOrBuilder message ? "{" + what(message) + "}" : String.valueOf(value);
+        return value instanceof MessageOrBuilder message ? "{" + describe(message) + "}" : String.valueOf(value);
     }
 }

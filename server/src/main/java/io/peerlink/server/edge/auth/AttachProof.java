@@ -21,7 +21,7 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-attach-v1");
     private static final ByteString PURPOSE_OVER_TLS = ByteString.copyFromUtf8("peerlink-attach-v2");
     private static final int NONCE_BYTES = 32;
-    private static final int REHEARSALS = 30;
+    private static final int WARM_UP_ROUNDS = 30;
 
     /** Creates a challenge for a new stream. */
     public static AttachProof challenge(String clusterId, String name, ByteString certificate, RandomGenerator random) {
@@ -39,7 +39,7 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
      * Warms up the JIT by verifying a few dummy proofs. The first verifications in a process are about 100 times slower than later ones,
      * and all clients attach at once after a failover.
      */
-    public static void rehearse(RandomGenerator random) {
+    public static void warmUp(RandomGenerator random) {
         try {
             KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
             ByteString key = ByteString.copyFrom(keys.getPublic().getEncoded());
@@ -51,7 +51,7 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
                     .setPublicKey(key)
                     .setSignature(ByteString.copyFrom(signature.sign()))
                     .build();
-            for (int i = 0; i < REHEARSALS; i++) {
+            for (int i = 0; i < WARM_UP_ROUNDS; i++) {
                 proof.verify(attach);
             }
         } catch (GeneralSecurityException e) {

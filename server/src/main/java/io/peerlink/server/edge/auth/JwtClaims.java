@@ -32,7 +32,8 @@ final class JwtClaims {
                 .orElseThrow(() -> JwtException.invalid("the JWT has no claim " + issuer.nameClaim() + " with a name"));
         boolean derived = !IssuerNames.isPlain(claim);
         String name = derived ? derive(claim) : claim;
-        // A user who can choose the name claim must not impersonate the owner of a derived name. Such a claim cannot create the name, and
+        // A user who can choose the name claim must not impersonate the owner of a derived name. Such a claim cannot
+        // create the name, and
         // its subject always differs from the owner's.
         boolean derivedForm = issuer.derives(name);
         ByteString subject = text("sub")

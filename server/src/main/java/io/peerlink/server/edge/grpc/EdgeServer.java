@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
  * executor. They must therefore never block.
  */
 public final class EdgeServer implements AutoCloseable {
-    private static final int FRAME_BYTES_BESIDE_BODY = 2 * 1024 * 1024;
+    private static final int FRAME_OVERHEAD_BYTES = 2 * 1024 * 1024;
     private static final int WINDOW_BYTES = 1024 * 1024;
     private static final long KEEP_ALIVE_MIN_SECONDS = 5;
     private static final long KEEP_ALIVE_SECONDS = 20;
@@ -52,7 +52,7 @@ public final class EdgeServer implements AutoCloseable {
     private static final int HANDSHAKES_WAITING_MAX = 10_000;
 
     /** The response headers that can echo client input. */
-    private static final List<Metadata.Key<?>> OF_THE_CALLER = List.of(
+    private static final List<Metadata.Key<?>> ECHOING_HEADERS = List.of(
             Metadata.Key.of("grpc-message", Metadata.ASCII_STRING_MARSHALLER),
             Metadata.Key.of("grpc-status-details-bin", Metadata.BINARY_BYTE_MARSHALLER));
 
@@ -84,12 +84,12 @@ public final class EdgeServer implements AutoCloseable {
                 .maxRstFramesPerWindow(limits.resetsPerMinute(), RESET_WINDOW_SECONDS)
                 .maxInboundMetadataSize(limits.headerBytes())
                 // The client chooses the HPACK table size, up to 4 GiB, so it could fill the table with echoed input.
-                .neverIndexMetadataKeys(OF_THE_CALLER)
+                .neverIndexMetadataKeys(ECHOING_HEADERS)
                 .handshakeTimeout(limits.handshakeTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .maxConnectionIdle(limits.idle().toMillis(), TimeUnit.MILLISECONDS)
                 .maxConnectionAge(limits.age().toMillis(), TimeUnit.MILLISECONDS)
                 .maxConnectionAgeGrace(AGE_GRACE_SECONDS, TimeUnit.SECONDS)
-                .maxInboundMessageSize(context.config().limits().bodyBytes() + FRAME_BYTES_BESIDE_BODY)
+                .maxInboundMessageSize(context.config().limits().bodyBytes() + FRAME_OVERHEAD_BYTES)
                 .flowControlWindow(WINDOW_BYTES)
                 // Without keepalives, a partitioned client would hold its session for hours.
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
@@ -127,7 +127,7 @@ public final class EdgeServer implements AutoCloseable {
 
     public void start() throws IOException {
         server.start();
-        context.work().execute(() -> AttachProof.rehearse(context.random()));
+        context.work().execute(() -> AttachProof.warmUp(context.random()));
     }
 
     /** Sets the health status of the Router service, which is SERVING only on the leader. */

@@ -178,9 +178,11 @@ public final class ConnectionLimiter {
         InetAddress address = NetworkAddress.of(remote);
         if (address != null) {
             unattached.remove(remote);
-            open.computeIfPresent(address, (any, there) -> there.remove(remote) && there.isEmpty() ? null : there);
+            open.computeIfPresent(
+                    address, (any, ofAddress) -> ofAddress.remove(remote) && ofAddress.isEmpty() ? null : ofAddress);
             attached.computeIfPresent(
-                    address, (any, there) -> there.remove(remote) != null && there.isEmpty() ? null : there);
+                    address,
+                    (any, ofAddress) -> ofAddress.remove(remote) != null && ofAddress.isEmpty() ? null : ofAddress);
         }
     }
 

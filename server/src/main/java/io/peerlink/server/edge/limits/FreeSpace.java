@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks whether the disk has room for new messages. A router crashes if its disk fills up. One that rejects messages earlier can still
- * confirm, expire and trim them, which frees space. Only one thread may call {@link #look}. Any thread may read the result.
+ * confirm, expire and trim them, which frees space. Only one thread may call {@link #refresh}. Any thread may read the result.
  */
 public final class FreeSpace {
     private static final Logger LOGGER = LoggerFactory.getLogger(FreeSpace.class);
@@ -35,7 +35,7 @@ public final class FreeSpace {
     }
 
     /** Measures the free space. To avoid flapping, the low state ends only when slightly more than the floor is free. */
-    public void look() {
+    public void refresh() {
         try {
             long floorBytes = floor.getAsLong();
             long free = Files.getFileStore(directory).getUsableSpace();

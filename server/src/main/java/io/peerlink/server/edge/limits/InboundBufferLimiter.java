@@ -65,14 +65,14 @@ public final class InboundBufferLimiter {
     /** Closes connections until the usage is within the limits. */
     private synchronized void evict() {
         while (isOverLimit()) {
-            List<Connection> worst = isOverUnattachedLimit() ? oldestUnattached() : ofLargestPeer();
-            if (worst.isEmpty()) {
+            List<Connection> victims = isOverUnattachedLimit() ? oldestUnattached() : ofLargestPeer();
+            if (victims.isEmpty()) {
                 return;
             }
             // Report the total to the first connection only, so that a shared address is penalized once.
-            long bytes = worst.stream().mapToLong(each -> each.bytes).sum();
-            for (Connection each : worst) {
-                each.forget();
+            long bytes = victims.stream().mapToLong(each -> each.bytes).sum();
+            for (Connection each : victims) {
+                each.release();
                 each.disconnect.accept(bytes);
                 bytes = 0;
             }
@@ -113,7 +113,7 @@ public final class InboundBufferLimiter {
 
         private volatile long bytes;
         private volatile long sinceNanos;
-        private boolean gone;
+        private boolean released;
 
         private Connection(Supplier<Optional<String>> attached, LongConsumer disconnect) {
             this.attached = attached;
@@ -126,18 +126,19 @@ public final class InboundBufferLimiter {
          * @param since the {@link System#nanoTime} at which the oldest of these bytes arrived
          */
         public void holds(long now, long since) {
-            // Always update an unattached connection that holds memory: it may have attached, and its timestamp decides the eviction order.
+            // Always update an unattached connection that holds memory: it may have attached, and its timestamp decides
+            // the eviction order.
             if (now == bytes && (now == 0 || peer != null)) {
                 return;
             }
-            take(now, since);
+            update(now, since);
             if (isOverLimit()) {
                 evict();
             }
         }
 
-        private synchronized void take(long now, long since) {
-            if (gone) {
+        private synchronized void update(long now, long since) {
+            if (released) {
                 return;
             }
             if (peer == null) {
@@ -151,8 +152,8 @@ public final class InboundBufferLimiter {
         }
 
         /** Releases the account of a connection that is closed or about to be. */
-        private synchronized void forget() {
-            gone = true;
+        private synchronized void release() {
+            released = true;
             set(0);
         }
 
@@ -167,7 +168,7 @@ public final class InboundBufferLimiter {
         /** Stops accounting for a closed connection. */
         public void close() {
             connections.remove(this);
-            forget();
+            release();
         }
     }
 }

@@ -44,12 +44,12 @@ public final class CommandWriter {
     }
 
     /** Adds a send as the next sequence. {@code template} holds the message's attributes without a body. */
-    void send(SendMessage alike, ByteString body, int checksum) {
+    void send(SendMessage template, ByteString body, int checksum) {
         Request.Builder request = open;
-        if (request == null || !alike.equals(common)) {
-            request = start(Request.newBuilder().setSendMessage(alike));
-            common = alike;
-            bytes += alike.getMetadata().size();
+        if (request == null || !template.equals(common)) {
+            request = start(Request.newBuilder().setSendMessage(template));
+            common = template;
+            bytes += template.getMetadata().size();
         }
         request.getSendMessageBuilder().addBodies(body);
         count(request, body.size(), checksum);

@@ -62,7 +62,7 @@ import java.util.function.Predicate;
  * the log have separate schemas, so a change to the protocol cannot alter what a replay of the log does.
  */
 public final class FrameMapper {
-    private final RequestMapper form;
+    private final RequestMapper requestMapper;
     private final Admission admission;
     private final Predicate<String> reserved;
     private final Map<Rejection, Error> errors = new EnumMap<>(Rejection.class);
@@ -75,7 +75,7 @@ public final class FrameMapper {
     public FrameMapper(ServerConfig config, BooleanSupplier storageLow) {
         this.reserved =
                 name -> Issuer.reserving(config.access().issuers(), name).isPresent();
-        this.form = new RequestMapper(config.limits(), reserved, storageLow);
+        this.requestMapper = new RequestMapper(config.limits(), reserved, storageLow);
         for (Rejection rejection : Rejection.values()) {
             errors.put(rejection, ErrorMapper.error(rejection, config.limits()));
         }
@@ -141,9 +141,9 @@ public final class FrameMapper {
         CommandWriter writer = writer(session, frame);
         for (var request : frame.getRequestsList()) {
             if (session.has(Permissions.scopeOf(request))) {
-                form.write(request, writer, overdrawn);
+                requestMapper.write(request, writer, overdrawn);
             } else {
-                form.refuse(request, writer, Rejection.NOT_PERMITTED);
+                requestMapper.refuse(request, writer, Rejection.NOT_PERMITTED);
             }
         }
         return writer.finish();
@@ -157,7 +157,7 @@ public final class FrameMapper {
      */
     public Command tooNew(Principal session, Requests single) {
         CommandWriter writer = writer(session, single);
-        form.refuse(single.getRequests(0), writer, Rejection.RATE_LIMITED);
+        requestMapper.refuse(single.getRequests(0), writer, Rejection.RATE_LIMITED);
         return writer.finish().get(0);
     }
 
@@ -188,7 +188,7 @@ public final class FrameMapper {
         var request = submit.getRequest();
         CommandWriter writer = new CommandWriter(
                 SessionRequests.newBuilder().setPeer(caller.peer()).build());
-        form.write(request, writer, Optional.empty());
+        requestMapper.write(request, writer, Optional.empty());
         PeerRequest.Builder command = PeerRequest.newBuilder()
                 .setCaller(caller(caller))
                 .setRequest(writer.finish().get(0).getSessionRequests().getRequests(0));

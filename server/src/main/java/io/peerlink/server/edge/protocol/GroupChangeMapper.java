@@ -13,11 +13,12 @@ final class GroupChangeMapper {
     private GroupChangeMapper() {}
 
     static void write(io.peerlink.protocol.v1.Request request, CommandWriter to, Limits limits) {
-        var asked = request.getChangeGroup();
-        Optional<String> group = Names.canonical(asked.getGroup());
+        var requested = request.getChangeGroup();
+        Optional<String> group = Names.canonical(requested.getGroup());
         // Deleting a group needs no peer.
-        Optional<String> peer =
-                asked.hasDelete() && asked.getPeer().isEmpty() ? Optional.of("") : Names.canonical(asked.getPeer());
+        Optional<String> peer = requested.hasDelete() && requested.getPeer().isEmpty()
+                ? Optional.of("")
+                : Names.canonical(requested.getPeer());
         int checksum = RequestMapper.checksum(request);
         if (group.isEmpty() || peer.isEmpty()) {
             to.refuse(Rejection.BAD_NAME, checksum);
@@ -25,23 +26,23 @@ final class GroupChangeMapper {
         }
         ChangeGroup.Builder change =
                 ChangeGroup.newBuilder().setGroup(group.get()).setPeer(peer.get());
-        switch (asked.getChangeCase()) {
+        switch (requested.getChangeCase()) {
             case INVITE ->
                 change.getInviteBuilder()
                         .setInvitedMax(limits.membersPerGroup())
                         .setInvitationsMax(limits.invitationsPerPeer());
             case REMOVE ->
-                change.getRemoveBuilder().setBan(asked.getRemove().getBan()).setBannedMax(limits.membersPerGroup());
+                change.getRemoveBuilder().setBan(requested.getRemove().getBan()).setBannedMax(limits.membersPerGroup());
             case UNBAN -> change.getUnbanBuilder();
             case SET_ROLE -> {
-                Optional<Role> role = role(asked.getSetRole().getRole());
+                Optional<Role> role = role(requested.getSetRole().getRole());
                 if (role.isEmpty()) {
                     to.refuse(Rejection.BAD_REQUEST, checksum);
                     return;
                 }
                 change.getSetRoleBuilder()
                         .setRole(role.get().getNumber())
-                        .setHandOver(asked.getSetRole().getHandOver());
+                        .setHandOver(requested.getSetRole().getHandOver());
             }
             case DELETE -> change.getDeleteBuilder();
             case CHANGE_NOT_SET -> {

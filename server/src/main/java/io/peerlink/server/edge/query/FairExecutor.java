@@ -23,7 +23,8 @@ final class FairExecutor {
 
     /** Queues a task. Throws {@link java.util.concurrent.RejectedExecutionException} if the underlying executor rejects it. */
     synchronized void execute(String peer, Runnable task) {
-        // Submit first, because the executor may reject the task. runNext waits for this lock, so it will find the task.
+        // Submit first, because the executor may reject the task. runNext waits for this lock, so it will find the
+        // task.
         threads.execute(this::runNext);
         waiting.computeIfAbsent(peer, name -> new ArrayDeque<>()).add(task);
     }

@@ -11,16 +11,16 @@ public final class Pages {
 
     private Pages() {}
 
-    public static int size(int asked) {
-        return asked == 0 ? SIZE_DEFAULT : (int) Math.min(Integer.toUnsignedLong(asked), SIZE_MAX);
+    public static int size(int requested) {
+        return requested == 0 ? SIZE_DEFAULT : (int) Math.min(Integer.toUnsignedLong(requested), SIZE_MAX);
     }
 
     /** Throws {@link RouterException} if the wait is too long. */
-    public static long waitMs(int asked) {
-        if (Integer.toUnsignedLong(asked) > WAIT_MS_MAX) {
+    public static long waitMs(int requested) {
+        if (Integer.toUnsignedLong(requested) > WAIT_MS_MAX) {
             throw new RouterException(
                     ErrorCode.BAD_REQUEST, "the wait must be at most 60 s", "repeat the request to wait longer");
         }
-        return asked;
+        return requested;
     }
 }

@@ -364,7 +364,7 @@ final class RelayedSession implements SessionListener {
         }
 
         private void onEvicted() {
-            edge.observer().turnedAway(ConnectionCloseReason.HALF_REQUESTS);
+            edge.observer().connectionClosed(ConnectionCloseReason.HALF_REQUESTS);
             goAway("too much data is waiting on this router (connections.half-request-bytes)");
         }
 

@@ -116,7 +116,7 @@ final class ServedSession implements Served, SessionTransport {
     }
 
     private void onEvicted() {
-        edge.observer().turnedAway(ConnectionCloseReason.HALF_REQUESTS);
+        edge.observer().connectionClosed(ConnectionCloseReason.HALF_REQUESTS);
         tunnel.abort();
         onEnd();
     }

@@ -56,11 +56,11 @@ public final class AccountHandler {
                 ByteString.copyFromUtf8(token),
                 request.getOldPublicKey(),
                 request.getNewPublicKey());
-        requireGood(Signatures.fault(request.getOldPublicKey(), signed, request.getOldSignature()), "old");
-        requireGood(Signatures.fault(request.getNewPublicKey(), signed, request.getNewSignature()), "new");
+        requireValid(Signatures.fault(request.getOldPublicKey(), signed, request.getOldSignature()), "old");
+        requireValid(Signatures.fault(request.getNewPublicKey(), signed, request.getNewSignature()), "new");
     }
 
-    private static void requireGood(Optional<ErrorCode> fault, String which) {
+    private static void requireValid(Optional<ErrorCode> fault, String which) {
         fault.ifPresent(code -> {
             throw new RouterException(
                     code,

@@ -61,7 +61,7 @@ final class AttachedSession implements DeliverySink {
     private final AtomicInteger unsettled = new AtomicInteger();
 
     private volatile String token = "";
-    private volatile long carriedOutBefore;
+    private volatile long lastSequenceAtAttach;
     private volatile @Nullable InboxPump pump;
     private volatile boolean detaching;
     private volatile boolean closed;
@@ -101,7 +101,7 @@ final class AttachedSession implements DeliverySink {
     /** Starts the session. {@code lastSequence} is the last request that this incarnation executed before the attach. */
     void begin(String token, long lastSequence) {
         this.token = token;
-        this.carriedOutBefore = lastSequence;
+        this.lastSequenceAtAttach = lastSequence;
         signals.open();
     }
 
@@ -132,7 +132,7 @@ final class AttachedSession implements DeliverySink {
             case HELLO, ATTACH, KIND_NOT_SET ->
                 throw new IllegalStateException("PeerStream handles " + frame.getKindCase());
         }
-        readOnAfter(quota().otherFrame());
+        resumeReadingAfter(quota().otherFrame());
     }
 
     private void onWatch(Watch watch) {
@@ -142,17 +142,18 @@ final class AttachedSession implements DeliverySink {
             } else {
                 // Each watched peer costs a read.
                 quota().chargeRequests(watch.getPresenceOfCount(), 1);
-                readOnAfter(quota().pauseNanos());
+                resumeReadingAfter(quota().pauseNanos());
             }
         });
     }
 
-    private void readOnAfter(long pauseNanos) {
-        // Read the next frame only when the queue has room, so that back-pressure reaches the client through the transport.
+    private void resumeReadingAfter(long pauseNanos) {
+        // Read the next frame only when the queue has room, so that back-pressure reaches the client through the
+        // transport.
         if (pauseNanos > 0) {
-            context.timer().schedule(this::readOn, pauseNanos, TimeUnit.NANOSECONDS);
+            context.timer().schedule(this::resumeReading, pauseNanos, TimeUnit.NANOSECONDS);
         } else {
-            readOn();
+            resumeReading();
         }
     }
 
@@ -161,7 +162,7 @@ final class AttachedSession implements DeliverySink {
         return context.limits().sends().of(key.peer());
     }
 
-    private void readOn() {
+    private void resumeReading() {
         context.batcher().whenRoom(key.peer(), writer::requestNext);
     }
 
@@ -170,8 +171,8 @@ final class AttachedSession implements DeliverySink {
      *
      * @param sends the number of requests that are messages
      */
-    private record Asked(int requests, int sends, long kibTooLarge) {
-        static Asked of(Requests frame, int bodyBytesMax) {
+    private record RequestCounts(int requests, int sends, long kibTooLarge) {
+        static RequestCounts of(Requests frame, int bodyBytesMax) {
             int requests = 0;
             int sends = 0;
             long tooLarge = 0;
@@ -181,7 +182,7 @@ final class AttachedSession implements DeliverySink {
                 sends += request.hasSend() ? sequences : 0;
                 tooLarge += RequestMapper.kibTooLarge(request, bodyBytesMax);
             }
-            return new Asked(requests, sends, tooLarge);
+            return new RequestCounts(requests, sends, tooLarge);
         }
     }
 
@@ -191,7 +192,7 @@ final class AttachedSession implements DeliverySink {
             goAway("too many commands are waiting for the log (raft.waiting-bytes)", Optional.empty());
             return;
         }
-        Asked counts = Asked.of(frame, context.config().limits().bodyBytes());
+        RequestCounts counts = RequestCounts.of(frame, context.config().limits().bodyBytes());
         if (counts.requests() == 0 || counts.requests() > REQUESTS_PER_FRAME_MAX) {
             refuse(ErrorCode.PROTOCOL_VIOLATION, "a frame must hold 1 to " + REQUESTS_PER_FRAME_MAX + " requests");
         } else if (unsettled.addAndGet(counts.requests())
@@ -203,16 +204,17 @@ final class AttachedSession implements DeliverySink {
                                     context.config().limits().unsettledRequests(), "limits.unsettled-requests"));
         } else if (frame.getRequestsList().stream().anyMatch(Request::hasMarkRead)) {
             // The mark may only cover what was confirmed before it in stream order.
-            acks.runBehind(() -> carryOut(frame, counts));
+            acks.runAfterAcks(() -> execute(frame, counts));
         } else {
-            carryOut(frame, counts);
+            execute(frame, counts);
         }
     }
 
-    private void carryOut(Requests frame, Asked counts) {
+    private void execute(Requests frame, RequestCounts counts) {
         context.observer().requested(counts.requests());
         Optional<Rejection> overdrawn = quota().refusal();
-        // Refused sends are almost free unless they are large. Other requests are executed even if the peer is over its limit.
+        // Refused sends are almost free unless they are large. Other requests are executed even if the peer is over its
+        // limit.
         quota().chargeRequests(
                         (overdrawn.isPresent() ? 0 : counts.sends()) + counts.kibTooLarge(),
                         counts.requests() - counts.sends());
@@ -221,7 +223,7 @@ final class AttachedSession implements DeliverySink {
         } else {
             submit(frame, overdrawn);
         }
-        readOnAfter(quota().pauseNanos());
+        resumeReadingAfter(quota().pauseNanos());
     }
 
     private boolean isTooNew(Request request) {
@@ -282,7 +284,7 @@ final class AttachedSession implements DeliverySink {
         public void onOutcome(Outcome outcome) {
             if (outcome instanceof Outcome.Settled settled) {
                 writer.write(reply.apply(settled.runs()));
-                Outcome.Settled done = settled.after(carriedOutBefore);
+                Outcome.Settled done = settled.after(lastSequenceAtAttach);
                 quota().chargeDeliveries(done.runs());
                 done.runs().forEach(AttachedSession.this::observe);
                 signals.committed(command, done.runs());
@@ -379,7 +381,8 @@ final class AttachedSession implements DeliverySink {
         public void onOutcome(Outcome outcome) {
             if (outcome instanceof Outcome.CursorAdvanced advanced) {
                 if (advanced.cursor() < ack.sequence()) {
-                    // Send an empty frame as a heartbeat: the client's frames, including pings, may have to wait until the ack completes.
+                    // Send an empty frame as a heartbeat: the client's frames, including pings, may have to wait until
+                    // the ack completes.
                     writer.write(RouterFrame.newBuilder()
                             .setOutcomes(Outcomes.getDefaultInstance())
                             .build());
@@ -468,7 +471,7 @@ final class AttachedSession implements DeliverySink {
     @Override
     public void verified(boolean sameHistory) {
         if (sameHistory) {
-            readOnAfter(quota().otherFrame());
+            resumeReadingAfter(quota().otherFrame());
         } else {
             endWith(ErrorMapper.error(
                     ErrorCode.CLUSTER_CHANGED,

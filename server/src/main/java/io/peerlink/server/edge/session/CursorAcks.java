@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class CursorAcks {
     private final Consumer<Ack> log;
-    private boolean underWay;
+    private boolean inFlight;
     /** The highest pending ack within what this session was pushed; 0 if there is none. */
-    private long waiting;
+    private long pending;
     /**
      * The highest pending ack beyond what this session was pushed; 0 if there is none. Another stream of the peer may have delivered those
      * entries, so only the state machine can validate it. It is kept separately so that it cannot replace a valid ack.
      */
-    private long doubtful;
+    private long unverified;
     /** A lower bound of the committed cursor; 0 until the first outcome. */
     private long confirmed;
 
-    private int longOnes;
-    private @Nullable Runnable held;
+    private int longAcks;
+    private @Nullable Runnable deferred;
 
     /** @param log submits a command for an ack; a call to {@link #advanced} or {@link #ended} must follow */
     CursorAcks(Consumer<Ack> log) {
@@ -45,29 +45,29 @@ final class CursorAcks {
         @Nullable Ack ack;
         synchronized (this) {
             if (pushed) {
-                waiting = Math.max(waiting, sequence);
+                pending = Math.max(pending, sequence);
             } else {
-                doubtful = Math.max(doubtful, sequence);
+                unverified = Math.max(unverified, sequence);
             }
-            if (underWay) {
+            if (inFlight) {
                 return;
             }
-            ack = take();
-            underWay = ack != null;
+            ack = nextPending();
+            inFlight = ack != null;
         }
         submit(ack);
     }
 
     /** Runs a task whose commands must follow all of the client's acks in the log. Do not add acks until it has run. */
-    void runBehind(Runnable task) {
-        Ack ack = take();
+    void runAfterAcks(Runnable task) {
+        Ack ack = nextPending();
         while (ack != null) {
             log.accept(ack);
-            ack = take();
+            ack = nextPending();
         }
         synchronized (this) {
-            if (longOnes > 0) {
-                held = task;
+            if (longAcks > 0) {
+                deferred = task;
                 return;
             }
         }
@@ -76,13 +76,13 @@ final class CursorAcks {
 
     /** Handles the outcome of one of an ack's commands, which advanced the cursor to {@code cursor}. */
     void advanced(Ack ack, long cursor) {
-        boolean goesOn;
+        boolean continues;
         synchronized (this) {
             // Stop if the cursor did not move: a receipts-only session cannot advance it past an unconfirmed message.
-            goesOn = cursor < ack.sequence() && cursor > confirmed;
+            continues = cursor < ack.sequence() && cursor > confirmed;
             confirmed = Math.max(confirmed, cursor);
         }
-        if (goesOn) {
+        if (continues) {
             log.accept(ack);
         } else {
             ended(ack);
@@ -93,14 +93,15 @@ final class CursorAcks {
     void ended(Ack ack) {
         @Nullable Runnable task = null;
         synchronized (this) {
-            longOnes -= ack.isLong() ? 1 : 0;
-            if (longOnes == 0) {
-                task = held;
-                held = null;
+            longAcks -= ack.isLong() ? 1 : 0;
+            if (longAcks == 0) {
+                task = deferred;
+                deferred = null;
             }
-            Ack next = take();
-            underWay = next != null;
-            // Submit under the lock: if a read mark finds no pending ack, that ack must already be ahead of it in the log.
+            Ack next = nextPending();
+            inFlight = next != null;
+            // Submit under the lock: if a read mark finds no pending ack, that ack must already be ahead of it in the
+            // log.
             submit(next);
         }
         if (task != null) {
@@ -115,19 +116,19 @@ final class CursorAcks {
     }
 
     /** Removes and returns the next pending ack, or null if there is none. */
-    private synchronized @Nullable Ack take() {
-        long next = waiting;
+    private synchronized @Nullable Ack nextPending() {
+        long next = pending;
         if (next > 0) {
-            waiting = 0;
+            pending = 0;
         } else {
-            next = doubtful;
-            doubtful = 0;
+            next = unverified;
+            unverified = 0;
         }
         if (next == 0) {
             return null;
         }
         boolean isLong = next - confirmed > CursorAdvanced.ENTRIES_SURE;
-        longOnes += isLong ? 1 : 0;
+        longAcks += isLong ? 1 : 0;
         return new Ack(next, isLong);
     }
 }

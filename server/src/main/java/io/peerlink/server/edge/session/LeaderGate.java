@@ -109,20 +109,20 @@ public final class LeaderGate {
         long now = nanoTime.getAsLong();
         boolean serving = isServing();
         Optional<String> other = otherLeader.get();
-        release(one -> serving
-                || other.filter(address -> !address.equals(one.lost())).isPresent()
-                || now - one.sinceNanos() > WAIT_NANOS);
+        release(waiter -> serving
+                || other.filter(address -> !address.equals(waiter.lost())).isPresent()
+                || now - waiter.sinceNanos() > WAIT_NANOS);
     }
 
     private boolean isDecided(String lost) {
         return isServing() || otherLeaderThan(lost).isPresent();
     }
 
-    private void release(Predicate<Waiting> over) {
+    private void release(Predicate<Waiting> isDue) {
         List<Runnable> released = new ArrayList<>();
         synchronized (waiting) {
-            waiting.forEach((task, one) -> {
-                if (over.test(one)) {
+            waiting.forEach((task, waiter) -> {
+                if (isDue.test(waiter)) {
                     released.add(task);
                 }
             });

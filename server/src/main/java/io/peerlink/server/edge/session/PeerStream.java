@@ -124,7 +124,7 @@ public final class PeerStream implements SessionListener {
         AttachProof proof =
                 AttachProof.challenge(context.config().clusterId(), name.get(), certificate, context.random());
         turn = context.sessions().nextTurn();
-        if (move(now, new StreamState.AwaitingAttach(proof))) {
+        if (transition(now, new StreamState.AwaitingAttach(proof))) {
             writer.write(RouterFrame.newBuilder()
                     .setChallenge(Challenge.newBuilder()
                             .setNonce(proof.nonce())
@@ -151,7 +151,7 @@ public final class PeerStream implements SessionListener {
             end(context.sessions().tooMany());
             return;
         }
-        if (move(now, new StreamState.Proving(awaiting.proof()))) {
+        if (transition(now, new StreamState.Proving(awaiting.proof()))) {
             try {
                 context.work().execute(() -> checkProof(awaiting.proof(), attach));
             } catch (RejectedExecutionException e) {
@@ -171,7 +171,7 @@ public final class PeerStream implements SessionListener {
             return;
         }
         if (state() instanceof StreamState.Proving proving
-                && move(proving, new StreamState.AwaitingLeader(proof.name(), attach))) {
+                && transition(proving, new StreamState.AwaitingLeader(proof.name(), attach))) {
             context.leadership().whenDecided(lostLeader, onDecided);
         }
     }
@@ -214,7 +214,7 @@ public final class PeerStream implements SessionListener {
     }
 
     private void onAuthenticated(StreamState.AwaitingLeader waiting, Principal caller) {
-        if (move(waiting, new StreamState.Attaching(caller))) {
+        if (transition(waiting, new StreamState.Attaching(caller))) {
             open(caller, waiting.attach());
         }
     }
@@ -222,15 +222,16 @@ public final class PeerStream implements SessionListener {
     private void open(Principal caller, Attach attach) {
         String name = caller.peer();
         boolean byKey = caller.isKey();
-        Optional<AttachLimit> beyond = byKey
+        Optional<AttachLimit> exceeded = byKey
                 ? context.limits().attaches().admit(remote, name, attach.getPublicKey())
                 : context.limits().attaches().admitPeer(remote, name);
-        if (beyond.isPresent()) {
-            context.observer().attachLimited(beyond.get());
-            end(ErrorMapper.error(beyond.get(), context.config().limits()));
+        if (exceeded.isPresent()) {
+            context.observer().attachLimited(exceeded.get());
+            end(ErrorMapper.error(exceeded.get(), context.config().limits()));
             return;
         }
-        // Submit both commands in one entry. This saves a round trip, and the registration cannot be lost while the session command
+        // Submit both commands in one entry. This saves a round trip, and the registration cannot be lost while the
+        // session command
         // survives.
         List<Submission> steps = new ArrayList<>();
         if (byKey && attach.getRegister()) {
@@ -253,7 +254,7 @@ public final class PeerStream implements SessionListener {
         AttachedSession session = new AttachedSession(
                 context, mapper, writer, before.caller().inSession(opened.incarnation()), this::onClosed);
         SessionKey key = session.key();
-        if (!move(before, new StreamState.Open(session))) {
+        if (!transition(before, new StreamState.Open(session))) {
             return;
         }
         attachTimeout.cancel(false);
@@ -365,7 +366,8 @@ public final class PeerStream implements SessionListener {
             goAway("timed out while opening the session", Optional.empty());
         } else if (!(now instanceof StreamState.Open)) {
             context.observer().attachTimedOut();
-            // Not a protocol violation, which clients treat as fatal. A client whose process or network stalled may retry.
+            // Not a protocol violation, which clients treat as fatal. A client whose process or network stalled may
+            // retry.
             goAway("the client did not attach in time (limits.attach-timeout)", Optional.empty());
         }
     }
@@ -406,7 +408,7 @@ public final class PeerStream implements SessionListener {
     }
 
     @SuppressWarnings("ReferenceEquality") // each state is a distinct object
-    private synchronized boolean move(StreamState from, StreamState to) {
+    private synchronized boolean transition(StreamState from, StreamState to) {
         if (state != from) {
             return false;
         }

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 // Ratis workaround: slow-detection
 public final class LeaderWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderWatch.class);
-    private static final int LOOK_MS = 50;
+    private static final int POLL_MS = 50;
     private static final int CONNECT_LIMIT_MS = 1_000;
     /** An exiting process closes its connections and its listening port at slightly different times, so the watch retries. */
     private static final int REFUSAL_TRIES = 20;
@@ -89,14 +89,15 @@ public final class LeaderWatch implements AutoCloseable {
             try {
                 Followed followed = followed();
                 if (followed != null && followed.term != refusedTerm && isGone(followed)) {
-                    // Act once per term. If the others still reach the leader, its port is blocked only for this router.
+                    // Act once per term. If the others still reach the leader, its port is blocked only for this
+                    // router.
                     refusedTerm = followed.term;
                     replace(followed);
                 } else {
                     if (followed == null) {
                         keepalive.probe(division.get(), null);
                     }
-                    Thread.sleep(LOOK_MS);
+                    Thread.sleep(POLL_MS);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -129,7 +130,7 @@ public final class LeaderWatch implements AutoCloseable {
         for (int tries = 0; tries < REFUSAL_TRIES && isCurrent(followed); tries++) {
             try (Socket socket = new Socket()) {
                 socket.connect(address(followed.leader), CONNECT_LIMIT_MS);
-                socket.setSoTimeout(LOOK_MS);
+                socket.setSoTimeout(POLL_MS);
                 long begin = System.nanoTime();
                 holdWhileCurrent(socket, followed);
                 if (System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1)) {
@@ -149,15 +150,15 @@ public final class LeaderWatch implements AutoCloseable {
     private void holdWhileCurrent(Socket socket, Followed followed) throws IOException {
         byte[] ignored = new byte[256];
         long followedNanos = System.nanoTime();
-        long lookedNanos = followedNanos;
+        long checkedNanos = followedNanos;
         while (!closed && isCurrent(followed)) {
             keepalive.probe(division.get(), followed.leader.getId());
             long now = System.nanoTime();
-            if (now - lookedNanos < OWN_PAUSE_NANOS) {
-                long heardNanos = leaderContact.lastContactNanos();
-                standIfSilent(followed, now - (heardNanos - followedNanos > 0 ? heardNanos : followedNanos));
+            if (now - checkedNanos < OWN_PAUSE_NANOS) {
+                long contactNanos = leaderContact.lastContactNanos();
+                campaignIfSilent(followed, now - (contactNanos - followedNanos > 0 ? contactNanos : followedNanos));
             }
-            lookedNanos = now;
+            checkedNanos = now;
             try {
                 if (socket.getInputStream().read(ignored) < 0) {
                     return;
@@ -168,21 +169,21 @@ public final class LeaderWatch implements AutoCloseable {
         }
     }
 
-    private void standIfSilent(Followed followed, long silentNanos) {
+    private void campaignIfSilent(Followed followed, long silentNanos) {
         int turn = turn(successors(followed));
         if (turn < 0) {
             // This router is not a voter.
             return;
         }
-        Duration patience = silenceMax.plusMillis((long) TURN_MS * turn);
+        Duration timeout = silenceMax.plusMillis((long) TURN_MS * turn);
         RaftPeerId leader = followed.leader.getId();
-        if (silentNanos > patience.toNanos() && EarlyElection.stand(division.get(), leader, followed.term)) {
+        if (silentNanos > timeout.toNanos() && EarlyElection.campaign(division.get(), leader, followed.term)) {
             gone.run();
             LOGGER.warn(
                     "leader {} of term {} has been silent for over {} ms; starting an election",
                     leader,
                     followed.term,
-                    patience.toMillis());
+                    timeout.toMillis());
         }
     }
 
@@ -210,20 +211,21 @@ public final class LeaderWatch implements AutoCloseable {
             // Late entries from the dead leader make Ratis record it as the leader again.
             EarlyElection.forget(division.get(), leader, followed.term);
             long term = division.get().getInfo().getCurrentTerm();
-            // If the term just changed, a candidate received a vote, so give it one turn to announce itself. A split vote leaves such a
+            // If the term just changed, a candidate received a vote, so give it one turn to announce itself. A split
+            // vote leaves such a
             // term without a leader.
-            if (i % voters.size() == turn && term == lastTerm && EarlyElection.stand(division.get(), null, term)) {
+            if (i % voters.size() == turn && term == lastTerm && EarlyElection.campaign(division.get(), null, term)) {
                 LOGGER.info("starting an early election");
             }
             lastTerm = term;
             Thread.sleep(TURN_MS);
-            if (isSucceeded(followed)) {
+            if (hasSuccessor(followed)) {
                 return;
             }
         }
     }
 
-    private boolean isSucceeded(Followed gone) {
+    private boolean hasSuccessor(Followed gone) {
         DivisionInfo now = division.get().getInfo();
         return now.getCurrentTerm() != gone.term && now.getLeaderId() != null;
     }

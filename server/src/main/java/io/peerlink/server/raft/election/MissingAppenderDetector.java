@@ -23,7 +23,7 @@ public final class MissingAppenderDetector implements Runnable {
     private final Supplier<RaftServer.Division> division;
     private final Runnable stepDown;
     /** The members without an appender at the last check. One sighting is not enough, because an appender may be about to start. */
-    private Set<RaftPeerId> before = Set.of();
+    private Set<RaftPeerId> previouslyMissing = Set.of();
 
     /** @param stepDown makes the leader step down; must not block */
     public MissingAppenderDetector(Supplier<RaftServer.Division> division, Runnable stepDown) {
@@ -34,16 +34,16 @@ public final class MissingAppenderDetector implements Runnable {
     @Override
     public void run() {
         RaftServer.Division now = division.get();
-        Set<RaftPeerId> forgotten = now.getInfo().isLeader() ? withoutAppender(now) : Set.of();
-        if (forgotten.stream().anyMatch(before::contains)) {
-            LOGGER.error("no log appender for {}; stepping down", forgotten);
+        Set<RaftPeerId> missing = now.getInfo().isLeader() ? withoutAppender(now) : Set.of();
+        if (missing.stream().anyMatch(previouslyMissing::contains)) {
+            LOGGER.error("no log appender for {}; stepping down", missing);
             stepDown.run();
         }
-        before = forgotten;
+        previouslyMissing = missing;
     }
 
     private static Set<RaftPeerId> withoutAppender(RaftServer.Division leader) {
-        Set<RaftPeerId> served = RaftMembers.heard(leader, Long.MAX_VALUE);
+        Set<RaftPeerId> served = RaftMembers.responsive(leader, Long.MAX_VALUE);
         served.add(leader.getId());
         return leader.getRaftConf().getCurrentPeers().stream()
                 .map(RaftPeer::getId)

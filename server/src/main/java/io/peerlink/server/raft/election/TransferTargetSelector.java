@@ -22,11 +22,11 @@ public final class TransferTargetSelector {
     /**
      * Records a sample. Call it periodically.
      *
-     * @param inStep the routers that are currently in sync; contains no followers unless this router is the leader
+     * @param inSync the routers that are currently in sync; contains no followers unless this router is the leader
      */
-    public synchronized void sample(Set<RaftPeerId> inStep) {
-        samplesInSync.keySet().retainAll(inStep);
-        inStep.forEach(id -> samplesInSync.merge(id, 1, Integer::sum));
+    public synchronized void sample(Set<RaftPeerId> inSync) {
+        samplesInSync.keySet().retainAll(inSync);
+        inSync.forEach(id -> samplesInSync.merge(id, 1, Integer::sum));
     }
 
     /** Returns the followers, with those that have been in sync longest first. Ties keep their order. */

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 // Ratis workaround: idle-connections
 final class VoterConnectionKeepalive {
     private static final Logger LOGGER = LoggerFactory.getLogger(VoterConnectionKeepalive.class);
-    private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
     /** A follower that replied to the leader within this time needs no probe. It is also the leader's probe interval. */
     private static final long SILENT_MS = 10_000;
 
@@ -57,15 +57,17 @@ final class VoterConnectionKeepalive {
      */
     void probe(RaftServer.Division division, @Nullable RaftPeerId leader) {
         long now = System.nanoTime();
-        long pause = division.getInfo().isLeader() ? TimeUnit.MILLISECONDS.toNanos(SILENT_MS) : EVERY_NANOS;
+        long pause = division.getInfo().isLeader() ? TimeUnit.MILLISECONDS.toNanos(SILENT_MS) : PROBE_INTERVAL_NANOS;
         if (now - lastNanos < pause) {
             return;
         }
         lastNanos = now;
-        Set<RaftPeerId> heard = RaftMembers.heard(division, SILENT_MS);
-        unreachable.removeAll(heard);
+        Set<RaftPeerId> responsive = RaftMembers.responsive(division, SILENT_MS);
+        unreachable.removeAll(responsive);
         for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
-            if (!peer.getId().equals(leader) && !peer.getId().equals(server.getId()) && !heard.contains(peer.getId())) {
+            if (!peer.getId().equals(leader)
+                    && !peer.getId().equals(server.getId())
+                    && !responsive.contains(peer.getId())) {
                 probe(division, peer);
             }
         }

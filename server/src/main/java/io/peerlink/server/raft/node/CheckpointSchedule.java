@@ -47,17 +47,17 @@ final class CheckpointSchedule implements AutoCloseable {
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(this::makeIfDue, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::checkpointIfDue, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void makeIfDue() {
+    private void checkpointIfDue() {
         try {
-            stateMachine.getStateMachineStorage().setOldAside(deletion::begin);
-            stateMachine.getStateMachineStorage().setBrokenAside(deletion::begin);
+            stateMachine.getStateMachineStorage().retireOldCheckpoints(deletion::begin);
+            stateMachine.getStateMachineStorage().retireFailedTransfers(deletion::begin);
             boolean freesSpace = cleanUp() && stateMachine.appliedIndex() > stateMachine.newestIndex();
             if (running.isDone() && (freesSpace || isDue())) {
                 stateMachine.prepareCheckpoint();
-                running = membership.takeCheckpoint().thenAccept(CheckpointSchedule::tell);
+                running = membership.takeCheckpoint().thenAccept(CheckpointSchedule::logFailure);
             }
         } catch (RuntimeException e) {
             // The next run retries. If the disk has failed, applying the next entry halts the process.
@@ -79,7 +79,7 @@ final class CheckpointSchedule implements AutoCloseable {
         }
     }
 
-    private static void tell(MembershipOutcome outcome) {
+    private static void logFailure(MembershipOutcome outcome) {
         if (!(outcome instanceof MembershipOutcome.Done)) {
             LOGGER.warn("checkpoint not taken: {}", outcome);
         }

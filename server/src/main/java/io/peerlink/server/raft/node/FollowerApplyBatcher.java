@@ -19,7 +19,7 @@ final class FollowerApplyBatcher {
     /** The target backlog, measured in the time needed to apply it. */
     static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     /** A follower that is this far behind already has a full batch, and does not wait. */
-    static final long ENTRIES_AT_HAND = 100;
+    static final long FULL_BATCH_ENTRIES = 100;
 
     private long end = -1;
     private long begunNanos = System.nanoTime();
@@ -35,7 +35,7 @@ final class FollowerApplyBatcher {
         waiting = Thread.currentThread();
         try {
             if (index > end && isFollower.getAsBoolean()) {
-                if (committed.getAsLong() - index < ENTRIES_AT_HAND) {
+                if (committed.getAsLong() - index < FULL_BATCH_ENTRIES) {
                     LockSupport.parkNanos(this, nextWait(System.nanoTime()));
                 }
                 end = committed.getAsLong();

@@ -32,10 +32,10 @@ public final class InFlightBatches {
                     return;
                 }
             }
-            tell(outcomes);
+            reportOutcomes(outcomes);
         }
 
-        private void tell(List<Outcome> outcomes) {
+        private void reportOutcomes(List<Outcome> outcomes) {
             result.complete(new AppendResult.Applied(outcomes, written));
         }
     }
@@ -60,7 +60,7 @@ public final class InFlightBatches {
         InFlight inFlight = find(entry);
         if (inFlight != null) {
             byCallId.remove(entry.getCallId());
-            inFlight.tell(outcomes);
+            inFlight.reportOutcomes(outcomes);
             inFlight.written().complete(null);
         }
     }

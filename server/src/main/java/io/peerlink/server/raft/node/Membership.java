@@ -50,7 +50,7 @@ public final class Membership {
     private static final int SILENCE_MAX_TIMEOUTS = 3;
 
     /** A follower is in sync if its commit index is at most this far behind the leader's. That is about one second under load. */
-    private static final long IN_STEP_ENTRIES = 1_000;
+    private static final long IN_SYNC_ENTRIES = 1_000;
 
     private static final long POLL_MS = 50;
 
@@ -118,11 +118,12 @@ public final class Membership {
     }
 
     private CompletableFuture<MembershipOutcome> without(
-            List<RaftPeer> current, String leaving, Optional<Member> coming) {
-        boolean known = current.stream().anyMatch(RaftMembers.isCalled(leaving));
-        boolean came = coming.filter(router -> current.stream().anyMatch(peer -> addresses.isSame(peer, router)))
+            List<RaftPeer> current, String leaving, Optional<Member> joining) {
+        boolean known = current.stream().anyMatch(RaftMembers.hasId(leaving));
+        boolean alreadyJoined = joining.filter(
+                        router -> current.stream().anyMatch(peer -> addresses.isSame(peer, router)))
                 .isPresent();
-        if (!known && came) {
+        if (!known && alreadyJoined) {
             return done(new MembershipOutcome.Done(server.getId().toString()));
         }
         if (!known) {
@@ -131,13 +132,14 @@ public final class Membership {
                     "no router " + leaving + " in the cluster of " + RaftMembers.names(current)));
         }
         List<RaftPeer> staying =
-                current.stream().filter(RaftMembers.isCalled(leaving).negate()).toList();
+                current.stream().filter(RaftMembers.hasId(leaving).negate()).toList();
         Optional<MembershipOutcome> conflict =
-                coming.filter(router -> !came).flatMap(router -> conflict(staying, router));
+                joining.filter(router -> !alreadyJoined).flatMap(router -> conflict(staying, router));
         if (conflict.isPresent()) {
             return done(conflict.get());
         }
-        List<RaftPeer> next = coming.isPresent() && !came ? RaftMembers.with(staying, coming.get()) : staying;
+        List<RaftPeer> next =
+                joining.isPresent() && !alreadyJoined ? RaftMembers.with(staying, joining.get()) : staying;
         // The new router needs no check, because Ratis starts the change only after it has caught up.
         return awaitMajority(staying, next.size(), System.nanoTime()).thenCompose(majority -> {
             if (!majority) {
@@ -145,14 +147,18 @@ public final class Membership {
                         Reason.NO_MAJORITY, "no majority of " + RaftMembers.names(next) + " is reachable"));
             }
             if (leaving.equals(server.getId().toString())) {
-                // A leader that removes itself would stop during its clients' sends. Transfer leadership and let the successor remove it.
+                // A leader that removes itself would stop during its clients' sends. Transfer leadership and let the
+                // successor remove it.
                 return transfer(Optional.empty())
                         .thenApply(outcome -> outcome instanceof MembershipOutcome.Done ? notLeader() : outcome);
             }
-            // In Ratis 3.3.0, a leader elected during a change uses only the new members (StartupLogEntry). That is safe only if one router
+            // In Ratis 3.3.0, a leader elected during a change uses only the new members (StartupLogEntry). That is
+            // safe only if one router
             // changes at a time or the leaving router is dead.
-            return coming.isPresent() && !came && answering(missedBeatsMs).contains(RaftPeerId.valueOf(leaving))
-                    ? inTwoSteps(current, RaftMembers.with(current, coming.get()), next)
+            return joining.isPresent()
+                            && !alreadyJoined
+                            && reachable(missedBeatsMs).contains(RaftPeerId.valueOf(leaving))
+                    ? inTwoSteps(current, RaftMembers.with(current, joining.get()), next)
                     : set(current, next);
         });
     }
@@ -171,9 +177,9 @@ public final class Membership {
      */
     private CompletableFuture<Boolean> awaitMajority(List<RaftPeer> staying, int size, long sinceNanos) {
         long elapsedMs = (System.nanoTime() - sinceNanos) / 1_000_000;
-        Set<RaftPeerId> answering = answering(elapsedMs);
+        Set<RaftPeerId> reachable = reachable(elapsedMs);
         long missing = staying.stream()
-                .filter(peer -> !answering.contains(peer.getId()))
+                .filter(peer -> !reachable.contains(peer.getId()))
                 .count();
         if (2 * (size - missing) > size) {
             return CompletableFuture.completedFuture(true);
@@ -207,7 +213,8 @@ public final class Membership {
                 .build();
         SetConfigurationRequest request =
                 new SetConfigurationRequest(clientId, server.getId(), groupId, callIds.incrementAndGet(), arguments);
-        return ask(() -> server.setConfigurationAsync(request), server.getId().toString());
+        return invoke(
+                () -> server.setConfigurationAsync(request), server.getId().toString());
     }
 
     /**
@@ -226,26 +233,28 @@ public final class Membership {
         }
         Optional<RaftPeerId> target = to.isPresent()
                 ? to.map(RaftPeerId::valueOf)
-                : followers().stream().filter(answering()::contains).findFirst();
+                : followers().stream().filter(reachable()::contains).findFirst();
         if (target.isEmpty()) {
             return done(new MembershipOutcome.Refused(Reason.NO_PROGRESS, "no follower is reachable"));
         }
         RaftPeerId next = target.get();
-        if (division().getRaftConf().getCurrentPeers().stream().noneMatch(RaftMembers.isCalled(next.toString()))) {
+        if (division().getRaftConf().getCurrentPeers().stream().noneMatch(RaftMembers.hasId(next.toString()))) {
             return done(new MembershipOutcome.Refused(
                     Reason.UNKNOWN_ROUTER,
                     "no router " + next + " in the cluster of "
                             + RaftMembers.names(division().getRaftConf().getCurrentPeers().stream()
                                     .toList())));
         }
-        if (!answering().contains(next)) {
+        if (!reachable().contains(next)) {
             return done(new MembershipOutcome.Refused(Reason.NO_PROGRESS, next + " is not reachable"));
         }
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), next, limit.toMillis());
         // Ratis refuses a second concurrent transfer, so only the first one sets the successor.
         boolean first = successor.compareAndSet(null, next);
-        return ask(() -> server.transferLeadershipAsync(request).whenCompleteAsync(this::leaveIfStuck), next.toString())
+        return invoke(
+                        () -> server.transferLeadershipAsync(request).whenCompleteAsync(this::stepDownIfStuck),
+                        next.toString())
                 .whenComplete((outcome, error) -> {
                     if (first) {
                         successor.set(null);
@@ -258,7 +267,7 @@ public final class Membership {
      * the transfer failed before it contacted the successor ({@code TransferLeadership.start}).
      */
     // Ratis workaround: stuck-transfer
-    private void leaveIfStuck(@Nullable RaftClientReply reply, @Nullable Throwable error) {
+    private void stepDownIfStuck(@Nullable RaftClientReply reply, @Nullable Throwable error) {
         String failure = String.valueOf(RaftSubmitter.failure(reply, error));
         if (FAILED_AT_ONCE.stream().anyMatch(failure::contains)) {
             stepDown();
@@ -269,7 +278,7 @@ public final class Membership {
     void stepDown() {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), null, TRANSFER_TIMEOUT.toMillis());
-        ask(() -> server.transferLeadershipAsync(request), server.getId().toString());
+        invoke(() -> server.transferLeadershipAsync(request), server.getId().toString());
     }
 
     /** Returns the target of the leadership transfer in progress, if any. */
@@ -286,15 +295,15 @@ public final class Membership {
     }
 
     /** Records which followers are in sync. Call it about once per second. */
-    void lookAtFollowers() {
+    void sampleFollowers() {
         // The window is shorter than a restart, so at least one sample misses a follower that restarts.
-        Set<RaftPeerId> inStep = answering(missedBeatsMs);
+        Set<RaftPeerId> inSync = reachable(missedBeatsMs);
         long commit = division().getRaftLog().getLastCommittedIndex();
         division().getCommitInfos().stream()
-                .filter(info -> commit - info.getCommitIndex() > IN_STEP_ENTRIES)
+                .filter(info -> commit - info.getCommitIndex() > IN_SYNC_ENTRIES)
                 .forEach(info ->
-                        inStep.remove(RaftPeerId.valueOf(info.getServer().getId())));
-        transferTargets.sample(inStep);
+                        inSync.remove(RaftPeerId.valueOf(info.getServer().getId())));
+        transferTargets.sample(inSync);
     }
 
     /** Takes a checkpoint of everything that this router has applied, on a leader or a follower. */
@@ -325,7 +334,9 @@ public final class Membership {
     private CompletableFuture<MembershipOutcome> takeCheckpoint(long sinceNanos) {
         SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), CHECKPOINT_TIMEOUT_MS, 1);
-        return ask(() -> server.snapshotManagementAsync(request), server.getId().toString())
+        return invoke(
+                        () -> server.snapshotManagementAsync(request),
+                        server.getId().toString())
                 .thenComposeAsync(outcome -> outcome.equals(TIMED_OUT)
                                 && System.nanoTime() - sinceNanos < TimeUnit.MILLISECONDS.toNanos(CHECKPOINT_TIMEOUT_MS)
                         ? takeCheckpoint(sinceNanos)
@@ -333,35 +344,35 @@ public final class Membership {
     }
 
     /** Returns the reachable routers, including this one. Only a leader knows about the others. */
-    Set<RaftPeerId> answering() {
-        return answering(silenceMaxMs);
+    Set<RaftPeerId> reachable() {
+        return reachable(silenceMaxMs);
     }
 
     /** Returns the routers that responded within this time, including this one. Only a leader knows about the others. */
-    private Set<RaftPeerId> answering(long withinMs) {
-        Set<RaftPeerId> answering = RaftMembers.heard(division(), withinMs);
-        answering.add(server.getId());
-        return answering;
+    private Set<RaftPeerId> reachable(long withinMs) {
+        Set<RaftPeerId> reachable = RaftMembers.responsive(division(), withinMs);
+        reachable.add(server.getId());
+        return reachable;
     }
 
     private interface RatisCall {
         CompletableFuture<RaftClientReply> start() throws IOException;
     }
 
-    private CompletableFuture<MembershipOutcome> ask(RatisCall call, String about) {
+    private CompletableFuture<MembershipOutcome> invoke(RatisCall call, String subjectId) {
         CompletableFuture<RaftClientReply> answer;
         try {
             answer = call.start();
         } catch (IOException e) {
             answer = CompletableFuture.failedFuture(e);
         }
-        return answer.handle((reply, error) -> outcome(RaftSubmitter.failure(reply, error), about));
+        return answer.handle((reply, error) -> outcome(RaftSubmitter.failure(reply, error), subjectId));
     }
 
     /** Translates the result of a Ratis administrative request. No other code interprets these failures. */
-    private MembershipOutcome outcome(@Nullable Throwable failure, String about) {
+    private MembershipOutcome outcome(@Nullable Throwable failure, String subjectId) {
         if (failure == null) {
-            return new MembershipOutcome.Done(about);
+            return new MembershipOutcome.Done(subjectId);
         }
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
@@ -379,7 +390,7 @@ public final class Membership {
             return TIMED_OUT;
         }
         if (cause instanceof TransferLeadershipException) {
-            return new MembershipOutcome.Refused(Reason.NO_PROGRESS, about + " did not take over");
+            return new MembershipOutcome.Refused(Reason.NO_PROGRESS, subjectId + " did not take over");
         }
         if (cause instanceof NotLeaderException || cause instanceof LeaderSteppingDownException) {
             return new MembershipOutcome.Unknown("leadership changed during the operation");

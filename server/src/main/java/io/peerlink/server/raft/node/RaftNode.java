@@ -72,12 +72,12 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     /** The timeout for each follower that is tried. It is short, because the transfer delays shutdown. */
     private static final Duration HAND_OVER_LIMIT = Duration.ofMillis(1_500);
 
-    private static final long LOOK_SECONDS = 1;
-    private static final long LOST_LOOK_MS = 25;
-    private static final long UNHEARD_MS = 10_000;
+    private static final long CHECK_SECONDS = 1;
+    private static final long FAST_CHECK_MS = 25;
+    private static final long LEADER_SILENCE_MS = 10_000;
 
     static {
-        RatisMetrics.keepFromJmx();
+        RatisMetrics.disableJmx();
     }
 
     private final RaftGroup group;
@@ -122,7 +122,8 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         this.halt = new OrderlyHalt(onFault);
         RatisCompatibility.check(RaftServer.class.getClassLoader());
         RaftGroup configured = RaftMembers.group(config);
-        // A joining router gets its configuration from the leader that adds it. With its own configuration, it would vote.
+        // A joining router gets its configuration from the leader that adds it. With its own configuration, it would
+        // vote.
         this.group = joins ? RaftGroup.valueOf(configured.getGroupId()) : configured;
         this.addresses = new RouterAddresses(config.routers());
         this.stored = StoredData.of(config);
@@ -144,7 +145,8 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
                         config, this::confirmableIndex, leaderContact, proof, positions, tunnelService, tls))
                 .setOption(StartupOption.RECOVER)
                 .build();
-        // Ratis keeps the first addresses that it learns. A router that joined would otherwise use the stale addresses in the log.
+        // Ratis keeps the first addresses that it learns. A router that joined would otherwise use the stale addresses
+        // in the log.
         server.getServerRpc().addRaftPeers(configured.getPeers());
         this.electionTimeoutMax = config.raft().electionTimeoutMax();
         this.membership = new Membership(
@@ -182,32 +184,32 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
                 group.getGroupId(),
                 inFlight,
                 this::otherLeaderAddress);
-        probing.scheduleWithFixedDelay(diskProbe, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
-        eachSecond(closedLogWatch);
-        eachSecond(membership::lookAtFollowers);
-        eachSecond(new DiskStallDetector(this::logNow, this::leaveLead, System::nanoTime));
-        eachSecond(new MissingAppenderDetector(this::division, membership::stepDown));
-        eachSecond(() -> reviveElection(division));
+        probing.scheduleWithFixedDelay(diskProbe, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+        everySecond(closedLogWatch);
+        everySecond(membership::sampleFollowers);
+        everySecond(new DiskStallDetector(this::logProgress, this::transferLeadership, System::nanoTime));
+        everySecond(new MissingAppenderDetector(this::division, membership::stepDown));
+        everySecond(() -> reviveElection(division));
         watch.scheduleWithFixedDelay(
-                () -> EarlyElection.endLost(division), LOST_LOOK_MS, LOST_LOOK_MS, TimeUnit.MILLISECONDS);
+                () -> EarlyElection.endLost(division), FAST_CHECK_MS, FAST_CHECK_MS, TimeUnit.MILLISECONDS);
         watch.scheduleWithFixedDelay(
-                () -> ApplyThread.wakeIfBehind(division), LOST_LOOK_MS, LOST_LOOK_MS, TimeUnit.MILLISECONDS);
-        watch.execute(RaftNode::rehearse);
+                () -> ApplyThread.wakeIfBehind(division), FAST_CHECK_MS, FAST_CHECK_MS, TimeUnit.MILLISECONDS);
+        watch.execute(RaftNode::warmUp);
         checkpoints.start();
         leaderWatch = new LeaderWatch(
                 this::division, addresses, leaderContact, electionTimeoutMax, stateMachine::flushApplyBatch);
     }
 
-    private void eachSecond(Runnable look) {
-        Runnable again = () -> {
+    private void everySecond(Runnable periodic) {
+        Runnable guarded = () -> {
             try {
-                look.run();
+                periodic.run();
             } catch (RuntimeException e) {
                 // An uncaught exception would cancel the schedule.
                 LOGGER.warn("periodic Raft check failed", e);
             }
         };
-        watch.scheduleWithFixedDelay(again, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        watch.scheduleWithFixedDelay(guarded, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     }
 
     private static void reviveElection(RaftServer.Division division) {
@@ -215,7 +217,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
             if (EarlyElection.revive(division)) {
                 LOGGER.warn("reset a failed election; this router is a follower again");
             }
-            if (EarlyElection.unblock(division, UNHEARD_MS)) {
+            if (EarlyElection.unblock(division, LEADER_SILENCE_MS)) {
                 LOGGER.warn("cleared a stale busy flag that was blocking elections");
             }
         } catch (IOException e) {
@@ -227,7 +229,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
      * Warms up Ratis' message formatting. Ratis formats a message when an old leader's stream ends, even if it is not logged. The first
      * time takes about 70 ms, which would delay a failover.
      */
-    private static void rehearse() {
+    private static void warmUp() {
         LOGGER.trace("{}", ProtoUtils.shortDebugString(AppendEntriesReplyProto.getDefaultInstance()));
     }
 
@@ -278,7 +280,8 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         }
         CompletableFuture<Void> proven = proof.ask();
         return submitter().awaitReadIndex().thenCompose(applied -> proven).thenRun(() -> {
-            // If leadership was lost, the read index came from the new leader, and applied entries may not be written to the tables yet.
+            // If leadership was lost, the read index came from the new leader, and applied entries may not be written
+            // to the tables yet.
             if (!servingTerm().equals(term)) {
                 throw new NotLeaderException(otherLeaderAddress());
             }
@@ -321,7 +324,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     public Optional<Member> member(String id) {
         // RaftPeerId.valueOf would cache every id that a client asks for.
         return division().getRaftConf().getAllPeers().stream()
-                .filter(RaftMembers.isCalled(id))
+                .filter(RaftMembers.hasId(id))
                 .findFirst()
                 .map(this::member);
     }
@@ -427,13 +430,13 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         return false;
     }
 
-    private DiskStallDetector.Log logNow() {
+    private DiskStallDetector.Log logProgress() {
         RaftServer.Division division = division();
         long last = division.getRaftLog().getNextIndex() - 1;
         return new DiskStallDetector.Log(division.getInfo().isLeader(), last, syncedIndex());
     }
 
-    private void leaveLead() {
+    private void transferLeadership() {
         membership.transfer(Optional.empty()).thenAccept(outcome -> LOGGER.info("leadership transfer: {}", outcome));
     }
 

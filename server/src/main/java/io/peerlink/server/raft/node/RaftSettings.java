@@ -106,25 +106,31 @@ public final class RaftSettings {
     }
 
     private static void log(RaftProperties properties, CorruptionPolicy corruptionPolicy) {
-        // SegmentFile decides the policy: Ratis may truncate the log only if the sole damage is an unfinished last entry.
+        // SegmentFile decides the policy: Ratis may truncate the log only if the sole damage is an unfinished last
+        // entry.
         RaftServerConfigKeys.Log.setCorruptionPolicy(properties, corruptionPolicy);
         // An acknowledged entry must be on disk. Both settings would break that (async-flush loses data in 3.3.0).
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
-        // A metadata entry per commit would double the fsyncs. Instead, a restarted router learns the commit index from the leader.
+        // A metadata entry per commit would double the fsyncs. Instead, a restarted router learns the commit index from
+        // the leader.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // Ratis keeps the open segment and the cached closed segments on the heap, and live heap lengthens full GC pauses. A small cache
+        // Ratis keeps the open segment and the cached closed segments on the heap, and live heap lengthens full GC
+        // pauses. A small cache
         // suffices: followers in sync rarely read closed segments, and lagging followers read from the files.
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("2MB"));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 0);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("2MB"));
         // This is direct memory, fully allocated at startup. It must hold the largest entry.
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("4160KB"));
-        // Ratis preallocates zeros, so that syncing a small entry rarely has to update the file size. The zeros are synced too: with 1 MB,
-        // messages of 1 KiB dirtied twice as many pages. Each term also starts a new segment on all routers during the failover, and its
+        // Ratis preallocates zeros, so that syncing a small entry rarely has to update the file size. The zeros are
+        // synced too: with 1 MB,
+        // messages of 1 KiB dirtied twice as many pages. Each term also starts a new segment on all routers during the
+        // failover, and its
         // first sync waits for the zeros.
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("128KB"));
-        // Disable the retry cache. The state machine deduplicates, and objects that live for seconds lengthen every young GC.
+        // Disable the retry cache. The state machine deduplicates, and objects that live for seconds lengthen every
+        // young GC.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ZERO);
     }
 
@@ -132,7 +138,8 @@ public final class RaftSettings {
         // Use our appender. With Ratis' own, a follower that lost entries stays behind forever on an idle cluster.
         RaftConfigKeys.Rpc.setType(properties, new RouterRpc());
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, ENTRY_BYTES_MAX);
-        // Change these two settings only together: either one alone is slower than neither. Without composing, a follower shares one fsync
+        // Change these two settings only together: either one alone is slower than neither. Without composing, a
+        // follower shares one fsync
         // among several requests. Without the minimum wait, a single entry is sent immediately.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
@@ -151,7 +158,8 @@ public final class RaftSettings {
     private static void elections(RaftProperties properties, ServerConfig config) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(config.raft().electionTimeoutMin()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(config.raft().electionTimeoutMax()));
-        // There is no leader to wait for at startup. Stagger the first election by id, because routers that start together would often
+        // There is no leader to wait for at startup. Stagger the first election by id, because routers that start
+        // together would often
         // split the vote and then wait for a full timeout.
         long before = config.routers().stream()
                 .filter(router -> router.id().compareTo(config.routerId()) < 0)
@@ -162,14 +170,17 @@ public final class RaftSettings {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                 properties, TimeDuration.valueOf(turn + 1, TimeUnit.MILLISECONDS));
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-        // A leader that stepped down for lack of a majority does not run for election for this long (10 s by default). If a router with
-        // fewer entries returns in that time, no leader can be elected. This is also the process pause after which a leader steps down.
+        // A leader that stepped down for lack of a majority does not run for election for this long (10 s by default).
+        // If a router with
+        // fewer entries returns in that time, no leader can be elected. This is also the process pause after which a
+        // leader steps down.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, time(config.raft().electionTimeoutMax().multipliedBy(2)));
     }
 
     private static void snapshots(RaftProperties properties, ServerConfig config) {
-        // CheckpointSchedule triggers checkpoints. Ratis would count only entries, and would pause apply for the whole checkpoint.
+        // CheckpointSchedule triggers checkpoints. Ratis would count only entries, and would pause apply for the whole
+        // checkpoint.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(
@@ -182,7 +193,8 @@ public final class RaftSettings {
 
     private static void reads(RaftProperties properties) {
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-        // Leases are unsafe in 3.3.0: a follower may vote for another candidate while it renews the old leader's lease. Ratis also skips
+        // Leases are unsafe in 3.3.0: a follower may vote for another candidate while it renews the old leader's lease.
+        // Ratis also skips
         // its heartbeat check for reads until the commit index advances, so LeadershipProof replaces that check.
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
         RaftServerConfigKeys.Read.setLeaderHeartbeatCheckEnabled(properties, false);

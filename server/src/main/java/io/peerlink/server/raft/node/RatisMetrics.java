@@ -39,7 +39,7 @@ public final class RatisMetrics {
     }
 
     /** Stops Ratis from registering every metric with JMX, which it does if no reporter is set. Call it once, before using Ratis. */
-    static void keepFromJmx() {
+    static void disableJmx() {
         MetricRegistries.global().addReporterRegistration(registry -> {}, registry -> {});
     }
 

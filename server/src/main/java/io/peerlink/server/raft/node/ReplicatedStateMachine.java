@@ -118,7 +118,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
-        awaitRun(entry.getIndex());
+        awaitBatch(entry.getIndex());
         long start = System.nanoTime();
         try {
             InFlight own = inFlight.find(entry.getStateMachineLogEntry());
@@ -146,7 +146,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         return new IllegalStateException(reason, cause);
     }
 
-    private void awaitRun(long index) {
+    private void awaitBatch(long index) {
         try {
             RaftServer.Division division = getServer().join().getDivision(getGroupId());
             applyBatcher.await(index, division.getInfo()::isFollower, division.getRaftLog()::getLastCommittedIndex);
@@ -177,9 +177,9 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         long start = System.nanoTime();
         try {
             Checkpoint checkpoint =
-                    prepared.take(newestIndex(), snapshots.directory()).orElseGet(() -> makeNow(applied));
+                    prepared.take(newestIndex(), snapshots.directory()).orElseGet(() -> checkpointNow(applied));
             snapshots.announce(checkpoint);
-            keepConfiguration(checkpoint.position().index());
+            backUpConfiguration(checkpoint.position().index());
             long nanos = System.nanoTime() - start;
             counts.checkpointed(nanos);
             LOGGER.info("checkpoint {} taken; apply paused for {} ms", checkpoint.position(), nanos / 1_000_000);
@@ -189,10 +189,10 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         }
     }
 
-    private Checkpoint makeNow(TermIndex applied) {
+    private Checkpoint checkpointNow(TermIndex applied) {
         Checkpoint made =
                 open().checkpoint(snapshots.directory(), new LogPosition(applied.getTerm(), applied.getIndex()));
-        prepared.madeOfAll();
+        prepared.markAllCovered();
         return made;
     }
 
@@ -346,13 +346,13 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     /** Ratis calls this after it has written a configuration, on the apply thread or, while installing a snapshot, on a gRPC thread. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
-        keepConfiguration(newestCheckpoint()
+        backUpConfiguration(newestCheckpoint()
                 .map(checkpoint -> checkpoint.position().index())
                 .orElse(StoredLog.NOTHING));
     }
 
     /** Backs up the Raft configuration, and halts if it is incomplete. Ratis only logs a failure to write it. */
-    private synchronized void keepConfiguration(long checkpointIndex) {
+    private synchronized void backUpConfiguration(long checkpointIndex) {
         Path written = configuration;
         if (written == null || !Files.exists(written)) {
             return;

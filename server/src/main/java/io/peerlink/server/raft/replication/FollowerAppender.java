@@ -54,7 +54,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     /** The polling interval of a deferring appender, which bounds how late it notices that the quorum needs it. */
     private static final long POLL_MS = 5;
     /** A follower that has been silent for longer is not keeping up, or the load is too low for deferral to help. */
-    private static final long ANSWER_MS = 10;
+    private static final long RESPONSIVE_MS = 10;
     /**
      * A reply counts as lost after this long. For a few microseconds, a reply that another thread is processing is neither pending nor
      * recorded.
@@ -76,9 +76,9 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private final DeferredAppendPolicy deferral = new DeferredAppendPolicy();
     private final StickySignal signal = new StickySignal();
     /** True while the appender defers entries. The appender thread sets it before its last check of the log. */
-    private volatile boolean resting;
+    private volatile boolean deferring;
     /** The id of the first request whose reply a leadership proof is waiting for. */
-    private volatile long asked;
+    private volatile long proofCallId;
     /**
      * The index of the last sent entry if, at the last heartbeat, it was unacknowledged and no reply was pending; otherwise {@link #NONE}.
      */
@@ -86,7 +86,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     /** When {@link #unanswered} last changed. */
     private volatile long unansweredNanos;
     /** The id of the request being sent. Confined to the appender thread. */
-    private long sending;
+    private long sendingCallId;
     /** True if the follower needs a checkpoint before it can accept entries. */
     private volatile boolean needsCheckpoint;
     /** The index of the checkpoint that is being sent or was last sent, until the follower has caught up; else {@link #NONE}. */
@@ -201,16 +201,16 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     @Override
     public long ask() {
-        asked = getCallId();
+        proofCallId = getCallId();
         triggerHeartbeat();
-        return asked;
+        return proofCallId;
     }
 
     /** Called when a request is sent. Triggers another heartbeat if the request was built before the leadership check began. */
     @Override
     protected void resetHeartbeatTrigger() {
         super.resetHeartbeatTrigger();
-        if (sending < asked) {
+        if (sendingCallId < proofCallId) {
             triggerHeartbeat();
         }
     }
@@ -265,7 +265,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
                 : NONE;
     }
 
-    private boolean isAnswerLost() {
+    private boolean isReplyLost() {
         return unanswered != NONE
                 && System.nanoTime() - unansweredNanos > TimeUnit.MILLISECONDS.toNanos(LOST_MS)
                 && unanswered == lastUnanswered();
@@ -273,7 +273,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     @Override
     public boolean hasAppendEntries() {
-        return !needsCheckpoint && (super.hasAppendEntries() || isAnswerLost() || firstLost.get() != NONE);
+        return !needsCheckpoint && (super.hasAppendEntries() || isReplyLost() || firstLost.get() != NONE);
     }
 
     @Override
@@ -283,7 +283,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     @Override
     public void notifyLogAppender() {
-        if (!resting || getHeartbeatWaitTimeMs() <= 0) {
+        if (!deferring || getHeartbeatWaitTimeMs() <= 0) {
             super.notifyLogAppender();
         }
     }
@@ -292,7 +292,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
-        sending = callId;
+        sendingCallId = callId;
         if (firstLost.get() != NONE) {
             // Ratis holds the lock that guards the next index here. The next round sends entries or a checkpoint.
             getFollower().setNextIndex(firstLost.getAndSet(NONE));
@@ -301,10 +301,10 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         if (needsCheckpoint) {
             return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
         }
-        if (!heartbeat && isAnswerLost()) {
+        if (!heartbeat && isReplyLost()) {
             return repeatUnanswered(callId);
         }
-        if (mayRest()) {
+        if (mayDefer()) {
             return null;
         }
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
@@ -325,11 +325,11 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     private boolean keepsUp() {
         FollowerInfo follower = getFollower();
-        return follower.getLastRpcResponseTime().elapsedTimeMs() < ANSWER_MS
+        return follower.getLastRpcResponseTime().elapsedTimeMs() < RESPONSIVE_MS
                 && follower.getMatchIndex() >= getRaftLog().getLastCommittedIndex();
     }
 
-    private boolean mayRest() {
+    private boolean mayDefer() {
         long unsent = getRaftLog().getNextIndex() - getFollower().getNextIndex();
         if (getHeartbeatWaitTimeMs() <= 0 || !deferral.mayWait(System.nanoTime(), unsent)) {
             return false;
@@ -349,8 +349,8 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
      */
     @Override
     public long getWaitTimeMs() {
-        resting = mayRest();
-        if (resting) {
+        deferring = mayDefer();
+        if (deferring) {
             return POLL_MS;
         }
         long wait = super.getWaitTimeMs();

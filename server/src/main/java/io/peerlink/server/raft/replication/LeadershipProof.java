@@ -70,9 +70,10 @@ public final class LeadershipProof {
 
     private synchronized Round round() {
         Round joined = next == null ? new Round() : next;
-        Round underWay = current;
-        // Abandon a round after the timeout, when all its callers have failed. It may never finish if a follower was removed.
-        if (underWay != null && nanoTime.getAsLong() - underWay.sinceNanos < TimeUnit.MILLISECONDS.toNanos(LIMIT_MS)) {
+        Round inFlight = current;
+        // Abandon a round after the timeout, when all its callers have failed. It may never finish if a follower was
+        // removed.
+        if (inFlight != null && nanoTime.getAsLong() - inFlight.sinceNanos < TimeUnit.MILLISECONDS.toNanos(LIMIT_MS)) {
             next = joined;
         } else {
             next = null;

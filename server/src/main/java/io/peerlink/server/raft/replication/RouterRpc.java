@@ -39,7 +39,7 @@ public final class RouterRpc implements RpcType {
 
     private static final class Factory extends GrpcFactory {
         private final FollowerAppender.Shared shared;
-        private @Nullable Lead lead;
+        private @Nullable LeaderTerm leaderTerm;
 
         private Factory(Parameters parameters) {
             super(parameters);
@@ -47,23 +47,23 @@ public final class RouterRpc implements RpcType {
         }
 
         /** The state of one term as leader. */
-        private record Lead(LeaderState state, ThriftyQuorum quorum) {}
+        private record LeaderTerm(LeaderState state, ThriftyQuorum quorum) {}
 
         @Override
         public synchronized LogAppender newLogAppender(
                 RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             RestartedAppender.keepCaughtUp(server, follower);
-            Lead current = lead;
+            LeaderTerm current = leaderTerm;
             if (current == null || current.state() != state) {
-                current = new Lead(state, new ThriftyQuorum());
-                lead = current;
+                current = new LeaderTerm(state, new ThriftyQuorum());
+                leaderTerm = current;
             }
-            return new FollowerAppender(server, new Heard(state), follower, current.quorum(), shared);
+            return new FollowerAppender(server, new ReplyForwardingState(state), follower, current.quorum(), shared);
         }
     }
 
     /** Delegates to Ratis' leader state, and also passes each reply to the appender. */
-    private record Heard(LeaderState state) implements LeaderState {
+    private record ReplyForwardingState(LeaderState state) implements LeaderState {
         @Override
         public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
             state.onAppendEntriesReply(appender, reply);

@@ -14,11 +14,11 @@ public final class PreparedCheckpoint {
     /** The bytes of commands applied since startup. */
     private long bytesApplied;
     /** A lower bound of how many of those bytes the newest checkpoint covers. */
-    private long bytesHeld;
+    private long bytesCovered;
 
     private long bytesAtBegin;
     /** The index that the next checkpoint must cover. */
-    private long demanded;
+    private long requiredIndex;
 
     private @Nullable Checkpoint waiting;
 
@@ -33,12 +33,12 @@ public final class PreparedCheckpoint {
 
     /** Returns an upper bound of the command bytes applied since the newest checkpoint. */
     public synchronized long bytesSince() {
-        return bytesApplied - bytesHeld;
+        return bytesApplied - bytesCovered;
     }
 
     /** Requires the next checkpoint to cover this index. */
     public synchronized void demand(long index) {
-        demanded = Math.max(demanded, index);
+        requiredIndex = Math.max(requiredIndex, index);
     }
 
     /** Discards the prepared checkpoint, because a new one is about to overwrite it. Blocks while it is being published. */
@@ -61,16 +61,16 @@ public final class PreparedCheckpoint {
     public synchronized Optional<Checkpoint> take(long newestIndex, Path finished) {
         Checkpoint ready = waiting;
         waiting = null;
-        if (ready == null || ready.position().index() < Math.max(demanded, newestIndex + 1)) {
+        if (ready == null || ready.position().index() < Math.max(requiredIndex, newestIndex + 1)) {
             return Optional.empty();
         }
         Checkpoint named = ready.moveTo(finished);
-        bytesHeld = Math.max(bytesHeld, bytesAtBegin);
+        bytesCovered = Math.max(bytesCovered, bytesAtBegin);
         return Optional.of(named);
     }
 
     /** Records that the apply thread took a checkpoint of everything applied. */
-    public synchronized void madeOfAll() {
-        bytesHeld = bytesApplied;
+    public synchronized void markAllCovered() {
+        bytesCovered = bytesApplied;
     }
 }

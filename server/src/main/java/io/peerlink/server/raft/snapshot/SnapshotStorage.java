@@ -47,7 +47,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     private final Map<Path, Incoming> incoming = new HashMap<>();
 
     /** The last access time of each checkpoint, by directory. Each cleanup removes the entries of deleted checkpoints. */
-    private final Map<Path, Long> askedFor = new ConcurrentHashMap<>();
+    private final Map<Path, Long> lastAccessNanos = new ConcurrentHashMap<>();
 
     private final AtomicReference<@Nullable SnapshotInfo> latest = new AtomicReference<>();
     /** The retention policy while a cleanup is pending, and otherwise null. */
@@ -81,7 +81,7 @@ public final class SnapshotStorage implements StateMachineStorage {
 
         @Override
         public List<FileInfo> getFiles() {
-            askedFor.put(home, nanoTime.getAsLong());
+            lastAccessNanos.put(home, nanoTime.getAsLong());
             return super.getFiles();
         }
 
@@ -131,7 +131,7 @@ public final class SnapshotStorage implements StateMachineStorage {
      */
     public Optional<Checkpoint> newest() {
         Optional<Checkpoint> newest = Checkpoint.list(directory()).stream().findFirst();
-        newest.ifPresent(checkpoint -> askedFor.put(checkpoint.directory(), nanoTime.getAsLong()));
+        newest.ifPresent(checkpoint -> lastAccessNanos.put(checkpoint.directory(), nanoTime.getAsLong()));
         return newest;
     }
 
@@ -150,7 +150,10 @@ public final class SnapshotStorage implements StateMachineStorage {
         // A new group has no snapshots, so there is nothing to create.
     }
 
-    /** Only schedules the cleanup for {@link #setOldAside}. Deleting large tables here would pause the apply thread for up to 250 ms. */
+    /**
+     * Only schedules the cleanup for {@link #retireOldCheckpoints}. Deleting large tables here would pause the apply thread for up to 250
+     * ms.
+     */
     @Override
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
         cleaning.set(policy);
@@ -162,7 +165,7 @@ public final class SnapshotStorage implements StateMachineStorage {
      *
      * @param deletion receives each new path; anything that it leaves is deleted at the next start
      */
-    public void setOldAside(Consumer<Path> deletion) {
+    public void retireOldCheckpoints(Consumer<Path> deletion) {
         SnapshotRetentionPolicy policy = cleaning.getAndSet(null);
         if (policy == null) {
             return;
@@ -178,7 +181,8 @@ public final class SnapshotStorage implements StateMachineStorage {
                 deletion.accept(setAside(old.directory()));
             }
         }
-        askedFor.keySet()
+        lastAccessNanos
+                .keySet()
                 .retainAll(Checkpoint.list(directory()).stream()
                         .map(Checkpoint::directory)
                         .toList());
@@ -188,9 +192,9 @@ public final class SnapshotStorage implements StateMachineStorage {
      * Removes the leftovers of failed incoming transfers. Ratis starts each attempt in a new directory, so they would fill the disk. Only
      * one thread at a time may call this.
      *
-     * @param deletion see {@link #setOldAside}
+     * @param deletion see {@link #retireOldCheckpoints}
      */
-    public void setBrokenAside(Consumer<Path> deletion) {
+    public void retireFailedTransfers(Consumer<Path> deletion) {
         Map<Path, Long> sizes = new HashMap<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(temporary(), "snapshot-*")) {
             for (Path transfer : found) {
@@ -229,8 +233,8 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
 
     private boolean isBeingSent(Checkpoint checkpoint) {
-        Long asked = askedFor.get(checkpoint.directory());
-        return asked != null && nanoTime.getAsLong() - asked < SILENCE_MAX.toNanos();
+        Long accessed = lastAccessNanos.get(checkpoint.directory());
+        return accessed != null && nanoTime.getAsLong() - accessed < SILENCE_MAX.toNanos();
     }
 
     @Override

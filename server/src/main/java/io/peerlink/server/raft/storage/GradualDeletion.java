@@ -46,7 +46,7 @@ public final class GradualDeletion implements AutoCloseable {
 
     static void delete(Path directory, Pause pause) {
         try {
-            boolean known = knowsLinks(directory);
+            boolean known = reportsLinkCounts(directory);
             for (Path file : files(directory)) {
                 // Never truncate a file with other hard links: the open database or a newer checkpoint may use it.
                 boolean gradual = known && links(file) == 1 && Files.size(file) > PIECE_BYTES;
@@ -76,7 +76,7 @@ public final class GradualDeletion implements AutoCloseable {
     }
 
     /** Returns true if the file system reports link counts. Some, such as network shares, always report 1. */
-    private static boolean knowsLinks(Path directory) {
+    private static boolean reportsLinkCounts(Path directory) {
         try {
             Path file = Files.createFile(directory.resolve("one-name"));
             return links(Files.createLink(directory.resolve("another-name"), file)) == 2;

@@ -10,8 +10,8 @@ public final class LogEntries {
     private LogEntries() {}
 
     /**
-     * Returns the batch of commands in a state machine entry. Its byte strings share the entry's array, so keeping one keeps the whole entry
-     * in memory.
+     * Returns the batch of commands in a state machine entry. Its byte strings share the entry's array, so keeping one keeps the whole
+     * entry in memory.
      */
     public static Batch batch(LogEntryProto entry) {
         try {

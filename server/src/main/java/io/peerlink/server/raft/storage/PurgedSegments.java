@@ -21,7 +21,7 @@ public final class PurgedSegments {
 
     private final StoredLog log;
     /** The directory that holds the links. */
-    private @Nullable Path place;
+    private @Nullable Path linkDirectory;
 
     private long heldBelow;
 
@@ -39,10 +39,10 @@ public final class PurgedSegments {
         try {
             heldBelow = index;
             for (Path segment : log.segmentsBelow(index)) {
-                if (place == null) {
-                    place = Files.createDirectory(parent.resolve("log-below-" + index));
+                if (linkDirectory == null) {
+                    linkDirectory = Files.createDirectory(parent.resolve("log-below-" + index));
                 }
-                link(segment, place);
+                link(segment, linkDirectory);
             }
         } catch (IOException | RuntimeException e) {
             // The purge can proceed without the links.
@@ -50,9 +50,9 @@ public final class PurgedSegments {
         }
     }
 
-    private static void link(Path segment, Path place) throws IOException {
+    private static void link(Path segment, Path linkDirectory) throws IOException {
         try {
-            Files.createLink(place.resolve(segment.getFileName()), segment);
+            Files.createLink(linkDirectory.resolve(segment.getFileName()), segment);
         } catch (NoSuchFileException e) {
             // Installing a checkpoint from another router has already purged it.
         } catch (FileAlreadyExistsException e) {
@@ -62,9 +62,9 @@ public final class PurgedSegments {
 
     /** Passes the links' directory to {@code deletion} once Ratis has purged the segments. */
     public void release(Consumer<Path> deletion) {
-        Path released = place;
+        Path released = linkDirectory;
         if (released != null && log.segmentsBelow(heldBelow).isEmpty()) {
-            place = null;
+            linkDirectory = null;
             deletion.accept(released);
         }
     }

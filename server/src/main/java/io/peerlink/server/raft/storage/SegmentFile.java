@@ -95,7 +95,7 @@ final class SegmentFile {
                 entries++;
             } else {
                 boolean unfinished = isPageMissing(offset, Math.min(entryEnd, end), end)
-                        || (breaksOff(entryEnd, end) && !wholeEntryFollows(offset, end));
+                        || (isTruncated(entryEnd, end) && !completeEntryFollows(offset, end));
                 return new Finding(file, unfinished ? Tail.UNFINISHED : Tail.DAMAGED, offset, entries);
             }
         }
@@ -109,7 +109,7 @@ final class SegmentFile {
      * @param entryEnd the expected end of the entry; negative if its length is invalid
      * @param end the end of the written data
      */
-    private static boolean breaksOff(int entryEnd, int end) {
+    private static boolean isTruncated(int entryEnd, int end) {
         return end < entryEnd;
     }
 
@@ -124,9 +124,9 @@ final class SegmentFile {
             while (upTo < end && bytes[upTo] == 0) {
                 upTo++;
             }
-            int behind = upTo - upTo % PAGE_BYTES;
+            int boundary = upTo - upTo % PAGE_BYTES;
             int hole = from == offset ? from : (from + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
-            if (hole < behind && hole - from < CHANCE_BYTES && upTo - behind < CHANCE_BYTES) {
+            if (hole < boundary && hole - from < CHANCE_BYTES && upTo - boundary < CHANCE_BYTES) {
                 return true;
             }
             from = upTo + 1;
@@ -138,7 +138,7 @@ final class SegmentFile {
      * Returns true if a complete entry follows a bad one, which means that the bad entry's length is corrupt. Every entry starts with the
      * fields term (1) and index (2), so few offsets need a checksum computation.
      */
-    private boolean wholeEntryFollows(int badOffset, int end) {
+    private boolean completeEntryFollows(int badOffset, int end) {
         for (int offset = badOffset + 1; offset < end; offset++) {
             int entryEnd = entryEnd(offset);
             if (entryEnd > 0

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class StoredData {
     private static final Logger LOGGER = LoggerFactory.getLogger(StoredData.class);
     /** The prefix of the name to which Ratis renames the checkpoint directory that it replaces. A date follows it. */
-    private static final String ASIDE = "sm.tmp";
+    private static final String RENAMED_PREFIX = "sm.tmp";
 
     private final Path group;
     private final RaftConfigBackup configBackup;
@@ -77,8 +77,8 @@ public final class StoredData {
      */
     public Checkpoint recover(Path scratch) throws IOException {
         refuseOtherFormat();
-        Checkpoint newest = Checkpoint.list(startsFrom()).stream()
-                .filter(StoredData::isWhole)
+        Checkpoint newest = Checkpoint.list(startupDirectory()).stream()
+                .filter(StoredData::isIntact)
                 .findFirst()
                 .orElse(null);
         try (StateMachine machine = StateMachine.open(scratch.resolve("live"), newest)) {
@@ -105,7 +105,7 @@ public final class StoredData {
         }
     }
 
-    private static boolean isWhole(Checkpoint checkpoint) {
+    private static boolean isIntact(Checkpoint checkpoint) {
         try {
             checkpoint.verify();
             return true;
@@ -163,7 +163,7 @@ public final class StoredData {
     /** Returns the problems of the checkpoints that the next start would use, by file. */
     public List<String> checkpointDamage() {
         List<String> damage = new ArrayList<>();
-        for (Checkpoint checkpoint : Checkpoint.list(startsFrom())) {
+        for (Checkpoint checkpoint : Checkpoint.list(startupDirectory())) {
             try {
                 checkpoint.verify();
             } catch (CheckpointException e) {
@@ -227,12 +227,12 @@ public final class StoredData {
      * @throws DamagedDataException if the directory to restore is ambiguous
      */
     public void finishInstall() {
-        Path source = startsFrom();
+        Path source = startupDirectory();
         interruptedInstall().ifPresent(found -> LOGGER.warn("{}", found));
         if (source.equals(checkpoints())) {
-            if (!setAside().isEmpty()) {
+            if (!renamedDirectories().isEmpty()) {
                 refuseDamagedCheckpoint();
-                setAside().forEach(CheckpointFiles::delete);
+                renamedDirectories().forEach(CheckpointFiles::delete);
             }
             return;
         }
@@ -252,36 +252,36 @@ public final class StoredData {
      * @throws DamagedDataException if the directory to restore is ambiguous
      */
     public Optional<String> interruptedInstall() {
-        if (setAside().isEmpty()) {
+        if (renamedDirectories().isEmpty()) {
             return Optional.empty();
         }
-        Path source = startsFrom();
+        Path source = startupDirectory();
         return Optional.of(checkpoints() + " was being replaced when this router stopped: "
-                + (source.equals(checkpoints()) ? setAside() + " is deleted" : source + " is restored"));
+                + (source.equals(checkpoints()) ? renamedDirectories() + " is deleted" : source + " is restored"));
     }
 
     /** Returns the checkpoint directory that the next start will use. That is the renamed one if no new directory replaced it. */
-    private Path startsFrom() {
-        List<Path> aside = setAside();
+    private Path startupDirectory() {
+        List<Path> aside = renamedDirectories();
         if (aside.isEmpty() || !Checkpoint.list(checkpoints()).isEmpty()) {
             return checkpoints();
         }
-        List<Path> whole = aside.size() == 1
+        List<Path> intact = aside.size() == 1
                 ? aside
-                : aside.stream().filter(StoredData::startsWhole).toList();
-        if (whole.size() != 1) {
-            throw new DamagedDataException("there is no " + checkpoints() + ", and " + whole.size() + " of " + aside
+                : aside.stream().filter(StoredData::hasIntactCheckpoint).toList();
+        if (intact.size() != 1) {
+            throw new DamagedDataException("there is no " + checkpoints() + ", and " + intact.size() + " of " + aside
                     + " hold an intact checkpoint");
         }
-        return whole.get(0);
+        return intact.get(0);
     }
 
-    private List<Path> setAside() {
+    private List<Path> renamedDirectories() {
         if (!exists()) {
             return List.of();
         }
         try (Stream<Path> children = Files.list(group)) {
-            return children.filter(child -> child.getFileName().toString().startsWith(ASIDE))
+            return children.filter(child -> child.getFileName().toString().startsWith(RENAMED_PREFIX))
                     .sorted()
                     .toList();
         } catch (IOException e) {
@@ -289,7 +289,7 @@ public final class StoredData {
         }
     }
 
-    private static boolean startsWhole(Path directory) {
+    private static boolean hasIntactCheckpoint(Path directory) {
         Optional<Checkpoint> newest = Checkpoint.list(directory).stream().findFirst();
         try {
             newest.ifPresent(Checkpoint::verify);
@@ -308,7 +308,7 @@ public final class StoredData {
 
     /** Returns the number of complete checkpoints that the next start can use. */
     public int checkpointCount() {
-        return Checkpoint.list(startsFrom()).size();
+        return Checkpoint.list(startupDirectory()).size();
     }
 
     /** Refuses a gap between the newest checkpoint and the log. The router would wait forever for the purged entries. */
@@ -319,7 +319,7 @@ public final class StoredData {
     }
 
     private long checkpointIndex() {
-        return Checkpoint.list(startsFrom()).stream()
+        return Checkpoint.list(startupDirectory()).stream()
                 .findFirst()
                 .map(newest -> newest.position().index())
                 .orElse(StoredLog.NOTHING);
@@ -331,6 +331,6 @@ public final class StoredData {
         return first <= next
                 ? Optional.empty()
                 : Optional.of("the log in " + log().directory() + " starts at entry " + first
-                        + ", but the newest checkpoint in " + startsFrom() + " needs entry " + next);
+                        + ", but the newest checkpoint in " + startupDirectory() + " needs entry " + next);
     }
 }

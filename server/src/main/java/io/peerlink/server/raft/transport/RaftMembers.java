@@ -46,14 +46,14 @@ public final class RaftMembers {
     }
 
     /** Returns the followers that replied within this time. The set is empty unless this router is the leader. */
-    public static Set<RaftPeerId> heard(RaftServer.Division leader, long withinMs) {
+    public static Set<RaftPeerId> responsive(RaftServer.Division leader, long withinMs) {
         return leader.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
                 .filter(follower -> follower.getLastRpcElapsedTimeMs() < withinMs)
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
                 .collect(Collectors.toSet());
     }
 
-    public static Predicate<RaftPeer> isCalled(String id) {
+    public static Predicate<RaftPeer> hasId(String id) {
         return peer -> peer.getId().toString().equals(id);
     }
 

@@ -9,11 +9,11 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /** Applies a function to each Raft reply that this router sends, on the replying thread. */
 public final class ReplyInterceptor implements ServerInterceptor {
-    private final UnaryOperator<Object> passing;
+    private final UnaryOperator<Object> transform;
 
-    /** @param passing returns the reply to send instead, which must have the same type; called on any thread */
-    public ReplyInterceptor(UnaryOperator<Object> passing) {
-        this.passing = passing;
+    /** @param transform returns the reply to send instead, which must have the same type; called on any thread */
+    public ReplyInterceptor(UnaryOperator<Object> transform) {
+        this.transform = transform;
     }
 
     @Override
@@ -24,7 +24,7 @@ public final class ReplyInterceptor implements ServerInterceptor {
                     @Override
                     @SuppressWarnings("unchecked") // the function preserves the reply's type
                     public void sendMessage(RespT message) {
-                        super.sendMessage((RespT) passing.apply(message));
+                        super.sendMessage((RespT) transform.apply(message));
                     }
                 },
                 headers);

@@ -53,7 +53,7 @@ public final class EarlyElection {
      * @param leader the expected leader, or null for none
      * @return true if an election was started
      */
-    public static boolean stand(RaftServer.Division division, @Nullable RaftPeerId leader, long term) {
+    public static boolean campaign(RaftServer.Division division, @Nullable RaftPeerId leader, long term) {
         RaftServerImpl server = (RaftServerImpl) division;
         synchronized (server) {
             if (!follows(server, leader, term) || isBusy(server)) {
@@ -107,15 +107,15 @@ public final class EarlyElection {
      * outstanding appends if the log refuses one ({@code RaftServerImpl.appendEntriesAsync}), for example while an old connection of the
      * leader is still writing. Call it periodically. Thread-safe; acquires the division's lock.
      *
-     * @param unheardMs the required time without contact from a leader; must exceed the time between checkpoint chunks
+     * @param silenceMs the required time without contact from a leader; must exceed the time between checkpoint chunks
      * @return true if the follower was reset
      */
     // Ratis workaround: busy-follower
-    public static boolean unblock(RaftServer.Division division, long unheardMs) {
+    public static boolean unblock(RaftServer.Division division, long silenceMs) {
         RaftServerImpl server = (RaftServerImpl) division;
         synchronized (server) {
             RaftLog log = server.getRaftLog();
-            if (!isBusy(server) || !isUnheard(server, unheardMs) || log.getFlushIndex() < log.getNextIndex() - 1) {
+            if (!isBusy(server) || !isLeaderSilent(server, silenceMs) || log.getFlushIndex() < log.getNextIndex() - 1) {
                 return false;
             }
             server.getRole().shutdownFollowerState();
@@ -124,7 +124,7 @@ public final class EarlyElection {
         }
     }
 
-    private static boolean isUnheard(RaftServerImpl server, long forMs) {
+    private static boolean isLeaderSilent(RaftServerImpl server, long forMs) {
         return server.isRunning()
                 && server.getRole()
                         .getFollowerState()

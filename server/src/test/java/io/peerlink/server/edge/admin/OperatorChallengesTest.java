@@ -13,7 +13,7 @@ final class OperatorChallengesTest {
     private final OperatorChallenges challenges = new OperatorChallenges(new Random(1), now::get);
 
     @Test
-    void isGoodOnceAndForAWhile() {
+    void challengeIsSingleUseAndExpires() {
         ByteString challenge = challenges.issue();
         now.addAndGet(TimeUnit.SECONDS.toNanos(29));
         assertThat(challenges.isValid(challenge)).isTrue();
@@ -27,7 +27,7 @@ final class OperatorChallengesTest {
     }
 
     @Test
-    void cannotBeMadeUp() {
+    void challengeCannotBeForged() {
         ByteString challenge = challenges.issue();
         for (int i = 0; i < challenge.size(); i++) {
             byte[] changed = challenge.toByteArray();
@@ -36,12 +36,12 @@ final class OperatorChallengesTest {
         }
         assertThat(challenges.isValid(challenge.substring(1))).isFalse();
         assertThat(challenges.isValid(new OperatorChallenges(new Random(2), now::get).issue()))
-                .as("another router's, or one of before a restart")
+                .as("issued by another router, or before a restart")
                 .isFalse();
     }
 
     @Test
-    void aFloodPushesNobodysOut() {
+    void floodDoesNotEvictValidChallenges() {
         ByteString operators = challenges.issue();
         for (int i = 0; i < 100_000; i++) {
             challenges.issue();

@@ -80,14 +80,14 @@ final class OperatorGateTest {
     }
 
     @Test
-    void letsAProvenOperatorIn() throws Exception {
+    void admitsOperatorWithValidProof() throws Exception {
         assertThat(gate.challenge().getProofNeeded()).isTrue();
         assertThat(gate.require(call(REQUEST, proof(gate.challenge(), keys, LOCK, REQUEST))))
                 .isEqualTo("ann");
     }
 
     @Test
-    void refusesWhoProvesNothing() throws Exception {
+    void refusesMissingOrInvalidProof() throws Exception {
         KeyPair unlisted = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         refused(call(REQUEST, ByteString.EMPTY), "needs an operator's key");
         refused(call(REQUEST, ByteString.copyFromUtf8("\u0001\u0002")), "is malformed");
@@ -108,7 +108,7 @@ final class OperatorGateTest {
     }
 
     @Test
-    void takesAProofOnceAndForWhatItWasMade() throws Exception {
+    void proofIsSingleUseAndBoundToItsCall() throws Exception {
         ByteString proof = proof(gate.challenge(), keys, LOCK, REQUEST);
         gate.require(call(REQUEST, proof));
         refused(call(REQUEST, proof), "already used");
@@ -179,14 +179,14 @@ final class OperatorGateTest {
     }
 
     @Test
-    void letsEverybodyInWhereOnlyThisMachineReachesAndNobodyIsListed() throws Exception {
+    void needsNoProofOnLoopbackWithoutOperators() throws Exception {
         OperatorGate open = gate("registration = open");
         assertThat(open.challenge().getProofNeeded()).isFalse();
         assertThat(open.require(call(REQUEST, ByteString.EMPTY))).isEqualTo("loopback");
     }
 
     @Test
-    void letsNobodyInWhereOthersReachAndNobodyIsListed() throws Exception {
+    void refusesAllCallsBeyondLoopbackWithoutOperators() throws Exception {
         Path file = Files.writeString(
                 directory.resolve("far.conf"), "peerlink { bind-host = \"0.0.0.0\", insecure = true }");
         OperatorGate far = gate(ConfigLoader.load(Optional.of(file), Map.of()), audit());
@@ -194,7 +194,7 @@ final class OperatorGateTest {
     }
 
     @Test
-    void writesDownWhatWasAskedAndWhatCameOfIt() throws Exception {
+    void auditsRequestAndResult() throws Exception {
         ByteString proof = proof(gate.challenge(), keys, LOCK, REQUEST);
         assertThat(gate.admit(call(REQUEST, proof), Runnable::run, CompletableFuture::completedFuture)
                         .join())
@@ -223,7 +223,7 @@ final class OperatorGateTest {
     }
 
     @Test
-    void writesDownSomeOfThoseWhoAreRefused() throws Exception {
+    void rateLimitsAuditOfDeniedCalls() throws Exception {
         for (int i = 0; i < DeniedCallAuditor.LINES + 100; i++) {
             assertThatThrownBy(() -> gate.admit(
                             call(REQUEST, ByteString.EMPTY), Runnable::run, CompletableFuture::completedFuture))
@@ -239,7 +239,7 @@ final class OperatorGateTest {
     }
 
     @Test
-    void writesDownWhoReadsOnlyWhereAKeyIsNeeded() throws Exception {
+    void auditsReadsOnlyIfKeyIsRequired() throws Exception {
         ByteString proof = proof(gate.challenge(), keys, LOCK, REQUEST);
         assertThat(gate.admitReader(call(REQUEST, proof), Runnable::run, CompletableFuture::completedFuture)
                         .join())
@@ -257,7 +257,7 @@ final class OperatorGateTest {
         assertThat(lines()).hasSize(3);
         open.admit(call(REQUEST, ByteString.EMPTY), Runnable::run, CompletableFuture::completedFuture)
                 .join();
-        assertThat(lines()).as("what may change something").hasSize(5);
+        assertThat(lines()).as("changes are still audited").hasSize(5);
     }
 
     private List<String> lines() throws IOException {
@@ -265,7 +265,7 @@ final class OperatorGateTest {
     }
 
     @Test
-    void doesNothingThatCannotBeWrittenDown() throws Exception {
+    void doesNotExecuteCallThatCannotBeAudited() throws Exception {
         AuditLog audit = audit();
         OperatorGate mute = gate(ConfigLoader.load(Optional.empty(), Map.of()), audit);
         audit.close();
@@ -281,7 +281,7 @@ final class OperatorGateTest {
     }
 
     @Test
-    void tellsWhatWasDoneThoughItCannotBeWrittenDown() throws Exception {
+    void returnsResultEvenIfAuditingItFails() throws Exception {
         AuditLog audit = audit();
         OperatorGate gate = gate(ConfigLoader.load(Optional.empty(), Map.of()), audit);
         assertThat(gate.admit(call(REQUEST, ByteString.EMPTY), ForkJoinPool.commonPool(), operator -> {
@@ -297,7 +297,7 @@ final class OperatorGateTest {
     }
 
     @Test
-    void doesNotBlameTheAuditLogForWhatTheCallItselfMet() throws Exception {
+    void callFailureIsNotReportedAsAuditFailure() throws Exception {
         OperatorGate gate = gate("registration = open");
         assertThatThrownBy(() -> gate.admit(
                                 call(REQUEST, ByteString.EMPTY),
@@ -344,7 +344,7 @@ final class OperatorGateTest {
     }
 
     @Test
-    void letsNobodyInAnyMoreWhoWasTakenOffTheList() throws Exception {
+    void refusesOperatorRemovedFromList() throws Exception {
         Path list = directory.resolve("operators.conf");
         Files.writeString(list, entry("ann", keys));
         Path file = Files.writeString(
@@ -360,10 +360,10 @@ final class OperatorGateTest {
         assertThat(gate.require(withToken)).isEqualTo("ann");
 
         Files.writeString(list, "");
-        operators.look();
+        operators.reload();
 
         assertThat(gate.challenge().getProofNeeded())
-                .as("an empty list is no open door")
+                .as("an empty list still requires a proof")
                 .isTrue();
         refused(call(REQUEST, ByteString.EMPTY), "needs an operator's key");
         refused(withToken, "not among this router's operators");

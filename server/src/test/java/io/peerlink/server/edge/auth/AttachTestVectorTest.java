@@ -23,12 +23,12 @@ final class AttachTestVectorTest {
     AttachTestVectorTest() throws IOException {}
 
     @Test
-    void withoutTls() throws GeneralSecurityException {
+    void acceptsVectorWithoutTls() throws GeneralSecurityException {
         check("without_tls", ByteString.EMPTY);
     }
 
     @Test
-    void withTls() throws GeneralSecurityException {
+    void acceptsVectorWithTls() throws GeneralSecurityException {
         check("with_tls", bytes("certificate_sha256"));
     }
 

@@ -240,7 +240,7 @@ final class JwtVerifierTest {
     }
 
     @Test
-    void anEmptyKeySetReplacesNoKeys() throws Exception {
+    void emptyKeySetDoesNotReplaceCachedKeys() throws Exception {
         publish(first);
         JwtVerifier verifier = verifier(jwks(), JwtAlgorithm.ES256);
         verify(verifier, sign(first, claims()));

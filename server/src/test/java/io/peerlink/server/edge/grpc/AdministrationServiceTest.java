@@ -76,7 +76,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class AdministrationServiceTest {
     private static final LogPosition POSITION = new LogPosition(3, 7);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -104,19 +104,19 @@ final class AdministrationServiceTest {
     void aBackupWaitsForTheReadIndex() throws IOException {
         backup(false);
 
-        assertThat(proof.asked).hasValue(1);
+        assertThat(proof.requests).hasValue(1);
         assertThat(checkpoints)
                 .as("an older checkpoint may lack what was acknowledged since")
                 .hasValue(0);
         assertThat(sent).isEmpty();
         proof.answer.complete(null);
         assertThat(checkpoints).hasValue(1);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(ended).isCompleted());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ended).isCompleted());
         assertThat(sent.get(0).getHeader().getIndex()).isEqualTo(POSITION.index());
     }
 
     @Test
-    void aDeposedLeaderSendsTheOperatorToTheNextOne() throws Exception {
+    void deposedLeaderRedirectsToNewLeader() throws Exception {
         backup(false);
 
         proof.answer.completeExceptionally(new NotLeaderException(Optional.of("10.0.0.2:7401")));
@@ -126,7 +126,7 @@ final class AdministrationServiceTest {
     }
 
     @Test
-    void aLeaderThatCannotProveItselfAsksToTryAgain() throws Exception {
+    void leaderWithoutQuorumReturnsRetryableError() throws Exception {
         backup(false);
 
         proof.answer.completeExceptionally(new LogUnavailableException("no majority"));
@@ -135,22 +135,22 @@ final class AdministrationServiceTest {
     }
 
     @Test
-    void aFollowerIsNotEvenAskedForTheProof() throws Exception {
+    void followerRefusesWithoutRequestingReadIndex() throws Exception {
         leadership.lost();
         backup(false);
 
-        assertThat(proof.asked).hasValue(0);
+        assertThat(proof.requests).hasValue(0);
         assertRefused(Status.Code.UNAVAILABLE, "NOT_LEADER", "connect to the leader");
     }
 
     @Test
-    void aBackupThatMayLagWaitsForNothing() throws IOException {
+    void backupThatMayLagSkipsReadIndex() throws IOException {
         leadership.lost();
         backup(true);
 
         assertThat(checkpoints).hasValue(1);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(ended).isCompleted());
-        assertThat(proof.asked).hasValue(0);
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ended).isCompleted());
+        assertThat(proof.requests).hasValue(0);
     }
 
     private void assertRefused(Status.Code status, String code, String hint) throws Exception {
@@ -168,7 +168,7 @@ final class AdministrationServiceTest {
     }
 
     @Test
-    void noCodeIsMadeWhereNobodyMayRegister() throws Exception {
+    void refusesInviteIfRegistrationIsClosed() throws Exception {
         CreateInviteRequest request = CreateInviteRequest.newBuilder()
                 .setCodeHash(ByteString.copyFrom(new byte[32]))
                 .setTtlMs(Duration.ofDays(1).toMillis())
@@ -256,11 +256,11 @@ final class AdministrationServiceTest {
     /** Confirms the read index only when the test completes it. */
     private static final class Proof implements LinearizableReads {
         private final CompletableFuture<Void> answer = new CompletableFuture<>();
-        private final AtomicInteger asked = new AtomicInteger();
+        private final AtomicInteger requests = new AtomicInteger();
 
         @Override
         public CompletableFuture<Void> awaitReadIndex() {
-            asked.incrementAndGet();
+            requests.incrementAndGet();
             return answer;
         }
 

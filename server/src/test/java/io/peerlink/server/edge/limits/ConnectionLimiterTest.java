@@ -98,7 +98,7 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void turnsAwayStrangersBeyondTheirNumber() {
+    void limitsUnattachedConnectionsPerAddress() {
         assertThat(admits(counts, from("10.0.0.1", 1))).isTrue();
         assertThat(admits(counts, from("10.0.0.1", 2))).isTrue();
         assertThat(admits(counts, from("10.0.0.1", 3))).isFalse();
@@ -107,7 +107,7 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void countsANetworkOfIpv6AsOneAddress() {
+    void countsIpv6PrefixAsOneAddress() {
         assertThat(admits(counts, from("2001:db8::1", 1))).isTrue();
         assertThat(admits(counts, from("2001:db8::2", 1))).isTrue();
         assertThat(admits(counts, from("2001:db8::ffff:1", 1))).isFalse();
@@ -117,7 +117,7 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void aConnectionIsThatOfThePeerWhoseSessionCameFirst() {
+    void connectionBelongsToFirstAttachedPeer() {
         counts.admit(from("10.0.0.1", 1), () -> {});
         assertThat(counts.peer(from("10.0.0.1", 1))).isEmpty();
 
@@ -130,7 +130,7 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void hasRoomForOthersOnceAStrangerIsKnown() {
+    void attachingFreesAnUnattachedSlot() {
         counts.admit(from("10.0.0.1", 1), () -> {});
         counts.admit(from("10.0.0.1", 2), () -> {});
         counts.attached(from("10.0.0.1", 1), "alice");
@@ -140,7 +140,7 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void turnsAwayWhoeverIsBeyondAll() {
+    void limitsTotalConnectionsPerAddress() {
         for (int port = 1; port <= 4; port++) {
             assertThat(admits(counts, from("10.0.0.1", port))).isTrue();
             counts.attached(from("10.0.0.1", port), "alice");
@@ -152,7 +152,7 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void forgetsWhoIsGone() {
+    void ignoresAttachAfterClose() {
         counts.admit(from("10.0.0.1", 1), () -> {});
         counts.attached(from("10.0.0.1", 1), "alice");
         counts.closed(from("10.0.0.1", 1));
@@ -161,91 +161,95 @@ final class ConnectionLimiterTest {
         counts.admit(from("10.0.0.1", 1), () -> {});
         counts.admit(from("10.0.0.1", 2), () -> {});
         assertThat(admits(counts, from("10.0.0.1", 3)))
-                .as("the late note counts for nobody")
+                .as("the late attach is ignored")
                 .isFalse();
     }
 
     @Test
-    void turnsAwayWhoComesTooFast() {
-        ConnectionLimiter hasty = new ConnectionLimiter(limits(100, 100, 1), clock);
+    void limitsRateOfNewConnectionsPerAddress() {
+        ConnectionLimiter rateLimited = new ConnectionLimiter(limits(100, 100, 1), clock);
         for (int port = 1; port <= 10; port++) {
-            assertThat(admits(hasty, from("10.0.0.1", port))).isTrue();
-            hasty.closed(from("10.0.0.1", port));
+            assertThat(admits(rateLimited, from("10.0.0.1", port))).isTrue();
+            rateLimited.closed(from("10.0.0.1", port));
         }
-        assertThat(hasty.admit(from("10.0.0.1", 11), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
-        assertThat(admits(hasty, from("10.0.0.2", 11))).as("another address").isTrue();
-        assertThat(hasty.size()).as("nothing is noted of who is turned away").isEqualTo(1);
+        assertThat(rateLimited.admit(from("10.0.0.1", 11), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
+        assertThat(admits(rateLimited, from("10.0.0.2", 11)))
+                .as("another address")
+                .isTrue();
+        assertThat(rateLimited.size()).as("refused connections are not tracked").isEqualTo(1);
 
         clock.advance(Duration.ofSeconds(1));
-        assertThat(admits(hasty, from("10.0.0.1", 12))).isTrue();
-        assertThat(hasty.admit(from("10.0.0.1", 13), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
+        assertThat(admits(rateLimited, from("10.0.0.1", 12))).isTrue();
+        assertThat(rateLimited.admit(from("10.0.0.1", 13), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
     }
 
     @Test
-    void aConnectionThatMisbehavedCostsHalfASecondsWorthOfNewOnes() {
-        ConnectionLimiter wary = new ConnectionLimiter(limits(100, 100, 4), clock);
+    void misbehavingConnectionPenalizesItsAddress() {
+        ConnectionLimiter penalizing = new ConnectionLimiter(limits(100, 100, 4), clock);
         for (int port = 1; port <= 10; port++) {
-            assertThat(admits(wary, from("10.0.0.1", port))).isTrue();
+            assertThat(admits(penalizing, from("10.0.0.1", port))).isTrue();
         }
         for (int port = 1; port <= 10; port++) {
-            wary.misbehaved(from("10.0.0.1", port));
-            wary.closed(from("10.0.0.1", port));
+            penalizing.misbehaved(from("10.0.0.1", port));
+            penalizing.closed(from("10.0.0.1", port));
         }
-        assertThat(admits(wary, from("10.0.0.1", 11)))
+        assertThat(admits(penalizing, from("10.0.0.1", 11)))
                 .as("30 - 10 * 2 were left")
                 .isTrue();
 
         // The penalty is capped at ten seconds, regardless of how many connections misbehave.
         for (int port = 1; port <= 100; port++) {
-            wary.misbehaved(from("10.0.0.1", port));
+            penalizing.misbehaved(from("10.0.0.1", port));
         }
-        assertThat(admits(wary, from("10.0.0.2", 1))).as("another address").isTrue();
+        assertThat(admits(penalizing, from("10.0.0.2", 1)))
+                .as("another address")
+                .isTrue();
         clock.advance(Duration.ofSeconds(10));
-        assertThat(wary.admit(from("10.0.0.1", 12), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
+        assertThat(penalizing.admit(from("10.0.0.1", 12), () -> {})).contains(ConnectionCloseReason.TOO_FAST);
         clock.advance(Duration.ofMillis(250));
-        assertThat(admits(wary, from("10.0.0.1", 12))).isTrue();
+        assertThat(admits(penalizing, from("10.0.0.1", 12))).isTrue();
     }
 
     @Test
-    void closesTheOldestStrangerWhenThereAreTooManyOfAllAddresses() {
-        List<Integer> cut = new ArrayList<>();
+    void evictsOldestUnattachedConnectionAtGlobalLimit() {
+        List<Integer> evicted = new ArrayList<>();
         for (int i = 1; i <= 5; i++) {
             int number = i;
-            counts.admit(from("10.0.0." + i, 1), () -> cut.add(number));
+            counts.admit(from("10.0.0." + i, 1), () -> evicted.add(number));
         }
         counts.attached(from("10.0.0.1", 1), "alice");
         counts.closed(from("10.0.0.2", 1));
         admits(counts, from("10.0.0.6", 1));
         admits(counts, from("10.0.0.7", 1));
-        assertThat(cut).isEmpty();
+        assertThat(evicted).isEmpty();
 
         assertThat(counts.admit(from("10.0.0.8", 1), () -> {}))
-                .as("everybody has time to attach")
+                .as("no connection is evicted during its grace period")
                 .contains(ConnectionCloseReason.UNATTACHED);
         clock.advance(Duration.ofSeconds(4));
         assertThat(admits(counts, from("10.0.0.8", 1))).isTrue();
-        assertThat(cut).containsExactly(3);
+        assertThat(evicted).containsExactly(3);
         assertThat(admits(counts, from("10.0.0.9", 1))).isTrue();
-        assertThat(cut).containsExactly(3, 4);
+        assertThat(evicted).containsExactly(3, 4);
     }
 
     @Test
-    void strangersWhoComeAndGoUseUpWhatAllMayAndThenEachAddressHasAFew() {
+    void eachAddressKeepsReserveWhenGlobalRateIsExhausted() {
         for (int i = 0; i < 6 + 10; i++) {
-            comeAndGo("10.0.0.1");
+            connectAndClose("10.0.0.1");
         }
         assertThat(counts.admit(from("10.0.0.1", 1), () -> {})).contains(ConnectionCloseReason.UNATTACHED_TOO_FAST);
         assertThat(admits(counts, from("10.0.0.2", 1))).as("another address").isTrue();
 
         clock.advance(Duration.ofSeconds(10));
         for (int i = 0; i < 1 + 10; i++) {
-            comeAndGo("10.0.0.1");
+            connectAndClose("10.0.0.1");
         }
         assertThat(counts.admit(from("10.0.0.1", 1), () -> {})).contains(ConnectionCloseReason.UNATTACHED_TOO_FAST);
     }
 
     @Test
-    void whoAttachesCostsNobodyAnything() {
+    void attachedConnectionsDoNotConsumeUnattachedRate() {
         for (int i = 0; i < 100; i++) {
             assertThat(admits(counts, from("10.0.0.1", 1))).isTrue();
             counts.attached(from("10.0.0.1", 1), "alice");
@@ -253,13 +257,13 @@ final class ConnectionLimiterTest {
         }
     }
 
-    private void comeAndGo(String address) {
+    private void connectAndClose(String address) {
         assertThat(admits(counts, from(address, 1))).isTrue();
         counts.closed(from(address, 1));
     }
 
     @Test
-    void saysThatThereAreTooMany() {
+    void reportsTooManyUnattachedAsReason() {
         counts.admit(from("10.0.0.1", 1), () -> {});
         counts.admit(from("10.0.0.1", 2), () -> {});
         assertThat(counts.admit(from("10.0.0.1", 3), () -> {})).contains(ConnectionCloseReason.TOO_MANY_UNATTACHED);

@@ -20,23 +20,25 @@ final class KeyedRateLimiterTest {
     }
 
     @Test
-    void tenSecondsWorthAtOnceAndThenTheRate() throws UnknownHostException {
+    void allowsTenSecondBurstThenSteadyRate() throws UnknownHostException {
         InetAddress one = InetAddress.getByName("10.0.0.1");
         assertThat(taken(one, 100)).isEqualTo(30);
         clock.advance(Duration.ofSeconds(2));
         assertThat(taken(one, 100)).isEqualTo(6);
         clock.advance(Duration.ofHours(1));
-        assertThat(taken(one, 100)).as("nothing is saved up beyond that").isEqualTo(30);
+        assertThat(taken(one, 100))
+                .as("tokens do not accumulate beyond the burst")
+                .isEqualTo(30);
     }
 
     @Test
-    void eachAddressHasItsOwn() throws UnknownHostException {
+    void eachAddressHasItsOwnBucket() throws UnknownHostException {
         assertThat(taken(InetAddress.getByName("10.0.0.1"), 100)).isEqualTo(30);
         assertThat(taken(InetAddress.getByName("10.0.0.2"), 100)).isEqualTo(30);
     }
 
     @Test
-    void ofVeryManyAddressesNotAllAreRemembered() throws UnknownHostException {
+    void boundsNumberOfTrackedAddresses() throws UnknownHostException {
         KeyedRateLimiter<InetAddress> counted = new KeyedRateLimiter<>(1, clock);
         for (int i = 0; i < 200_000; i++) {
             byte[] address = {10, (byte) (i >> 16), (byte) (i >> 8), (byte) i};
@@ -46,7 +48,7 @@ final class KeyedRateLimiterTest {
     }
 
     @Test
-    void zeroIsNoLimit() throws UnknownHostException {
+    void zeroMeansUnlimited() throws UnknownHostException {
         KeyedRateLimiter<InetAddress> unlimited = new KeyedRateLimiter<>(0, clock);
         InetAddress one = InetAddress.getByName("10.0.0.1");
         assertThat(IntStream.range(0, 10_000).allMatch(any -> unlimited.take(one)))

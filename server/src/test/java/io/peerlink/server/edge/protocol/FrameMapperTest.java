@@ -65,7 +65,7 @@ final class FrameMapperTest {
         "invite, 127.0.0.1, ADMISSION_INVITED",
         "closed, 127.0.0.1, ADMISSION_NOBODY"
     })
-    void strangersMayRegisterAsConfigured(String registration, String host, Admission admission) {
+    void admissionFollowsRegistrationPolicy(String registration, String host, Admission admission) {
         Map<String, String> environment = Map.of(
                 "PEERLINK_ACCESS_REGISTRATION", registration, "PEERLINK_BIND_HOST", host, "PEERLINK_INSECURE", "true");
         FrameMapper configured = new FrameMapper(ConfigLoader.load(Optional.empty(), environment), () -> false);
@@ -95,7 +95,7 @@ final class FrameMapperTest {
     }
 
     @Test
-    void sizesTimesAndTypesAreChecked() {
+    void validatesBodySizeTtlAndContentType() {
         assertThat(rejection(send("bob", "x".repeat(256 * 1024 + 1), 0))).isEqualTo(Rejection.BODY_TOO_LARGE);
         assertThat(rejection(send("bob", "x", 999))).isEqualTo(Rejection.BAD_TTL);
         assertThat(rejection(send("bob", "x", -1))).isEqualTo(Rejection.BAD_TTL);
@@ -118,7 +118,7 @@ final class FrameMapperTest {
     }
 
     @Test
-    void withLittleRoomOnTheDiskOnlyNewMessagesAreRefused() {
+    void lowDiskRefusesOnlyNewMessages() {
         storageLow = true;
         assertThat(rejection(send("bob", "x", 0))).isEqualTo(Rejection.STORAGE_LOW);
         Request leave = Request.newBuilder()
@@ -139,7 +139,7 @@ final class FrameMapperTest {
     }
 
     @Test
-    void checksumIsOfThePublicRequestWhateverTheLimitsMakeOfIt() {
+    void checksumDoesNotDependOnLimits() {
         Map<String, String> strict = Map.of("PEERLINK_LIMITS_TTL", "1h", "PEERLINK_LIMITS_BODY_BYTES", "2KiB");
         FrameMapper other = new FrameMapper(ConfigLoader.load(Optional.empty(), strict), () -> false);
         Request resolved = send("bob", "hi", 0);
@@ -159,7 +159,7 @@ final class FrameMapperTest {
     }
 
     @Test
-    void conversationsOfPairsAreBroughtIntoOrder() {
+    void directConversationIdIsCanonicalized() {
         Request mark = Request.newBuilder()
                 .setMarkRead(MarkRead.newBuilder().setConversation("Zoe~adam").setUpToSequence(4))
                 .build();
@@ -187,7 +187,7 @@ final class FrameMapperTest {
     }
 
     @Test
-    void neighboursThatAreAlikeShareARequestThoughTheClientSentThemOneByOne() {
+    void mergesConsecutiveSendsWithSameAttributes() {
         Requests frame = Requests.newBuilder()
                 .setFirstSequence(1)
                 .addRequests(send("Bob", "a", 0))
@@ -248,7 +248,7 @@ final class FrameMapperTest {
     }
 
     @Test
-    void aMessageHasTheSameChecksumHoweverSendsArePutTogether() {
+    void checksumDoesNotDependOnBatching() {
         Send.Builder both = Send.newBuilder().setTo("bob");
         both.addBodies(ByteString.copyFromUtf8("one")).addBodies(ByteString.copyFromUtf8("two"));
 
@@ -259,7 +259,7 @@ final class FrameMapperTest {
     }
 
     @Test
-    void aSendWithoutABodyIsOneWithAnEmptyOne() {
+    void sendWithoutBodyEqualsSendWithEmptyBody() {
         Request none =
                 Request.newBuilder().setSend(Send.newBuilder().setTo("bob")).build();
 

@@ -78,7 +78,7 @@ final class NamesTest {
         "0123456789012345678901234567890123456789012345678901234567890123,"
                 + " 0123456789012345678901234567890123456789012345678901234567890123"
     })
-    void legalNamesHaveOneForm(String name, String canonical) {
+    void validNamesAreCanonicalized(String name, String canonical) {
         assertThat(Names.canonical(name)).contains(canonical);
     }
 
@@ -91,7 +91,7 @@ final class NamesTest {
 
     @ParameterizedTest
     @FieldSource("NO_NAMES")
-    void everythingElseIsNoName(String name) {
+    void rejectsInvalidNames(String name) {
         assertThat(Names.canonical(name)).isEmpty();
         assertThat(RequestMapper.conversation(name + "~bob")).isEmpty();
         assertThat(RequestMapper.conversation("bob~" + name)).isEmpty();
@@ -99,7 +99,7 @@ final class NamesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {65, 1_000, 1 << 20})
-    void longNamesAreNone(int length) {
+    void rejectsOverlongNames(int length) {
         assertThat(Names.canonical("a".repeat(length))).isEmpty();
     }
 }

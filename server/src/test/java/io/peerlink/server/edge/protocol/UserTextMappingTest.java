@@ -19,12 +19,12 @@ final class UserTextMappingTest {
         "김민준, 김ㅁ",
         "王小明, 王"
     })
-    void aPrefixMatchesWhateverItsCaseAccentsAndWidth(String displayName, String typed) {
+    void prefixSearchIgnoresCaseAccentsAndWidth(String displayName, String typed) {
         assertThat(ProfileMapper.searchPrefix(displayName)).startsWith(ProfileMapper.searchPrefix(typed));
     }
 
     @Test
-    void aReasonLosesItsControlCharactersAndIsCutBetweenCharacters() {
+    void reasonIsSanitizedAndTruncatedAtCharacterBoundary() {
         assertThat(FailureMapper.reason("a\u001b[31m\nb\n")).isEqualTo("a [31m b");
         assertThat(FailureMapper.reason("x" + "😀".repeat(1_000))).isEqualTo("x" + "😀".repeat(124));
     }

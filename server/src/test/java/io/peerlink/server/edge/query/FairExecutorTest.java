@@ -23,29 +23,29 @@ final class FairExecutorTest {
         queue.add(task);
     }
 
-    private void ask(String peer, int number) {
+    private void submit(String peer, int number) {
         executor.execute(peer, () -> done.add(peer + number));
     }
 
     @Test
-    void whoAsksForMuchWaitsForHimself() {
+    void floodingPeerDelaysOnlyItsOwnTasks() {
         for (int i = 1; i <= 4; i++) {
-            ask("flood", i);
+            submit("flood", i);
         }
-        ask("bob", 1);
+        submit("bob", 1);
         queue.remove().run();
-        ask("carol", 1);
+        submit("carol", 1);
         queue.forEach(Runnable::run);
 
         assertThat(done).containsExactly("flood1", "bob1", "flood2", "carol1", "flood3", "flood4");
     }
 
     @Test
-    void whatIsRefusedLeavesNothing() {
+    void rejectedTaskIsNotQueued() {
         for (int i = 1; i <= QUEUE_MAX; i++) {
-            ask("flood", i);
+            submit("flood", i);
         }
-        assertThatThrownBy(() -> ask("bob", 1)).isInstanceOf(RejectedExecutionException.class);
+        assertThatThrownBy(() -> submit("bob", 1)).isInstanceOf(RejectedExecutionException.class);
         queue.forEach(Runnable::run);
 
         assertThat(done).hasSize(QUEUE_MAX).allMatch(task -> task.startsWith("flood"));

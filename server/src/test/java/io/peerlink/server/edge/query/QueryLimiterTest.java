@@ -16,7 +16,7 @@ final class QueryLimiterTest {
     }
 
     @Test
-    void aPeerHasSoManyAndOthersDoNotNotice() {
+    void limitsConcurrentQueriesPerPeer() {
         List<QueryLimiter.Query> greedy = new ArrayList<>();
         for (int i = 0; i < QueryLimiter.PER_PEER_MAX; i++) {
             greedy.add(begin("greedy"));
@@ -27,15 +27,17 @@ final class QueryLimiterTest {
 
         greedy.get(0).release();
         assertThat(greedy.get(0).isWanted()).isFalse();
-        assertThat(open.begin("greedy")).as("it is left, but still worked on").isEmpty();
+        assertThat(open.begin("greedy"))
+                .as("the query is cancelled but still running")
+                .isEmpty();
         greedy.get(0).answered(0);
         assertThat(open.begin("greedy")).isPresent();
         greedy.get(0).release();
-        assertThat(open.begin("greedy")).as("one is over only once").isEmpty();
+        assertThat(open.begin("greedy")).as("release is idempotent").isEmpty();
     }
 
     @Test
-    void whoTakesNoAnswersGetsHalfOfTheRoom() {
+    void peerThatReadsNoResponsesGetsHalfTheBudget() {
         begin("deaf").answered(HALF);
 
         assertThat(begin("deaf").hasRoom()).isFalse();
@@ -46,7 +48,7 @@ final class QueryLimiterTest {
     }
 
     @Test
-    void anAnswerThatIsTakenMakesRoom() {
+    void readingAResponseReleasesItsBytes() {
         QueryLimiter.Query taken = begin("peer");
         taken.answered(HALF);
         taken.release();
@@ -55,7 +57,7 @@ final class QueryLimiterTest {
     }
 
     @Test
-    void anAnswerThatNobodyWantsAnyMoreTakesNoRoom() {
+    void responseToCancelledQueryIsNotCharged() {
         QueryLimiter.Query cancelled = begin("peer");
         cancelled.release();
         cancelled.answered(2 * HALF);

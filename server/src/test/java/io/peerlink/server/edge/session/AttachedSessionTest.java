@@ -42,7 +42,7 @@ final class AttachedSessionTest extends EdgeFixture {
     }
 
     @Test
-    void aBogusAckSwallowsNoHonestOne() {
+    void invalidAckDoesNotReplaceValidOne() {
         ack(3);
         assertThat(nextInLog()).isEqualTo(3);
         ack(BOGUS);
@@ -58,11 +58,11 @@ final class AttachedSessionTest extends EdgeFixture {
         await().untilAsserted(() -> assertThat(errors()).hasSize(1));
         assertThat(errors().get(0).getCode()).isEqualTo(ErrorCode.CURSOR_BEYOND_HEAD);
         assertThat(errors().get(0).getHint()).isEqualTo("confirm only what was delivered");
-        assertThat(client.ended).as("the session goes on").isNotDone();
+        assertThat(client.ended).as("the session stays open").isNotDone();
     }
 
     @Test
-    void aStreamThatIsEndedForItsRequestsIsCounted() {
+    void streamClosedForInvalidRequestsIsCounted() {
         session.onFrame(ClientFrame.newBuilder()
                 .setRequests(Requests.getDefaultInstance())
                 .build());
@@ -76,7 +76,7 @@ final class AttachedSessionTest extends EdgeFixture {
     }
 
     @Test
-    void ofHonestAcksOnlyTheHighestIsProposed() {
+    void validAcksAreCoalescedIntoHighest() {
         ack(1);
         assertThat(nextInLog()).isEqualTo(1);
         ack(2);
@@ -92,7 +92,7 @@ final class AttachedSessionTest extends EdgeFixture {
     }
 
     @Test
-    void whatAnotherStreamMayHaveShownIsForTheLogToJudge() {
+    void ackBeyondPushedEntriesIsSubmittedToLog() {
         ack(5);
         assertThat(nextInLog()).isEqualTo(5);
         ack(7);
@@ -116,9 +116,7 @@ final class AttachedSessionTest extends EdgeFixture {
 
         log.answer(new Outcome.CursorAdvanced(10_000));
         assertThat(nextInLog()).isEqualTo(25_000);
-        assertThat(client.sent)
-                .as("the client, which is read no further, hears that the router lives")
-                .anyMatch(RouterFrame::hasOutcomes);
+        assertThat(client.sent).as("the paused client gets a heartbeat").anyMatch(RouterFrame::hasOutcomes);
         log.answer(new Outcome.CursorAdvanced(20_000));
         assertThat(nextInLog()).isEqualTo(25_000);
         log.answer(new Outcome.CursorAdvanced(25_000));
@@ -133,7 +131,7 @@ final class AttachedSessionTest extends EdgeFixture {
     }
 
     @Test
-    void aFrameIsNotTakenWhileFarTooMuchWaits() {
+    void sendsGoingAwayWhileBatcherIsOverfull() {
         ByteString body = ByteString.copyFrom(new byte[1 << 20]);
         Command large = Command.newBuilder()
                 .setSessionRequests(SessionRequests.newBuilder()
@@ -143,7 +141,7 @@ final class AttachedSessionTest extends EdgeFixture {
         int frames = (int) (2 * config.raft().waitingBytes() / body.size());
         for (int i = 0; i < frames; i++) {
             assertThat(batcher.isOverfull()).isFalse();
-            batcher.submit("crowd" + i, large, new Unheard());
+            batcher.submit("crowd" + i, large, new IgnoredOutcome());
         }
 
         session.onFrame(ClientFrame.newBuilder()
@@ -155,7 +153,7 @@ final class AttachedSessionTest extends EdgeFixture {
         assertThat(client.ended).isDone();
     }
 
-    private static final class Unheard implements OutcomeListener {
+    private static final class IgnoredOutcome implements OutcomeListener {
         @Override
         public void onOutcome(Outcome outcome) {}
 

@@ -8,18 +8,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 final class CursorAcksTest {
-    private static final Duration MUCH = Duration.ofMillis(200);
+    private static final Duration JOIN_TIMEOUT = Duration.ofMillis(200);
 
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final CursorAcks acks = new CursorAcks(this::append);
-    private final Thread mark = new Thread(() -> acks.runBehind(() -> log.add("mark")), "mark");
+    private final Thread mark = new Thread(() -> acks.runAfterAcks(() -> log.add("mark")), "mark");
 
     private void append(CursorAcks.Ack ack) {
         if (ack.sequence() == 2) {
             // Send a read mark just as the replies thread is about to submit the confirmation that it depends on.
             mark.start();
             try {
-                mark.join(MUCH.toMillis());
+                mark.join(JOIN_TIMEOUT.toMillis());
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
@@ -40,7 +40,7 @@ final class CursorAcksTest {
 
     /** The cursor of a receipts-only session stops before an unconfirmed message. */
     @Test
-    void anAckThatStandsStillEnds() {
+    void ackEndsWhenCursorStopsAdvancing() {
         acks.add(5, true);
         acks.advanced(new CursorAcks.Ack(5, false), 3);
         acks.advanced(new CursorAcks.Ack(5, false), 3);

@@ -12,57 +12,57 @@ final class LeaderGateTest {
     private final AtomicReference<Optional<String>> other = new AtomicReference<>(Optional.empty());
     private final AtomicLong now = new AtomicLong();
     private final LeaderGate leadership = new LeaderGate(other::get, now::get);
-    private final AtomicInteger told = new AtomicInteger();
+    private final AtomicInteger runs = new AtomicInteger();
 
     @Test
-    void whoeverWaitsIsToldOnceThisRouterLeads() {
-        leadership.whenDecided("", told::incrementAndGet);
+    void runsWaitingTaskWhenThisRouterBecomesLeader() {
+        leadership.whenDecided("", runs::incrementAndGet);
         leadership.check();
-        assertThat(told).as("nobody leads yet").hasValue(0);
+        assertThat(runs).as("there is no leader yet").hasValue(0);
         leadership.gained(3);
         leadership.check();
-        assertThat(told).hasValue(1);
-        leadership.whenDecided("", told::incrementAndGet);
-        assertThat(told).as("at once").hasValue(2);
+        assertThat(runs).hasValue(1);
+        leadership.whenDecided("", runs::incrementAndGet);
+        assertThat(runs).as("at once").hasValue(2);
     }
 
     @Test
-    void whoeverWaitsIsToldOnceAnotherLeads() {
-        leadership.whenDecided("", told::incrementAndGet);
+    void runsWaitingTaskWhenAnotherLeaderIsKnown() {
+        leadership.whenDecided("", runs::incrementAndGet);
         other.set(Optional.of("10.0.0.2:7401"));
         leadership.check();
         leadership.check();
-        assertThat(told).hasValue(1);
+        assertThat(runs).hasValue(1);
     }
 
     @Test
-    void whoeverLostALeaderWaitsForAnotherOne() {
+    void keepsWaitingWhileOnlyTheLostLeaderIsKnown() {
         other.set(Optional.of("10.0.0.2:7401"));
-        leadership.whenDecided("10.0.0.2:7401", told::incrementAndGet);
+        leadership.whenDecided("10.0.0.2:7401", runs::incrementAndGet);
         leadership.check();
-        assertThat(told).as("it is the lost one that is still believed to lead").hasValue(0);
+        assertThat(runs).as("the known leader is the lost one").hasValue(0);
         other.set(Optional.of("10.0.0.3:7401"));
         leadership.check();
-        assertThat(told).hasValue(1);
+        assertThat(runs).hasValue(1);
     }
 
     @Test
-    void nobodyWaitsForEver() {
-        leadership.whenDecided("", told::incrementAndGet);
+    void runsWaitingTaskAfterTimeout() {
+        leadership.whenDecided("", runs::incrementAndGet);
         now.addAndGet(1_000_000_000);
         leadership.check();
-        assertThat(told).hasValue(0);
+        assertThat(runs).hasValue(0);
         now.addAndGet(1_000_000_000);
         leadership.check();
-        assertThat(told).hasValue(1);
+        assertThat(runs).hasValue(1);
     }
 
     @Test
-    void whoeverLeftIsNotTold() {
-        Runnable task = told::incrementAndGet;
+    void doesNotRunCancelledTask() {
+        Runnable task = runs::incrementAndGet;
         leadership.whenDecided("", task);
         leadership.forget(task);
         leadership.gained(3);
-        assertThat(told).hasValue(0);
+        assertThat(runs).hasValue(0);
     }
 }

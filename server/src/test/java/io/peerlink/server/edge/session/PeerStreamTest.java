@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the attach handshake, including its log commands. */
 final class PeerStreamTest extends EdgeFixture {
-    private static final InetSocketAddress STRANGER = new InetSocketAddress("192.0.2.1", 1234);
+    private static final InetSocketAddress REMOTE = new InetSocketAddress("192.0.2.1", 1234);
 
     private final KeyPair keys = newKeys();
     private final ByteString publicKey = ByteString.copyFrom(keys.getPublic().getEncoded());
@@ -86,12 +86,12 @@ final class PeerStreamTest extends EdgeFixture {
         assertThat(attached.getIncarnation()).isEqualTo(3);
         assertThat(attached.getTerm()).isEqualTo(7);
         assertThat(attached.getRouterAddressesList())
-                .as("not those of its file")
+                .as("the current members, not the configured ones")
                 .containsExactly("n4:7401");
     }
 
     @Test
-    void mayPingAFewTimesBeforeItIsAttached() {
+    void limitsPingsBeforeAttach() {
         ClientFrame ping =
                 ClientFrame.newBuilder().setPing(Ping.newBuilder().setNonce(7)).build();
         for (int i = 0; i < 100; i++) {
@@ -104,7 +104,7 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void isToldWhyItMayNotRegisterAndNothingElse() throws Exception {
+    void refusedRegistrationSendsOnlyTheError() throws Exception {
         attachToALeader();
         // The real state machine would also refuse the second command.
         log.answer(new Outcome.Refused(Rejection.NAME_TAKEN), new Outcome.SessionOpened(3, 0, 0, 0, 0));
@@ -119,11 +119,11 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void provesItsNameWhileNobodyLeadsAndIsAttachedOnceThisRouterDoes() throws Exception {
+    void authenticatesDuringElectionAndAttachesAfterWinningIt() throws Exception {
         hello();
         assertThat(client.sent.get(0).getChallenge().getUndecided()).isTrue();
         register();
-        assertThat(batcher.appendNext()).as("nobody leads").isFalse();
+        assertThat(batcher.appendNext()).as("there is no leader").isFalse();
 
         leadership.gained(7);
 
@@ -134,7 +134,7 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void isSentOnIfAnotherRouterLeadsInTheEnd() throws Exception {
+    void redirectsIfAnotherRouterWinsElection() throws Exception {
         hello();
         register();
 
@@ -148,7 +148,7 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void waitsWhereTheOnlyKnownLeaderIsTheOneThatItLost() throws Exception {
+    void doesNotRedirectToLostLeader() throws Exception {
         otherLeader.set(Optional.of("10.0.0.2:7401"));
         stream.onFrame(ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder()
@@ -170,22 +170,22 @@ final class PeerStreamTest extends EdgeFixture {
     /** Starts an attach from an address that has used up its registration burst. */
     private void attachFromABusyAddress() throws GeneralSecurityException {
         for (int i = 0; i < 10; i++) {
-            assertThat(context.limits().attaches().admit(STRANGER, "busy-" + i, publicKey))
+            assertThat(context.limits().attaches().admit(REMOTE, "busy-" + i, publicKey))
                     .isEmpty();
         }
         leadership.gained(7);
-        client.address = STRANGER;
+        client.address = REMOTE;
         stream = new PeerStream(context, mapper, client);
         hello();
     }
 
     @Test
-    void isRefusedBeforeTheLogIfItsAddressBringsTooManyNames() throws Exception {
+    void registrationOverRateLimitNeverReachesLog() throws Exception {
         attachFromABusyAddress();
 
         register();
 
-        assertThat(batcher.appendNext()).as("something for the log").isFalse();
+        assertThat(batcher.appendNext()).as("a command was submitted").isFalse();
         assertThat(errors()).singleElement().satisfies(error -> {
             assertThat(error.getCode()).isEqualTo(ErrorCode.RATE_LIMITED);
             assertThat(error.getRetryable()).isTrue();
@@ -206,22 +206,22 @@ final class PeerStreamTest extends EdgeFixture {
     private void attachOnceMore() throws GeneralSecurityException {
         registered.keys.put("alice", publicKey);
         for (int i = 0; i < 10; i++) {
-            assertThat(context.limits().attaches().admit(STRANGER, "alice", publicKey))
+            assertThat(context.limits().attaches().admit(REMOTE, "alice", publicKey))
                     .isEmpty();
         }
         leadership.gained(7);
-        client.address = STRANGER;
+        client.address = REMOTE;
         stream = new PeerStream(context, mapper, client);
         hello();
     }
 
     @Test
-    void isRefusedBeforeTheLogIfItAttachesTooFast() throws Exception {
+    void attachOverRateLimitNeverReachesLog() throws Exception {
         attachOnceMore();
 
         register();
 
-        assertThat(batcher.appendNext()).as("something for the log").isFalse();
+        assertThat(batcher.appendNext()).as("a command was submitted").isFalse();
         assertThat(errors()).singleElement().satisfies(error -> {
             assertThat(error.getCode()).isEqualTo(ErrorCode.RATE_LIMITED);
             assertThat(error.getMessage()).contains("(limit 1; limits.sessions-per-second)");
@@ -229,13 +229,13 @@ final class PeerStreamTest extends EdgeFixture {
         });
         assertThat(client.ended).isDone();
         assertThat(limited("sessions")).isEqualTo(1);
-        assertThat(context.limits().attaches().admit(STRANGER, "somebody-else", publicKey))
-                .as("another from there")
+        assertThat(context.limits().attaches().admit(REMOTE, "somebody-else", publicKey))
+                .as("another name from the same address")
                 .isEmpty();
     }
 
     @Test
-    void mayAttachAgainASecondLater() throws Exception {
+    void attachLimitRecoversAfterOneSecond() throws Exception {
         attachOnceMore();
         clock.advance(Duration.ofSeconds(1));
 
@@ -245,17 +245,17 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void isNotChargedForThoseWhoKnowItsNameOnly() throws Exception {
+    void attachesWithWrongKeyDoNotConsumePeerQuota() throws Exception {
         registered.keys.put("alice", publicKey);
         for (int i = 0; i < 100; i++) {
-            context.limits().attaches().admit(STRANGER, "alice", ByteString.copyFromUtf8("a thief's"));
+            context.limits().attaches().admit(REMOTE, "alice", ByteString.copyFromUtf8("a thief's"));
         }
-        assertThat(context.limits().attaches().admit(STRANGER, "alice", publicKey))
+        assertThat(context.limits().attaches().admit(REMOTE, "alice", publicKey))
                 .isEmpty();
     }
 
     @Test
-    void mayRegisterAgainASecondLater() throws Exception {
+    void registrationLimitRecoversAfterOneSecond() throws Exception {
         attachFromABusyAddress();
         clock.advance(Duration.ofSeconds(1));
 
@@ -265,7 +265,7 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void isNotCountedUnderItsOwnName() throws Exception {
+    void attachWithRegisteredKeyIsNotChargedToAddress() throws Exception {
         registered.keys.put("alice", publicKey);
         attachFromABusyAddress();
 
@@ -275,7 +275,7 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void isCountedUnderTheNameOfAnother() throws Exception {
+    void attachWithWrongKeyIsChargedToAddress() throws Exception {
         registered.keys.put("alice", ByteString.copyFromUtf8("of another alice"));
         attachFromABusyAddress();
 
@@ -286,7 +286,7 @@ final class PeerStreamTest extends EdgeFixture {
     }
 
     @Test
-    void isNotChallengedByARouterThatKnowsAnotherLeader() {
+    void followerRedirectsWithoutChallenge() {
         otherLeader.set(Optional.of("10.0.0.2:7401"));
 
         hello();

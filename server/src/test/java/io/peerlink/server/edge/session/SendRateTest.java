@@ -36,23 +36,23 @@ final class SendRateTest extends EdgeFixture {
     }
 
     @Test
-    void isReadOnAtOnceWithinItsRate() {
+    void readsNextFrameImmediatelyWithinRate() {
         sends(session, 100);
         assertThat(client.requested).hasValue(1);
         assertThat(requestsInLog()).allMatch(Request::hasSendMessage);
     }
 
     @Test
-    void isReadFromLaterBeyondIt() {
+    void pausesReadingAboveRate() {
         sends(session, 120);
-        assertThat(client.requested).as("a fifth of a second is owed").hasValue(0);
+        assertThat(client.requested).as("the debt is 0.2 s").hasValue(0);
         assertThat(requestsInLog()).as("and nothing refused").allMatch(Request::hasSendMessage);
 
         await().untilAsserted(() -> assertThat(client.requested).hasValue(1));
     }
 
     @Test
-    void isRefusedWhileItOwesMoreThanASecondAndTakenAgainAfterwards() {
+    void refusesSendsWhileDebtExceedsOneSecond() {
         sends(session, 350);
         answerAll();
 
@@ -68,7 +68,7 @@ final class SendRateTest extends EdgeFixture {
     }
 
     @Test
-    void owesWithAllItsSessions() {
+    void sessionsOfOnePeerShareTheDebt() {
         sends(session, 350);
         answerAll();
 
@@ -77,7 +77,7 @@ final class SendRateTest extends EdgeFixture {
     }
 
     @Test
-    void mayDoWhatIsNoMessage() {
+    void throttledPeerMayStillMakeOtherRequests() {
         sends(session, 350);
         answerAll();
 
@@ -90,7 +90,7 @@ final class SendRateTest extends EdgeFixture {
     }
 
     @Test
-    void paysMoreForOtherRequests() {
+    void otherRequestsCostMoreThanMessages() {
         frame(
                 session,
                 Collections.nCopies(
@@ -102,13 +102,13 @@ final class SendRateTest extends EdgeFixture {
         List<Request> logged = requestsInLog();
         assertThat(logged.stream().filter(Request::hasJoinGroup)).hasSize(15);
         assertThat(logged.stream().filter(request -> !request.hasJoinGroup()))
-                .as("two seconds' worth are owed")
+                .as("the debt is 2 s")
                 .hasSize(1)
                 .allMatch(Request::hasRefused);
     }
 
     @Test
-    void paysForBodiesThatAreTooLargeByTheirSize() {
+    void oversizedBodiesAreChargedBySize() {
         int bytes = config.limits().bodyBytes() + 1;
         frame(
                 session,
@@ -121,22 +121,22 @@ final class SendRateTest extends EdgeFixture {
     }
 
     @Test
-    void isReadFromLaterIfItPingsTooFast() {
+    void pausesReadingAfterTooManyPings() {
         ClientFrame ping =
                 ClientFrame.newBuilder().setPing(Ping.newBuilder().setNonce(7)).build();
         for (int i = 0; i < 150; i++) {
             session.onFrame(ping);
         }
         assertThat(client.sent).hasSize(150);
-        assertThat(client.requested).as("half a second is owed").hasValueLessThan(150);
+        assertThat(client.requested).as("the debt is 0.5 s").hasValueLessThan(150);
 
         sends(session, 1);
-        assertThat(requestsInLog()).as("what it sends is taken").allMatch(Request::hasSendMessage);
+        assertThat(requestsInLog()).as("its sends are still accepted").allMatch(Request::hasSendMessage);
         await().untilAsserted(() -> assertThat(client.requested).hasValue(151));
     }
 
     @Test
-    void paysForEachRecipient() {
+    void chargesOneDeliveryPerRecipient() {
         sends(session, 1);
         assertThat(batcher.appendNext()).isTrue();
         log.answer(settled(1, 1_200));
@@ -150,7 +150,7 @@ final class SendRateTest extends EdgeFixture {
 
     /** The log repeats the outcome of a resent request, because the client did not receive it. */
     @Test
-    void paysOnceForWhatItSendsAgain() {
+    void resentMessageIsNotChargedForDeliveriesAgain() {
         session.begin("token", 1);
         sends(session, 1);
         assertThat(batcher.appendNext()).isTrue();

@@ -34,7 +34,7 @@ final class UpgradePendingTest extends EdgeFixture {
             context, mapper, new FrameWriter(client), Principal.ofKey("bob").inSession(1), () -> {});
 
     @Test
-    void beforeTheRaiseItIsRefusedAsRetryableAndNamesTheOldRouters() {
+    void newRequestGetsRetryableErrorNamingOldRoutersBeforeRaise() {
         new FormatRaiser(
                         format, batcher, () -> Map.of("n2", completedFuture(10), "n3", completedFuture(Formats.NEWEST)))
                 .setLeading(true);
@@ -51,7 +51,7 @@ final class UpgradePendingTest extends EdgeFixture {
     }
 
     @Test
-    void afterTheRaiseItIsAnnouncedAndLogged() {
+    void expiryIsAdvertisedAndLoggedAfterRaise() {
         session.push(new InboxPage(List.of(), 1, false));
         appliedFormat.set(Formats.SESSION_DELIVERY);
         session.push(new InboxPage(List.of(), 2, false));
@@ -62,7 +62,7 @@ final class UpgradePendingTest extends EdgeFixture {
     }
 
     @Test
-    void moreThanAThousandEntriesAreRefused() {
+    void refusesExpiryOfMoreThanAThousandEntries() {
         appliedFormat.set(Formats.SESSION_DELIVERY);
 
         assertThat(logged(1, 1_001).getRefused().getRejection()).isEqualTo(Rejection.BAD_REQUEST.number());

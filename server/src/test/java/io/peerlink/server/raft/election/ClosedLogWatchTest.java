@@ -40,7 +40,7 @@ final class ClosedLogWatchTest {
     }
 
     @Test
-    void anOpenLogIsLeftAlone() {
+    void openLogDoesNotHalt() {
         watch(() -> division(LifeCycle.State.RUNNING, "n1")).run();
         assertThat(halts).isEmpty();
     }
@@ -52,20 +52,20 @@ final class ClosedLogWatchTest {
     }
 
     @Test
-    void aRouterThatWasRemovedSaysSo() {
+    void removedRouterHaltsWithRemovalReason() {
         watch(() -> division(LifeCycle.State.CLOSED, "n2")).run();
         assertThat(halts).containsExactly("NOT_WELCOME: this router was removed from the cluster");
     }
 
     @Test
-    void aRouterThatWasRemovedWhileItWasDownSaysSo() {
+    void routerRemovedWhileDownHaltsWithRemovalReason() {
         unknownToOthers = true;
         watch(() -> division(LifeCycle.State.CLOSED, "n1", "n2")).run();
         assertThat(halts).containsExactly("NOT_WELCOME: this router was removed from the cluster");
     }
 
     @Test
-    void aGroupThatIsGoneHalts() {
+    void haltsIfGroupIsMissing() {
         watch(() -> {
                     throw new LogUnavailableException("no such group");
                 })
@@ -75,7 +75,7 @@ final class ClosedLogWatchTest {
 
     /** Otherwise the timer would cancel the watch, and a closed log would go unnoticed. */
     @Test
-    void itsOwnUnexpectedErrorHalts() {
+    void haltsOnUnexpectedError() {
         watch(() -> {
                     throw new IllegalArgumentException("a fault in the watch");
                 })

@@ -12,7 +12,7 @@ final class DiskStallDetectorTest {
     private long nanos;
     private final DiskStallDetector watch = new DiskStallDetector(() -> log, handedOver::incrementAndGet, () -> nanos);
 
-    private int lookFor(int seconds) {
+    private int transfersWithin(int seconds) {
         for (int i = 0; i < seconds; i++) {
             nanos += Duration.ofSeconds(1).toNanos();
             watch.run();
@@ -21,30 +21,30 @@ final class DiskStallDetectorTest {
     }
 
     @Test
-    void aLeaderWhoseDiskTakesNothingHandsOver() {
-        assertThat(lookFor(10)).as("idle").isZero();
+    void leaderWithStalledDiskTransfersLeadership() {
+        assertThat(transfersWithin(10)).as("idle").isZero();
         log = new DiskStallDetector.Log(true, 11, 10);
-        assertThat(lookFor(2)).as("a slow sync").isZero();
-        assertThat(lookFor(2)).isOne();
-        assertThat(lookFor(9)).as("again and again, as long as it leads").isEqualTo(3);
+        assertThat(transfersWithin(2)).as("a slow sync").isZero();
+        assertThat(transfersWithin(2)).isOne();
+        assertThat(transfersWithin(9)).as("it retries while it is the leader").isEqualTo(3);
     }
 
     /** The router is elected before the first check, and its log is empty. */
     @Test
-    void aNewClusterIsGivenTheSameTime() {
+    void leaderWithEmptyLogGetsFullTimeout() {
         nanos = Duration.ofHours(1).toNanos();
         log = new DiskStallDetector.Log(true, 0, -1);
-        assertThat(lookFor(3)).isZero();
-        assertThat(lookFor(1)).isOne();
+        assertThat(transfersWithin(3)).isZero();
+        assertThat(transfersWithin(1)).isOne();
     }
 
     @Test
-    void whoMovesOnOrFollowsDoesNot() {
+    void progressingLeaderOrFollowerDoesNotTransfer() {
         for (int entry = 11; entry < 20; entry++) {
             log = new DiskStallDetector.Log(true, entry + 5, entry);
-            assertThat(lookFor(2)).isZero();
+            assertThat(transfersWithin(2)).isZero();
         }
         log = new DiskStallDetector.Log(false, 30, 20);
-        assertThat(lookFor(10)).isZero();
+        assertThat(transfersWithin(10)).isZero();
     }
 }

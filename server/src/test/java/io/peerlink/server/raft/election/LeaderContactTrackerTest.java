@@ -9,13 +9,13 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.junit.jupiter.api.Test;
 
 final class LeaderContactTrackerTest {
-    private final LeaderContactTracker voice = new LeaderContactTracker();
+    private final LeaderContactTracker tracker = new LeaderContactTracker();
 
     private boolean counts(Object answer) {
-        long before = voice.lastContactNanos();
+        long before = tracker.lastContactNanos();
         long begun = System.nanoTime();
-        assertThat(voice.onReply(answer)).isSameAs(answer);
-        return voice.lastContactNanos() != before && voice.lastContactNanos() - begun >= 0;
+        assertThat(tracker.onReply(answer)).isSameAs(answer);
+        return tracker.lastContactNanos() != before && tracker.lastContactNanos() - begun >= 0;
     }
 
     private static AppendEntriesReplyProto append(AppendResult result) {
@@ -23,14 +23,14 @@ final class LeaderContactTrackerTest {
     }
 
     @Test
-    void aLeaderIsHeardByWhatItAppends() {
+    void appendAndSnapshotRepliesCountAsContact() {
         assertThat(counts(append(AppendResult.SUCCESS))).isTrue();
         assertThat(counts(append(AppendResult.INCONSISTENCY))).isTrue();
         assertThat(counts(InstallSnapshotReplyProto.getDefaultInstance())).isTrue();
     }
 
     @Test
-    void aCandidateIsNoLeaderAndNeitherIsOneOfThePast() {
+    void repliesToCandidateOrFormerLeaderDoNotCount() {
         assertThat(counts(RequestVoteReplyProto.getDefaultInstance())).isFalse();
         assertThat(counts(append(AppendResult.NOT_LEADER))).isFalse();
     }

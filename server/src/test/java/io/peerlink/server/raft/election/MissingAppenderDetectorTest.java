@@ -53,7 +53,7 @@ final class MissingAppenderDetectorTest {
                     none -> info,
                     "getRaftConf",
                     none -> configuration));
-    private final MissingAppenderDetector look =
+    private final MissingAppenderDetector detector =
             new MissingAppenderDetector(() -> division, steppedDown::incrementAndGet);
 
     private static ServerRpcProto follower(String id) {
@@ -62,33 +62,33 @@ final class MissingAppenderDetectorTest {
                 .build();
     }
 
-    private int steppedDownAfterTwoLooks() {
-        look.run();
-        look.run();
+    private int stepDownsAfterTwoChecks() {
+        detector.run();
+        detector.run();
         return steppedDown.get();
     }
 
     @Test
-    void aLeaderThatSendsToAllStays() {
-        assertThat(steppedDownAfterTwoLooks()).isZero();
+    void leaderWithAllAppendersDoesNotStepDown() {
+        assertThat(stepDownsAfterTwoChecks()).isZero();
         // A joining router has an appender before it becomes a member.
         served = List.of("n2", "n3", "n4");
-        assertThat(steppedDownAfterTwoLooks()).isZero();
+        assertThat(stepDownsAfterTwoChecks()).isZero();
     }
 
     @Test
-    void aLeaderThatSendsNothingToAMemberGoes() {
+    void leaderWithMissingAppenderStepsDown() {
         members = List.of("n1", "n2", "n3", "n4");
-        look.run();
-        assertThat(steppedDown).as("it may be about to").hasValue(0);
-        look.run();
+        detector.run();
+        assertThat(steppedDown).as("the appender may be about to start").hasValue(0);
+        detector.run();
         assertThat(steppedDown).hasValue(1);
     }
 
     @Test
-    void aFollowerServesNobody() {
+    void followerNeedsNoAppenders() {
         role = RaftPeerRole.FOLLOWER;
         served = List.of();
-        assertThat(steppedDownAfterTwoLooks()).isZero();
+        assertThat(stepDownsAfterTwoChecks()).isZero();
     }
 }

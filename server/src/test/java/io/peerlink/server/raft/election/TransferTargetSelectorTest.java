@@ -15,7 +15,7 @@ final class TransferTargetSelectorTest {
     private final TransferTargetSelector followers = new TransferTargetSelector();
 
     @Test
-    void whoWasAwayStandsBehindWhoWasNot() {
+    void followerThatFellOutOfSyncRanksLower() {
         followers.sample(Set.of(N1, N2, N3));
         followers.sample(Set.of(N1, N3));
         followers.sample(Set.of(N1, N2, N3));
@@ -24,7 +24,7 @@ final class TransferTargetSelectorTest {
     }
 
     @Test
-    void nothingIsRememberedOfAnEarlierTimeAsLeader() {
+    void forgetsSamplesFromEarlierTerm() {
         followers.sample(Set.of(N1, N3));
         followers.sample(Set.of(N1));
         followers.sample(Set.of(N1, N2));
@@ -33,7 +33,7 @@ final class TransferTargetSelectorTest {
     }
 
     @Test
-    void amongEqualsTheOrderStays() {
+    void tiesKeepTheirOrder() {
         assertThat(followers.ranked(List.of(N2, N1, N3))).containsExactly(N2, N1, N3);
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 final class VoterConnectionKeepaliveTest {
     private static final List<RaftPeer> PEERS = List.of(peer("n1"), peer("n2"), peer("n3"));
 
-    private final List<String> greeted = new ArrayList<>();
+    private final List<String> probed = new ArrayList<>();
     private RoleInfoProto role = RoleInfoProto.getDefaultInstance();
 
     private static RaftPeer peer(String id) {
@@ -46,11 +46,11 @@ final class VoterConnectionKeepaliveTest {
                 .build();
     }
 
-    private void greet(@Nullable RaftPeerId leader) {
+    private void runProbe(@Nullable RaftPeerId leader) {
         RaftServerAsynchronousProtocol calls =
                 Stubs.of(RaftServerAsynchronousProtocol.class, Map.of("readIndexAsync", arguments -> {
                     ReadIndexRequestProto request = (ReadIndexRequestProto) arguments[0];
-                    greeted.add(request.getServerRequest().getReplyId().toStringUtf8());
+                    probed.add(request.getServerRequest().getReplyId().toStringUtf8());
                     // The request must be valid, because a leader parses it.
                     assertThat(ClientProtoUtils.toRaftClientRequest(request.getClientRequest())
                                     .isReadOnly())
@@ -84,27 +84,27 @@ final class VoterConnectionKeepaliveTest {
     }
 
     @Test
-    void aFollowerGreetsTheOthers() {
-        greet(RaftPeerId.valueOf("n2"));
-        assertThat(greeted).containsExactly("n3");
+    void followerProbesOtherFollowers() {
+        runProbe(RaftPeerId.valueOf("n2"));
+        assertThat(probed).containsExactly("n3");
     }
 
     /** It may be the only electable router, and then needs the vote of the first one that returns. */
     @Test
-    void whoHasNoLeaderGreetsAll() {
-        greet(null);
-        assertThat(greeted).containsExactly("n2", "n3");
+    void routerWithoutLeaderProbesAllVoters() {
+        runProbe(null);
+        assertThat(probed).containsExactly("n2", "n3");
     }
 
     /** The silent follower's connection may have broken unnoticed. */
     @Test
-    void aLeaderGreetsWhoHasBeenSilentForLong() {
+    void leaderProbesSilentFollowers() {
         role = RoleInfoProto.newBuilder()
                 .setLeaderInfo(LeaderInfoProto.newBuilder()
                         .addFollowerInfo(follower("n2", 500))
                         .addFollowerInfo(follower("n3", 11_000)))
                 .build();
-        greet(null);
-        assertThat(greeted).containsExactly("n3");
+        runProbe(null);
+        assertThat(probed).containsExactly("n3");
     }
 }

@@ -11,7 +11,7 @@ final class CheckpointStaggerTest {
     /** Starts from an empty state, and takes each checkpoint as soon as it is due. */
     @ParameterizedTest
     @CsvSource({"n1, 6 12 18", "n2, 2 8 14", "n3, 4 10 16", "joined-later, 6 12 18"})
-    void routersTakeTurns(String router, String expected) {
+    void routersCheckpointAtStaggeredIndexes(String router, String expected) {
         CheckpointStagger turns = CheckpointStagger.of(router, List.of("n3", "n1", "n2"), 6);
         long[] newest = {0};
         List<String> made = LongStream.rangeClosed(0, 19)
@@ -25,7 +25,7 @@ final class CheckpointStaggerTest {
     /** A checkpoint is behind the applied index when it is published. That must not make the next one due immediately. */
     @ParameterizedTest
     @CsvSource({"6, 11, false", "6, 12, true", "5, 6, true", "11, 12, true", "12, 12, false", "7, 30, true"})
-    void countsFromWhatTheNewestHolds(long newest, long applied, boolean due) {
+    void scheduleDependsOnIndexOfNewestCheckpoint(long newest, long applied, boolean due) {
         assertThat(new CheckpointStagger(0, 6).isDue(newest, applied)).isEqualTo(due);
     }
 }

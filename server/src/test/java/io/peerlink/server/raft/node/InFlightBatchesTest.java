@@ -42,7 +42,7 @@ final class InFlightBatchesTest {
     }
 
     @Test
-    void whatBecameOfRequestsIsToldBeforeItIsWritten() {
+    void requestOutcomesAreReportedBeforeTableWrite() {
         CompletableFuture<AppendResult> result = append(REQUESTS);
         own().decided(OUTCOMES);
         assertThat(result).isCompleted();
@@ -54,7 +54,7 @@ final class InFlightBatchesTest {
     }
 
     @Test
-    void whoOpensASessionIsToldWhenItIsWritten() {
+    void sessionOpeningIsReportedAfterTableWrite() {
         CompletableFuture<AppendResult> result = append(REQUESTS, OPENING);
         own().decided(OUTCOMES);
         assertThat(result).isNotDone();
@@ -65,7 +65,7 @@ final class InFlightBatchesTest {
     }
 
     @Test
-    void whatIsDecidedStaysSo() {
+    void lateFailureDoesNotOverrideOutcome() {
         CompletableFuture<AppendResult> result = append(REQUESTS);
         own().decided(OUTCOMES);
         batches.fail(CALL, new AppendResult.Unknown("too late", Optional.empty()));
@@ -76,7 +76,7 @@ final class InFlightBatchesTest {
     }
 
     @Test
-    void whatFailedIsDoneWith() {
+    void failedBatchIsCompletedAndRemoved() {
         CompletableFuture<AppendResult> result = append(REQUESTS);
         batches.fail(CALL, new AppendResult.Unknown("gone", Optional.empty()));
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LogTruncationTest {
     private static final String FOLLOWER = "truncating";
     private static final String WORKER_START = "SegmentedRaftLogWorker.runWorker";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final CompletableFuture<Boolean> disk = new CompletableFuture<>();
     private ServerConfig config;
@@ -84,12 +84,12 @@ final class LogTruncationTest {
             CompletableFuture<AppendEntriesReplyProto> first;
             try {
                 await("the follower has loaded its log")
-                        .atMost(PATIENCE)
+                        .atMost(TIMEOUT)
                         .ignoreExceptions()
                         .until(() -> heartbeat().getNextIndex() == 11);
                 first = append(2, 5, 7);
                 await("entries 5 to 7 have replaced 5 to 10 in memory")
-                        .atMost(PATIENCE)
+                        .atMost(TIMEOUT)
                         .until(() -> heartbeat().getNextIndex() == 8);
 
                 assertThat(confirmed(append(2, 5, 7)))
@@ -108,7 +108,7 @@ final class LogTruncationTest {
     }
 
     private static long confirmed(CompletableFuture<AppendEntriesReplyProto> reply) {
-        assertThat(reply).succeedsWithin(PATIENCE);
+        assertThat(reply).succeedsWithin(TIMEOUT);
         return reply.join().getMatchIndex();
     }
 

@@ -63,15 +63,15 @@ final class LostReplyTest {
 
     /** A leader accepts no entry until its first one is committed, so no later reply can replace the lost one. */
     @Test
-    void aNewLeaderIsReadyAlthoughTheAnswerToItsFirstEntryWasLost() throws IOException {
-        startTwoOfThree(new Losing());
+    void newLeaderBecomesReadyDespiteLostFirstReply() throws IOException {
+        startTwoOfThree(new DroppingFirstAck());
 
         assertThat(lost).isTrue();
     }
 
     /** Ratis reports the rejection of a request that it no longer tracks like that of a heartbeat. */
     @Test
-    void aLateRejectionIsNotTakenForLostEntries() throws IOException {
+    void lateRejectionIsNotTreatedAsLostEntries() throws IOException {
         Logger logger = (Logger) LoggerFactory.getLogger(FollowerAppender.class);
         ListAppender<ILoggingEvent> warnings = new ListAppender<>();
         warnings.start();
@@ -184,7 +184,7 @@ final class LostReplyTest {
     }
 
     /** Closes the stream instead of sending the first acknowledgement. */
-    private final class Losing implements ServerInterceptor {
+    private final class DroppingFirstAck implements ServerInterceptor {
         @Override
         public <Q, R> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

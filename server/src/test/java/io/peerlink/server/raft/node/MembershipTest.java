@@ -115,7 +115,7 @@ final class MembershipTest {
 
     @ParameterizedTest
     @ValueSource(longs = {400, 10_000})
-    void aRouterIsCountedOnForThreeOfTheLongestElectionTimeOuts(long electionTimeoutMaxMs) {
+    void routerCountsAsReachableForThreeElectionTimeouts(long electionTimeoutMaxMs) {
         Duration longest = Duration.ofMillis(electionTimeoutMaxMs);
         long silence = 3 * electionTimeoutMaxMs;
         assertThat(transfer(longest, silence - 1, Optional.of("n2"))).isEqualTo(new MembershipOutcome.Done("n2"));
@@ -128,7 +128,7 @@ final class MembershipTest {
 
     /** Ratis answers a request with the checkpoint that is already in progress. */
     @Test
-    void aCheckpointThatBeganBeforeItWasAskedForIsNotEnough() {
+    void repeatsCheckpointThatStartedBeforeRequest() {
         AtomicLong made = new AtomicLong(7);
         Checkpoints checkpoints = new Checkpoints() {
             @Override
@@ -152,7 +152,7 @@ final class MembershipTest {
 
     /** Ratis still stores the old address. */
     @Test
-    void aMemberThatMovedLeavesItsAddressToOthers() {
+    void configuredAddressOverridesStoredAddress() {
         RouterAddresses now =
                 new RouterAddresses(List.of(new RouterAddress("n2", HostPort.of("m5:1"), HostPort.of("m5:11"))));
         assertThat(now.raft(peer("n2"))).isEqualTo("m5:11");
@@ -163,7 +163,7 @@ final class MembershipTest {
 
     /** Otherwise Ratis 3.3.0 would refuse writes until the next election. */
     @Test
-    void stepsDownIfTheSuccessorCouldNotEvenBeAsked() {
+    void stepsDownIfTransferFailsBeforeContactingSuccessor() {
         List<RaftPeerId> successors = new ArrayList<>();
         Membership membership = membership(request -> {
             successors.add(((TransferLeadershipRequest) request).getNewLeader());
@@ -197,12 +197,12 @@ final class MembershipTest {
 
     /** The majorities before and after each step must overlap, even for a leader that is elected during the change. */
     @Test
-    void whoStillAnswersIsReplacedInTwoSteps() {
+    void reachableRouterIsReplacedInTwoSteps() {
         MembershipChange replace = new MembershipChange.Replace("n2", new Member("n4", "m4:1", "m4:11"));
 
         assertThat(membersAfterEachStep(1, replace)).containsExactly("n1, n2, n4", "n1, n4");
         assertThat(membersAfterEachStep(60_000, replace))
-                .as("one that is dead elects nobody, and would be missed in between")
+                .as("a dead router cannot vote, and would weaken the intermediate quorum")
                 .containsExactly("n1, n4");
     }
 
@@ -222,7 +222,7 @@ final class MembershipTest {
 
     /** Ratis does not cancel the timer of a finished request, so that timer fails a later one. */
     @Test
-    void anOldClockEndsNoCheckpoint() {
+    void retriesCheckpointAfterStaleTimeout() {
         AtomicInteger asked = new AtomicInteger();
         Membership membership = FakeMembership.makingCheckpoints(() -> {
             if (asked.incrementAndGet() == 1) {
@@ -235,7 +235,7 @@ final class MembershipTest {
     }
 
     @Test
-    void tellsWhoIsToLeadWhileLeadershipMoves() {
+    void reportsSuccessorDuringTransfer() {
         CompletableFuture<RaftClientReply> moved = new CompletableFuture<>();
         Membership membership = membership(request -> moved);
         assertThat(membership.successor()).isEmpty();

@@ -33,7 +33,7 @@ final class RaftSettingsTest {
 
     /** If it has the longest log, it is the only electable router when another one returns. */
     @Test
-    void whoLostItsMajorityStandsAgainSoon() {
+    void leaderThatLostQuorumCanCampaignAgainSoon() {
         RaftProperties settings = of("n1");
         assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(settings)
                         .toLong(TimeUnit.MILLISECONDS))
@@ -44,7 +44,7 @@ final class RaftSettingsTest {
 
     /** A write that Ratis refuses would disconnect all sessions. */
     @Test
-    void ratisTakesAsMuchAsMayBeUnderWay() {
+    void writeLimitCoversAllBatchesInFlight() {
         int batches = 64;
         RaftProperties settings = RaftSettings.properties(
                 ConfigLoader.load(Optional.empty(), Map.of("PEERLINK_RAFT_BATCHES_IN_FLIGHT", String.valueOf(batches))),
@@ -67,12 +67,12 @@ final class RaftSettingsTest {
     }
 
     @Test
-    void routersThatStartTogetherStandOneAfterTheOther() {
+    void firstElectionTimeoutsAreStaggered() {
         long before = 0;
         for (String router : List.of("n1", "n2", "n3")) {
             RaftProperties settings = of(router);
             assertThat(Rpc.firstElectionTimeoutMin(settings).toLong(TimeUnit.MILLISECONDS))
-                    .as("the first time-out of %s", router)
+                    .as("the first timeout of %s", router)
                     .isGreaterThan(before);
             before = Rpc.firstElectionTimeoutMax(settings).toLong(TimeUnit.MILLISECONDS) + ELECTION_MS;
         }

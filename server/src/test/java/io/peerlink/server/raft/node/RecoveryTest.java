@@ -93,7 +93,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void theLogBehindTheNewestWholeCheckpointCounts() throws IOException {
+    void replaysLogAfterNewestIntactCheckpoint() throws IOException {
         segment("log_0-2", List.of(entry(1, 0, false), entry(1, 1, true), entry(1, 2, true)));
         segment("log_inprogress_3", List.of(entry(2, 3, true), entry(2, 4, false)));
 
@@ -105,14 +105,14 @@ final class RecoveryTest {
             machine.checkpoint(Files.createDirectory(group.resolve("sm")), new LogPosition(1, 2));
         }
         assertThat(peersIn(recover()))
-                .as("what came before is in the checkpoint")
+                .as("earlier entries are covered by the checkpoint")
                 .containsExactly("peer3");
         Files.delete(group.resolve("sm/1_2/CURRENT"));
         assertThat(peersIn(recover())).as("that one is damaged").containsExactly("peer1", "peer2", "peer3");
     }
 
     @Test
-    void damageOrATailOfAnOlderTermEndsIt() throws IOException {
+    void replayStopsAtDamageOrOlderTerm() throws IOException {
         byte[] bad = entry(1, 2, true);
         bad[bad.length - 1] ^= 1;
         segment("log_0-3", List.of(entry(1, 0, false), entry(1, 1, true), bad, entry(1, 3, true)));
@@ -120,7 +120,7 @@ final class RecoveryTest {
         assertThat(recover().position()).isEqualTo(new LogPosition(1, 1));
         Files.delete(group.resolve("current/log_inprogress_4"));
         assertThat(stored.log().read(-1, entry -> true))
-                .as("it is told, also if nothing whole comes behind")
+                .as("damage is reported even if no intact entry follows")
                 .isOne();
 
         segment("log_0-3", List.of(entry(1, 0, false), entry(3, 1, true), entry(2, 2, true), entry(2, 3, true)));
@@ -128,7 +128,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void nothingIsMadeOfNothing() {
+    void failsWithoutReadableEntries() {
         assertThatThrownBy(this::recover)
                 .isInstanceOf(DamagedDataException.class)
                 .hasMessageContaining("holds no readable entries");

@@ -19,17 +19,17 @@ final class DurableAckFilterTest {
     }
 
     @Test
-    void confirmsWhatTheDiskHas() {
+    void acknowledgesFlushedEntries() {
         assertThat(syncedOnly.onReply(confirming(SYNCED))).isEqualTo(confirming(SYNCED));
     }
 
     @Test
-    void confirmsNoMore() {
+    void capsAcknowledgementAtFlushIndex() {
         assertThat(syncedOnly.onReply(confirming(SYNCED + 2))).isEqualTo(confirming(SYNCED));
     }
 
     @Test
-    void letsEverythingElseThrough() {
+    void passesOtherRepliesUnchanged() {
         AppendEntriesReplyProto heartbeat = confirming(-1);
         RequestVoteReplyProto vote =
                 RequestVoteReplyProto.newBuilder().setTerm(4).build();

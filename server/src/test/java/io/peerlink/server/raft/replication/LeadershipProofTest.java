@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 final class LeadershipProofTest {
     private final AtomicLong nanos = new AtomicLong();
     private final LeadershipProof proof = new LeadershipProof(others -> others.size() >= 2, nanos::get);
-    private final Numbered n2 = new Numbered();
-    private final Numbered n3 = new Numbered();
-    private final Numbered n4 = new Numbered();
+    private final FakeFollower n2 = new FakeFollower();
+    private final FakeFollower n3 = new FakeFollower();
+    private final FakeFollower n4 = new FakeFollower();
 
     /** A follower that only assigns request ids. */
-    private static final class Numbered implements LeadershipProof.Follower {
+    private static final class FakeFollower implements LeadershipProof.Follower {
         private long next;
 
         @Override
@@ -38,22 +38,22 @@ final class LeadershipProofTest {
     }
 
     @Test
-    void aMajorityAcceptsWhatWasBuiltAfterTheQuestion() {
+    void needsMajorityForRequestsBuiltAfterCheckBegan() {
         long early = n2.build();
-        CompletableFuture<Void> asked = proof.ask();
+        CompletableFuture<Void> check = proof.ask();
 
         proof.accepted("n2", n2, early);
         proof.accepted("n3", n3, n3.build());
-        assertThat(asked).isNotDone();
+        assertThat(check).isNotDone();
         proof.accepted("n3", n3, n3.build());
-        assertThat(asked).as("one follower twice").isNotDone();
+        assertThat(check).as("one follower twice").isNotDone();
         proof.accepted("n4", n4, n4.build());
 
-        assertThat(asked).isCompleted();
+        assertThat(check).isCompleted();
     }
 
     @Test
-    void nothingThatWasProvenAnswersTheNextQuestion() {
+    void earlierProofIsNotReused() {
         CompletableFuture<Void> first = proof.ask();
         acceptAll();
         assertThat(first).isCompleted();
@@ -62,7 +62,7 @@ final class LeadershipProofTest {
     }
 
     @Test
-    void whoAsksMeanwhileWaitsForTheNextRound() {
+    void checksDuringARoundWaitForNextRound() {
         CompletableFuture<Void> first = proof.ask();
         long early2 = n2.build();
         long early3 = n3.build();
@@ -80,26 +80,26 @@ final class LeadershipProofTest {
     }
 
     @Test
-    void aFollowerThatIsCountedAnewAnswersForItselfOnly() {
+    void ignoresRepliesToReplacedAppender() {
         long early = 0;
         for (int i = 0; i < 5; i++) {
             early = n2.build();
         }
-        CompletableFuture<Void> asked = proof.ask();
+        CompletableFuture<Void> check = proof.ask();
         proof.accepted("n3", n3, n3.build());
-        Numbered again = new Numbered();
+        FakeFollower again = new FakeFollower();
         proof.add("n2", again);
 
         proof.accepted("n2", n2, early + 1);
-        assertThat(asked).isNotDone();
+        assertThat(check).isNotDone();
         proof.accepted("n2", again, again.build());
 
-        assertThat(asked).isCompleted();
+        assertThat(check).isCompleted();
     }
 
     /** A round never finishes if its followers were removed. */
     @Test
-    void aRoundThatNobodyEndsHoldsNobodyUp() {
+    void timedOutRoundDoesNotBlockLaterChecks() {
         CompletableFuture<Void> first = proof.ask();
         CompletableFuture<Void> second = proof.ask();
         nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(LeadershipProof.LIMIT_MS));
@@ -113,7 +113,7 @@ final class LeadershipProofTest {
     }
 
     @Test
-    void aRouterAloneNeedsNobody() {
+    void singleRouterIsProvenImmediately() {
         assertThat(new LeadershipProof(others -> true, nanos::get).ask()).isCompleted();
     }
 

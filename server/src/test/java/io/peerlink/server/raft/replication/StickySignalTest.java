@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class StickySignalTest {
     @Test
-    void signalsThatComeBeforeAWaitEndThatOneOnly() throws InterruptedException {
+    void earlySignalsEndExactlyOneWait() throws InterruptedException {
         AwaitForSignal signal = new StickySignal();
         signal.signal();
         signal.signal();
@@ -19,7 +19,7 @@ final class StickySignalTest {
 
     /** If this fails after a Ratis upgrade, StickySignal is no longer needed. */
     @Test
-    void ratisDropsThem() throws InterruptedException {
+    void ratisDropsEarlySignals() throws InterruptedException {
         AwaitForSignal signal = new AwaitForSignal("appender");
         signal.signal();
 

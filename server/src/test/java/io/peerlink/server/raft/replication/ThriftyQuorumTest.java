@@ -23,7 +23,7 @@ final class ThriftyQuorumTest {
     }
 
     @Test
-    void theLastOfTwoIsSpareWhileTheFirstKeepsUp() {
+    void secondFollowerIsSpareWhileFirstKeepsUp() {
         behind.add("n2");
         assertThat(spareOf("n1 n3", "n1", "n2", "n3")).isEqualTo("n3");
 
@@ -32,7 +32,7 @@ final class ThriftyQuorumTest {
     }
 
     @Test
-    void whoeverKeepsUpStandsInForOneThatDoesNot() {
+    void spareFollowerReplacesLaggingOne() {
         String[] voters = {"n1", "n2", "n3", "n4", "n5"};
         behind.add("n1");
         assertThat(spareOf("n2 n3 n4 n5", voters)).isEqualTo("n4 n5");
@@ -45,7 +45,7 @@ final class ThriftyQuorumTest {
     }
 
     @Test
-    void whoHasNoVoteDoesNotStandIn() {
+    void nonVoterDoesNotCountTowardsQuorum() {
         spares.add("n0", () -> true);
         behind.add("n1");
         assertThat(spareOf("n2 n3", "n1", "n2", "n3")).isEqualTo("n3");
@@ -55,7 +55,7 @@ final class ThriftyQuorumTest {
     }
 
     @Test
-    void nobodyIsSpareOfTwo() {
+    void twoRouterClusterHasNoSpare() {
         behind.add("n1");
         assertThat(spareOf("n2", "n1", "n2")).isEmpty();
     }

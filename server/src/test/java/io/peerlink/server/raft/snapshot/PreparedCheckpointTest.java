@@ -41,7 +41,7 @@ final class PreparedCheckpointTest {
     }
 
     @Test
-    void getsItsNameOnce() throws IOException {
+    void isPublishedOnce() throws IOException {
         prepared.begin();
         prepared.offer(make());
 
@@ -52,7 +52,7 @@ final class PreparedCheckpointTest {
     }
 
     @Test
-    void isNotEnoughForWhoDemandsMore() throws IOException {
+    void isDiscardedIfBelowRequiredIndex() throws IOException {
         prepared.begin();
         prepared.demand(INDEX + 1);
         prepared.demand(INDEX - 1);
@@ -60,11 +60,11 @@ final class PreparedCheckpointTest {
 
         assertThat(take(0)).isEmpty();
         assertThat(finished).isEmptyDirectory();
-        assertThat(take(0)).as("waits no longer").isEmpty();
+        assertThat(take(0)).as("it was discarded").isEmpty();
     }
 
     @Test
-    void isEnoughForWhoDemandsWhatItHolds() throws IOException {
+    void isPublishedIfItCoversRequiredIndex() throws IOException {
         prepared.demand(INDEX);
         prepared.begin();
         prepared.offer(make());
@@ -74,7 +74,7 @@ final class PreparedCheckpointTest {
 
     /** The newest checkpoint may have been installed or taken in the meantime, and Ratis may be sending it. */
     @Test
-    void doesNotTakeThePlaceOfOneThatHoldsAsMuch() throws IOException {
+    void doesNotReplaceCheckpointAtSameIndex() throws IOException {
         Path newest = Files.createDirectory(finished.resolve("1_10"));
         Files.writeString(newest.resolve("table"), "finished");
         prepared.begin();
@@ -85,7 +85,7 @@ final class PreparedCheckpointTest {
     }
 
     @Test
-    void isNotTakenOnceTheNextIsBegun() throws IOException {
+    void isDiscardedWhenNextOneBegins() throws IOException {
         prepared.begin();
         prepared.offer(make());
         prepared.begin();
@@ -94,7 +94,7 @@ final class PreparedCheckpointTest {
     }
 
     @Test
-    void bytesCountFromItsBegin() throws IOException {
+    void countsBytesFromStartOfPreparation() throws IOException {
         prepared.applied(100);
         prepared.begin();
         prepared.applied(10);
@@ -106,11 +106,11 @@ final class PreparedCheckpointTest {
     }
 
     @Test
-    void bytesAreNotTakenOffTwice() throws IOException {
+    void doesNotSubtractBytesTwice() throws IOException {
         prepared.applied(100);
         prepared.begin();
         prepared.applied(10);
-        prepared.madeOfAll();
+        prepared.markAllCovered();
         prepared.applied(1);
         prepared.offer(make());
         take(0);
@@ -119,7 +119,7 @@ final class PreparedCheckpointTest {
     }
 
     @Test
-    void nothingIsHeldIfTheNameCannotBeGiven() {
+    void failedPublicationCoversNoBytes() {
         prepared.applied(100);
         prepared.begin();
         prepared.offer(new Checkpoint(place, new LogPosition(1, INDEX)));

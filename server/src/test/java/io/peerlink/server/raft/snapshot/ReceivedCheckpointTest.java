@@ -58,7 +58,7 @@ final class ReceivedCheckpointTest {
     }
 
     private ReplicatedStateMachine machine() {
-        RaftListener deaf = new RaftListener() {
+        RaftListener ignored = new RaftListener() {
             @Override
             public void onApplied(List<Effect> effects) {}
 
@@ -71,7 +71,7 @@ final class ReceivedCheckpointTest {
             @Override
             public void onNotLeader() {}
         };
-        return new ReplicatedStateMachine(directory, new InFlightBatches(), deaf, (fault, reason, cause) -> {
+        return new ReplicatedStateMachine(directory, new InFlightBatches(), ignored, (fault, reason, cause) -> {
             throw new AssertionError(reason, cause);
         });
     }

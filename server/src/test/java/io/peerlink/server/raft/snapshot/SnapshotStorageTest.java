@@ -39,14 +39,14 @@ final class SnapshotStorageTest {
 
     private List<Long> kept() {
         snapshots.cleanupOldSnapshots(TWO);
-        snapshots.setOldAside(CheckpointFiles::delete);
+        snapshots.retireOldCheckpoints(CheckpointFiles::delete);
         return Checkpoint.list(snapshots.directory()).stream()
                 .map(checkpoint -> checkpoint.position().index())
                 .toList();
     }
 
     @Test
-    void keepsTheNewestAndWhatIsOnItsWay() throws IOException {
+    void keepsNewestCheckpointsAndThoseInUse() throws IOException {
         try (RaftStorage storage = RaftStorage.newBuilder()
                         .setDirectory(directory.resolve("raft").toFile())
                         .setOption(StartupOption.FORMAT)
@@ -65,10 +65,12 @@ final class SnapshotStorageTest {
             make(state, 2);
             make(state, 3);
             make(state, 4);
-            assertThat(kept()).as("2 is neither new nor on its way").containsExactly(4L, 3L, 1L);
+            assertThat(kept()).as("checkpoint 2 is neither recent nor in use").containsExactly(4L, 3L, 1L);
 
             pass(10);
-            assertThat(sent.getFiles()).as("asked for with each piece").isNotEmpty();
+            assertThat(sent.getFiles())
+                    .as("Ratis requests the files for each chunk")
+                    .isNotEmpty();
             pass(10);
             assertThat(kept()).containsExactly(4L, 3L, 1L);
 
@@ -76,19 +78,19 @@ final class SnapshotStorageTest {
             assertThat(snapshots.newest()).as("for a backup").isPresent();
             make(state, 5);
             make(state, 6);
-            assertThat(kept()).as("nobody asks for 1 any more").containsExactly(6L, 5L, 4L);
+            assertThat(kept()).as("checkpoint 1 is no longer in use").containsExactly(6L, 5L, 4L);
 
             pass(20);
-            snapshots.setOldAside(CheckpointFiles::delete);
+            snapshots.retireOldCheckpoints(CheckpointFiles::delete);
             assertThat(Checkpoint.list(snapshots.directory()))
-                    .as("4 goes without a further checkpoint")
+                    .as("checkpoint 4 is deleted without waiting for a new one")
                     .hasSize(2);
         }
     }
 
     /** Ratis starts each transfer in a new directory, and never deletes those of failed ones. */
     @Test
-    void whatABrokenTransferLeftGoes() throws IOException {
+    void removesLeftoversOfFailedTransfer() throws IOException {
         try (RaftStorage storage = RaftStorage.newBuilder()
                 .setDirectory(directory.resolve("raft").toFile())
                 .setOption(StartupOption.FORMAT)
@@ -103,7 +105,7 @@ final class SnapshotStorageTest {
             List<Path> deleted = new ArrayList<>();
             for (int piece = 0; piece < 5; piece++) {
                 Files.writeString(live.resolve("table" + piece), "piece");
-                snapshots.setBrokenAside(deleted::add);
+                snapshots.retireFailedTransfers(deleted::add);
                 pass(20);
             }
 

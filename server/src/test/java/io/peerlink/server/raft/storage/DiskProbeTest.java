@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class DiskProbeTest {
     /** Every write to this device fails. */
-    private static final Path SICK = Path.of("/dev/full");
+    private static final Path FULL_DISK = Path.of("/dev/full");
 
     private final List<String> halts = new ArrayList<>();
 
@@ -25,8 +25,8 @@ final class DiskProbeTest {
     }
 
     @Test
-    void aDiskThatFailsWhileTheLogRestsHalts() {
-        DiskProbe probe = probe(SICK, () -> 7);
+    void haltsIfDiskFailsWhileLogIsIdle() {
+        DiskProbe probe = probe(FULL_DISK, () -> 7);
         probe.run();
         assertThat(halts).isEmpty();
         probe.run();
@@ -34,9 +34,9 @@ final class DiskProbeTest {
     }
 
     @Test
-    void aLogThatIsFlushedIsProofEnough() {
+    void skipsProbeWhileLogIsFlushing() {
         AtomicLong flushed = new AtomicLong();
-        DiskProbe probe = probe(SICK, flushed::incrementAndGet);
+        DiskProbe probe = probe(FULL_DISK, flushed::incrementAndGet);
         probe.run();
         probe.run();
         probe.run();
@@ -44,8 +44,8 @@ final class DiskProbeTest {
     }
 
     @Test
-    void withoutALogTheDiskIsAskedAllTheSame() {
-        probe(SICK, () -> {
+    void probesDiskEvenIfLogIsUnavailable() {
+        probe(FULL_DISK, () -> {
                     throw new LogUnavailableException("no such group");
                 })
                 .run();
@@ -53,7 +53,7 @@ final class DiskProbeTest {
     }
 
     @Test
-    void aHealthyDiskIsWrittenInOnePlace() {
+    void overwritesTheSameBlock() {
         DiskProbe probe = probe(disk.resolve("disk.probe"), () -> 7);
         probe.run();
         probe.run();
@@ -63,7 +63,7 @@ final class DiskProbeTest {
     }
 
     @Test
-    void aDirectoryThatIsGoneHalts() {
+    void haltsIfDirectoryIsMissing() {
         DiskProbe probe = probe(disk.resolve("gone").resolve("disk.probe"), () -> 7);
         probe.run();
         probe.run();

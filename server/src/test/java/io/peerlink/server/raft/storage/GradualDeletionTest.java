@@ -24,7 +24,7 @@ final class GradualDeletionTest {
     }
 
     @Test
-    void takesPiecesOffALargeFileWithPausesBetween() throws IOException {
+    void truncatesLargeFileInStepsWithPauses() throws IOException {
         Path table = file("old", 2 * PIECE + 1);
         List<Long> sizes = new ArrayList<>();
 
@@ -36,7 +36,7 @@ final class GradualDeletionTest {
     }
 
     @Test
-    void takesSmallFilesWithoutAPause() throws IOException {
+    void deletesSmallFilesWithoutPause() throws IOException {
         file("old", PIECE);
 
         GradualDeletion.delete(directory.resolve("old"), () -> fail("a pause"));
@@ -45,7 +45,7 @@ final class GradualDeletionTest {
     }
 
     @Test
-    void leavesAFileWholeThatHasAnotherName() throws IOException {
+    void doesNotTruncateHardLinkedFile() throws IOException {
         Path live = Files.createLink(directory.resolve("live.sst"), file("old", 2 * PIECE));
 
         try (GradualDeletion deletion = new GradualDeletion()) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class LogRetentionTest {
     private static final long MIB = 1 << 20;
     private static final long UNLIMITED = 1L << 40;
-    private static final long NOBODY = Long.MAX_VALUE;
+    private static final long NO_FOLLOWER = Long.MAX_VALUE;
     /** Entries 0 to 99 in ten segments of 2 MiB. */
     private static final List<Segment> LOG = LongStream.range(0, 10)
             .mapToObj(i -> new Segment(10 * i + 9, 2 * MIB))
@@ -25,19 +25,19 @@ final class LogRetentionTest {
 
     @Test
     void keepsTheConfiguredNumberOfEntries() {
-        assertThat(purge(new LogRetention(50, UNLIMITED, UNLIMITED, UNLIMITED), 100, NOBODY, 0))
+        assertThat(purge(new LogRetention(50, UNLIMITED, UNLIMITED, UNLIMITED), 100, NO_FOLLOWER, 0))
                 .isEqualTo(49);
     }
 
     @Test
-    void capsThemInBytes() {
-        assertThat(purge(new LogRetention(UNLIMITED, 6 * MIB, UNLIMITED, UNLIMITED), 100, NOBODY, 0))
+    void capsRetainedEntriesInBytes() {
+        assertThat(purge(new LogRetention(UNLIMITED, 6 * MIB, UNLIMITED, UNLIMITED), 100, NO_FOLLOWER, 0))
                 .isEqualTo(69);
     }
 
     @Test
     void keepsTheLastEntryOfTheCheckpointAndAllAfterIt() {
-        assertThat(purge(new LogRetention(0, 0, UNLIMITED, UNLIMITED), 29, NOBODY, 100))
+        assertThat(purge(new LogRetention(0, 0, UNLIMITED, UNLIMITED), 29, NO_FOLLOWER, 100))
                 .isEqualTo(19);
     }
 
@@ -55,12 +55,12 @@ final class LogRetentionTest {
     }
 
     @Test
-    void reclaimsWhatEveryMemberHas() {
+    void reclaimsEntriesCommittedByAllMembers() {
         LogRetention retention = new LogRetention(UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED);
 
-        assertThat(purge(retention, 100, NOBODY, 0)).isEqualTo(-1);
-        assertThat(purge(retention, 100, NOBODY, 35)).isEqualTo(29);
-        assertThat(purge(retention, 100, NOBODY, 100)).as("4 MiB stay").isEqualTo(79);
+        assertThat(purge(retention, 100, NO_FOLLOWER, 0)).isEqualTo(-1);
+        assertThat(purge(retention, 100, NO_FOLLOWER, 35)).isEqualTo(29);
+        assertThat(purge(retention, 100, NO_FOLLOWER, 100)).as("4 MiB stay").isEqualTo(79);
     }
 
     @Test

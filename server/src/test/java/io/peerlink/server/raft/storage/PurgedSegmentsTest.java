@@ -34,7 +34,7 @@ final class PurgedSegmentsTest {
     }
 
     @Test
-    void filesOutliveTheirPurge() throws IOException {
+    void linksAreReleasedOnlyAfterPurge() throws IOException {
         PurgedSegments purged = new PurgedSegments(new StoredLog(log));
 
         purged.hold(250, parent);
@@ -52,7 +52,7 @@ final class PurgedSegmentsTest {
     }
 
     @Test
-    void goesOnAfterACheckpointThatWasNotTaken() throws IOException {
+    void consecutiveHoldsShareOneDirectory() throws IOException {
         PurgedSegments purged = new PurgedSegments(new StoredLog(log));
 
         purged.hold(150, parent);
@@ -67,7 +67,7 @@ final class PurgedSegmentsTest {
     }
 
     @Test
-    void makesNothingIfNothingLeaves() {
+    void createsNoDirectoryIfNothingIsPurged() {
         PurgedSegments purged = new PurgedSegments(new StoredLog(log));
 
         purged.hold(-1, parent);

@@ -31,7 +31,7 @@ final class RaftConfigBackupTest {
     }
 
     @Test
-    void whatWasCutOffIsRestored() throws IOException {
+    void restoresTruncatedConfiguration() throws IOException {
         byte[] whole = Files.readAllBytes(original);
         kept.save(original, 40);
         Files.write(original, new byte[0]);
@@ -41,7 +41,7 @@ final class RaftConfigBackupTest {
     }
 
     @Test
-    void whatIsNotWholeIsToldAndNotKept() throws IOException {
+    void refusesToBackUpIncompleteConfiguration() throws IOException {
         kept.save(original, 40);
         byte[] copy = Files.readAllBytes(kept.file());
         Files.write(original, new byte[0]);
@@ -50,7 +50,7 @@ final class RaftConfigBackupTest {
     }
 
     @Test
-    void aCopyThatCannotBeWrittenIsToldAndTheOldOneStays() throws IOException {
+    void failedBackupThrowsAndKeepsPreviousCopy() throws IOException {
         kept.save(original, 40);
         byte[] copy = Files.readAllBytes(kept.file());
         Files.createDirectory(directory.resolve("configuration.kept.new"));

@@ -32,7 +32,7 @@ final class SegmentFileTest {
     private Path directory;
 
     @Test
-    void wholeEntriesAreClean() throws IOException {
+    void completeEntriesAreClean() throws IOException {
         assertThat(inspect(segment())).isEqualTo(new Seen(Tail.CLEAN, HEADER_BYTES + ENTRIES * STORED_BYTES));
     }
 
@@ -84,7 +84,7 @@ final class SegmentFileTest {
 
     /** The synced part ends at an entry boundary. The later pages are written in any order, so any of them may be missing. */
     @Test
-    void pagesThatAPowerCutLeftOutAreUnfinished() throws IOException {
+    void pagesLostInPowerFailureCountAsUnfinished() throws IOException {
         int entries = 60;
         byte[] whole = segment(entries, false);
         int written = HEADER_BYTES + entries * STORED_BYTES;
@@ -125,7 +125,7 @@ final class SegmentFileTest {
     }
 
     @Test
-    void onlyAnUnfinishedLastEntryAllowsCuttingOff() throws IOException {
+    void onlyAnUnfinishedLastEntryAllowsTruncation() throws IOException {
         StoredLog log = new StoredLog(directory);
         byte[] torn = segment();
         Arrays.fill(torn, HEADER_BYTES + ENTRIES * STORED_BYTES - 20, torn.length, (byte) 0);
@@ -146,7 +146,7 @@ final class SegmentFileTest {
     }
 
     @Test
-    void aPurgeThatWasCutShortIsFinishedUnderTheCheckpointOnly() throws IOException {
+    void interruptedPurgeIsFinishedOnlyIfCheckpointCoversGap() throws IOException {
         StoredLog log = new StoredLog(directory);
         Files.writeString(directory.resolve("raft-meta"), "votedFor=n1\nterm=3\n");
         for (String name : List.of("log_0-4", "log_5-9", "log_15-19", "log_inprogress_20")) {

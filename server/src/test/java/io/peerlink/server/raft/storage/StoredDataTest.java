@@ -35,7 +35,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void checkpointsSetAsideComeBackIfNothingTookTheirPlace() throws IOException {
+    void restoresRenamedCheckpointsIfInstallWasInterrupted() throws IOException {
         checkpoint("sm.tmp20260101-000000", 5);
         stored.finishInstall();
         assertThat(group.resolve("sm/1_5")).isDirectory();
@@ -44,7 +44,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void anEmptyDirectoryIsNoReplacement() throws IOException {
+    void restoresRenamedCheckpointsOverEmptyDirectory() throws IOException {
         Files.createDirectory(group.resolve("sm"));
         checkpoint("sm.tmp20260101-000000", 5);
         stored.finishInstall();
@@ -52,7 +52,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void checkpointsSetAsideGoOnceTheNewOneIsInPlace() throws IOException {
+    void deletesRenamedCheckpointsAfterCompletedInstall() throws IOException {
         checkpoint("sm.tmp20260101-000000", 5);
         checkpoint("sm", 9);
         stored.finishInstall();
@@ -61,7 +61,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void ofSeveralTheOnlyWholeOneComesBack() throws IOException {
+    void restoresTheOnlyIntactRenamedDirectory() throws IOException {
         checkpoint("sm.tmp20260101-000000", 5);
         Files.createDirectory(group.resolve("sm.tmp20260102-000000"));
         stored.finishInstall();
@@ -69,7 +69,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void twoWholeOnesAreNotChosenFrom() throws IOException {
+    void refusesToChooseBetweenTwoIntactDirectories() throws IOException {
         checkpoint("sm.tmp20260101-000000", 5);
         checkpoint("sm.tmp20260102-000000", 9);
         assertThatThrownBy(stored::finishInstall).isInstanceOf(DamagedDataException.class);
@@ -95,7 +95,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void aLogThatEndsBelowTheCheckpointGoesButForItsVote() throws IOException {
+    void deletesLogCoveredByCheckpointButKeepsVote() throws IOException {
         checkpoint("sm", 9);
         Path segment = logUpToEntry4();
         stored.finishPurge();
@@ -104,7 +104,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void aLogStaysIfTheCheckpointAboveItIsNotWhole() throws IOException {
+    void keepsLogIfCoveringCheckpointIsDamaged() throws IOException {
         checkpoint("sm", 9);
         Path segment = logUpToEntry4();
         Files.delete(group.resolve("sm/1_9/CURRENT"));

@@ -15,7 +15,7 @@ final class ReplyInterceptorTest {
     private final List<Object> sent = new ArrayList<>();
 
     @Test
-    void sendsWhatTheFunctionGives() {
+    void sendsTransformedReplies() {
         ServerCall.Listener<AppendEntriesRequestProto> unused = new ReplyInterceptor(message -> message + ", seen")
                 .interceptCall(new Call(), new Metadata(), (call, headers) -> {
                     call.sendMessage("one");

@@ -33,7 +33,7 @@ final class EarlyElectionTest {
     private final UnansweredCandidate candidate = new UnansweredCandidate();
 
     @Test
-    void anElectionThatIsLostEndsAlthoughItWaitsForASilentRouter() throws InterruptedException {
+    void lostElectionStopsWaitingForSilentRouter() throws InterruptedException {
         LeaderElection election = LeaderElection.newInstance(candidate, false);
         election.start();
         assertThat(candidate.asked.await(10, TimeUnit.SECONDS)).isTrue();
@@ -45,7 +45,7 @@ final class EarlyElectionTest {
                                 .anyMatch(frame -> frame.getMethodName().equals("waitForResults"))));
 
         CompletableFuture<Void> ended = election.shutdown();
-        assertThat(ended).as("what Ratis does by itself").isNotDone();
+        assertThat(ended).as("Ratis alone keeps waiting").isNotDone();
 
         await().untilAsserted(() -> {
             EarlyElection.interruptWaiting(candidate.group);
@@ -55,7 +55,7 @@ final class EarlyElectionTest {
 
     /** Ratis leaves a follower in this state if the log refuses an append. */
     @Test
-    void aFollowerThatOnlySeemsBusyStandsAgain(@TempDir Path directory) throws IOException {
+    void followerWronglyMarkedBusyCanCampaignAgain(@TempDir Path directory) throws IOException {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
         GrpcConfigKeys.Server.setPort(properties, 0);
@@ -78,12 +78,12 @@ final class EarlyElectionTest {
 
             follower.updateLastRpcTime(FollowerState.UpdateType.APPEND_START);
 
-            assertThat(EarlyElection.stand(follower, null, 0)).isFalse();
+            assertThat(EarlyElection.campaign(follower, null, 0)).isFalse();
             assertThat(EarlyElection.unblock(follower, 60_000))
                     .as("it may be busy")
                     .isFalse();
             assertThat(EarlyElection.unblock(follower, 0)).isTrue();
-            assertThat(EarlyElection.stand(follower, null, 0)).isTrue();
+            assertThat(EarlyElection.campaign(follower, null, 0)).isTrue();
         }
     }
 

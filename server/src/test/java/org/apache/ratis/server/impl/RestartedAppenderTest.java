@@ -38,7 +38,7 @@ final class RestartedAppenderTest {
     }
 
     @Test
-    void onlyWhoIsBeingAddedHasToCatchUp() {
+    void onlyJoiningRouterMustCatchUp() {
         assertThat(isCaughtUp("n2")).isTrue();
         assertThat(isCaughtUp("n4")).isFalse();
     }

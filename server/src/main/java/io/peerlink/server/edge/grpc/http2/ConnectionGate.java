@@ -40,7 +40,7 @@ public final class ConnectionGate implements AutoCloseable {
     private static final int FRAMES_BURST_SECONDS = 2;
 
     /** An evicted connection penalizes its address only if it held this many bytes. A client that is merely slow holds less. */
-    private static final int UNUSUAL_BYTES = 256 * 1024;
+    private static final int PENALTY_THRESHOLD_BYTES = 256 * 1024;
 
     /**
      * The number of tracked calls at which a connection is closed. It exceeds the concurrency limit, to allow for calls that HTTP/2
@@ -88,7 +88,8 @@ public final class ConnectionGate implements AutoCloseable {
         private final EdgeObserver observer;
 
         private Worker(ClientLimits clients, Connections limits, EdgeObserver observer) {
-            // Use Netty's default thread count. Half as many is faster with many senders, but less fair when one of them floods.
+            // Use Netty's default thread count. Half as many is faster with many senders, but less fair when one of
+            // them floods.
             super(0, new DefaultThreadFactory("edge", true), loops());
             this.limiter = clients.connections();
             this.headerSenders = limits.proxyProtocol() ? clients.proxies() : new TrustedProxies(List.of());
@@ -103,7 +104,7 @@ public final class ConnectionGate implements AutoCloseable {
         public ChannelFuture register(Channel channel) {
             SocketAddress remote = channel.remoteAddress();
             Runnable evict = () -> {
-                observer.turnedAway(ConnectionCloseReason.UNATTACHED);
+                observer.connectionClosed(ConnectionCloseReason.UNATTACHED);
                 channel.eventLoop().execute(() -> close(channel));
             };
             Optional<ConnectionCloseReason> refusal = remote == null ? Optional.empty() : limiter.admit(remote, evict);
@@ -115,11 +116,11 @@ public final class ConnectionGate implements AutoCloseable {
                 if (remote != null && headerSenders.isSourceOf(remote)) {
                     channel.pipeline()
                             .addFirst(new ProxyHeaderDecoder(
-                                    client -> limiter.readmit(remote, client, evict), observer::turnedAway));
+                                    client -> limiter.readmit(remote, client, evict), observer::connectionClosed));
                 }
                 return super.register(channel);
             }
-            observer.turnedAway(refusal.get());
+            observer.connectionClosed(refusal.get());
             channel.unsafe().closeForcibly();
             // Report success, because Netty would log each failure.
             return new DefaultChannelPromise(channel, GlobalEventExecutor.INSTANCE).setSuccess();
@@ -130,26 +131,28 @@ public final class ConnectionGate implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(KeyedRateLimiter.bucket(
                             controlFramesPerSecond, FRAMES_BURST_SECONDS, TimeMeter.SYSTEM_NANOTIME));
-            InboundBufferLimiter.Connection half = inboundBuffers.open(() -> remote.flatMap(limiter::peer), bytes -> {
-                observer.turnedAway(ConnectionCloseReason.HALF_REQUESTS);
-                if (bytes >= UNUSUAL_BYTES) {
-                    remote.ifPresent(limiter::misbehaved);
-                }
-                channel.eventLoop().execute(() -> close(channel));
-            });
+            InboundBufferLimiter.Connection bufferAccount =
+                    inboundBuffers.open(() -> remote.flatMap(limiter::peer), bytes -> {
+                        observer.connectionClosed(ConnectionCloseReason.HALF_REQUESTS);
+                        if (bytes >= PENALTY_THRESHOLD_BYTES) {
+                            remote.ifPresent(limiter::misbehaved);
+                        }
+                        channel.eventLoop().execute(() -> close(channel));
+                    });
             Runnable onFlood = () -> {
-                observer.turnedAway(ConnectionCloseReason.CONTROL_FRAMES);
+                observer.connectionClosed(ConnectionCloseReason.CONTROL_FRAMES);
                 remote.ifPresent(limiter::misbehaved);
             };
-            OutboundFrameMonitor outboundFrames = new OutboundFrameMonitor(observer::turnedAway, observer::callRefused);
-            FrameGuard guard = new FrameGuard(bucket, callsMax, half, onFlood, outboundFrames);
+            OutboundFrameMonitor outboundFrames =
+                    new OutboundFrameMonitor(observer::connectionClosed, observer::callRefused);
+            FrameGuard guard = new FrameGuard(bucket, callsMax, bufferAccount, onFlood, outboundFrames);
             channel.pipeline().addFirst(new UploadHeartbeat(), new FrameGuard.Entry(guard));
             long since = System.nanoTime();
             channel.closeFuture().addListener(closed -> {
-                half.close();
+                bufferAccount.close();
                 // gRPC closes the connection on a handshake timeout without reporting it.
                 if (!guard.hasBegun() && System.nanoTime() - since >= handshakeNanos) {
-                    observer.turnedAway(ConnectionCloseReason.HANDSHAKE_TIMEOUT);
+                    observer.connectionClosed(ConnectionCloseReason.HANDSHAKE_TIMEOUT);
                 }
             });
         }

@@ -41,7 +41,7 @@ final class FrameGuard extends ChannelDuplexHandler {
      */
     private static final int SMALL_BYTES = 16;
 
-    private static final int SMALL_FOR_ONE = 8;
+    private static final int SMALL_FRAMES_PER_TOKEN = 8;
 
     /** A generous estimate of gRPC's memory per active call. 85,000 unauthenticated calls held 230 MB of heap. */
     private static final int CALL_BYTES = 4 * 1024;
@@ -55,13 +55,13 @@ final class FrameGuard extends ChannelDuplexHandler {
     private final byte[] header = new byte[HEADER_BYTES];
     private int headerBytes;
     private int toSkip = PREFACE_BYTES;
-    private int dataToCome;
+    private int dataRemaining;
     private int smallFrames;
-    private boolean passingOn;
+    private boolean inChannelRead;
     private boolean begun;
     private boolean closed;
     /** When the connection began to have more than one call; 0 if it has at most one. */
-    private long severalSinceNanos;
+    private long multipleCallsSinceNanos;
 
     private @Nullable ChannelHandlerContext context;
     private @Nullable Http2ConnectionHandler http2;
@@ -116,12 +116,13 @@ final class FrameGuard extends ChannelDuplexHandler {
             ReferenceCountUtil.release(message);
             return;
         }
-        int hollow = message instanceof ByteBuf bytes ? hollowFrames(bytes) : 0;
-        boolean within = hollow == 0 || bucket.isEmpty() || bucket.get().tryConsume(hollow);
-        if (within && requests.calls() <= callsMax) {
-            passingOn = true;
+        int emptyFrames = message instanceof ByteBuf bytes ? countEmptyFrames(bytes) : 0;
+        boolean withinRate =
+                emptyFrames == 0 || bucket.isEmpty() || bucket.get().tryConsume(emptyFrames);
+        if (withinRate && requests.calls() <= callsMax) {
+            inChannelRead = true;
             context.fireChannelRead(message);
-            passingOn = false;
+            inChannelRead = false;
             settle();
             return;
         }
@@ -150,7 +151,7 @@ final class FrameGuard extends ChannelDuplexHandler {
         // The flush may let gRPC consume buffered data.
         context.flush();
         // During a read, this guard has counted bytes that gRPC has not seen yet.
-        if (!passingOn) {
+        if (!inChannelRead) {
             settle();
         }
     }
@@ -161,13 +162,13 @@ final class FrameGuard extends ChannelDuplexHandler {
         }
         Http2Connection connection = connection();
         // The first call is free, because every client needs one.
-        int further = connection == null ? 0 : Math.max(0, connection.numActiveStreams() - 1);
-        if (further == 0) {
-            severalSinceNanos = 0;
+        int extraCalls = connection == null ? 0 : Math.max(0, connection.numActiveStreams() - 1);
+        if (extraCalls == 0) {
+            multipleCallsSinceNanos = 0;
             bufferAccount.holds(requests.held(), requests.held() == 0 ? 0 : requests.sinceNanos());
         } else {
-            severalSinceNanos = severalSinceNanos == 0 ? System.nanoTime() : severalSinceNanos;
-            bufferAccount.holds(requests.held() + (long) further * CALL_BYTES, severalSinceNanos);
+            multipleCallsSinceNanos = multipleCallsSinceNanos == 0 ? System.nanoTime() : multipleCallsSinceNanos;
+            bufferAccount.holds(requests.held() + (long) extraCalls * CALL_BYTES, multipleCallsSinceNanos);
         }
     }
 
@@ -193,16 +194,16 @@ final class FrameGuard extends ChannelDuplexHandler {
     }
 
     /** Returns the number of frames without payload whose header ends in this buffer. Does not consume the buffer. */
-    private int hollowFrames(ByteBuf bytes) {
+    private int countEmptyFrames(ByteBuf bytes) {
         requests.buffer(bytes.capacity());
         int count = 0;
         int at = bytes.readerIndex();
         int end = bytes.writerIndex();
         while (at < end) {
-            if (dataToCome > 0) {
-                int taken = Math.min(dataToCome, end - at);
-                dataToCome -= taken;
-                requests.data(bytes, at, taken, dataToCome == 0);
+            if (dataRemaining > 0) {
+                int taken = Math.min(dataRemaining, end - at);
+                dataRemaining -= taken;
+                requests.data(bytes, at, taken, dataRemaining == 0);
                 at += taken;
             } else if (toSkip > 0) {
                 int skipped = Math.min(toSkip, end - at);
@@ -235,7 +236,8 @@ final class FrameGuard extends ChannelDuplexHandler {
             case HEADERS -> requests.headers(stream());
             default -> {}
         }
-        // The limits on concurrent calls and header size cover these two. RST_STREAM is charged, because gRPC ignores it for ended calls.
+        // The limits on concurrent calls and header size cover these two. RST_STREAM is charged, because gRPC ignores
+        // it for ended calls.
         return type == HEADERS || type == CONTINUATION ? 0 : 1;
     }
 
@@ -246,13 +248,13 @@ final class FrameGuard extends ChannelDuplexHandler {
             return 1;
         }
         if (length > 0) {
-            requests.piece(stream());
+            requests.dataFrame(stream());
         }
-        dataToCome = length;
+        dataRemaining = length;
         if (ends || length >= SMALL_BYTES) {
             return 0;
         }
-        return length == 0 || ++smallFrames % SMALL_FOR_ONE == 0 ? 1 : 0;
+        return length == 0 || ++smallFrames % SMALL_FRAMES_PER_TOKEN == 0 ? 1 : 0;
     }
 
     private int stream() {

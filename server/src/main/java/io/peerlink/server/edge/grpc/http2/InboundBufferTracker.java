@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class InboundBufferTracker {
     /** With this many tracked calls, each new call triggers a sweep for ended ones. */
-    private static final int CALLS_USUAL = 200;
+    private static final int SWEEP_THRESHOLD = 200;
 
     private static final int PREFIX_BYTES = 5;
     /** The memory of a call until its first request arrives: its headers and gRPC's objects. */
     private static final int CALL_BYTES = 8 * 1024;
     /** The overhead of gRPC and Netty per DATA frame. The estimate is generous, because garbage is not collected immediately. */
-    private static final int PIECE_BYTES = 512;
+    private static final int DATA_FRAME_BYTES = 512;
     /** This class's own overhead per buffer. */
     private static final int PART_BYTES = 64;
 
@@ -34,7 +34,7 @@ final class InboundBufferTracker {
     private final IntUnaryOperator unreadBytes;
     private final Map<Integer, Call> calls = new HashMap<>();
     /** The calls that currently hold memory. */
-    private final Set<Call> keeping = new HashSet<>();
+    private final Set<Call> holding = new HashSet<>();
 
     private @Nullable Call current;
     private int bufferBytes;
@@ -75,17 +75,17 @@ final class InboundBufferTracker {
         private long length;
         private long arrived;
         /** The offset after the last complete frame. Flow control counts only complete frames. */
-        private long framed;
+        private long framesEnd;
         /** The offset after the last complete message. */
-        private long whole;
+        private long messagesEnd;
 
         private Call(int stream) {
             this.stream = stream;
         }
 
         /** Returns the offset up to which gRPC has released the data. */
-        private long done(long unread) {
-            return unread < 0 ? Long.MAX_VALUE : Math.min(framed - unread, whole);
+        private long releasedUpTo(long unread) {
+            return unread < 0 ? Long.MAX_VALUE : Math.min(framesEnd - unread, messagesEnd);
         }
     }
 
@@ -97,7 +97,7 @@ final class InboundBufferTracker {
 
     /** Records a HEADERS frame, which starts a new call or carries the trailers of a known one. */
     void headers(int stream) {
-        if (calls.size() >= CALLS_USUAL) {
+        if (calls.size() >= SWEEP_THRESHOLD) {
             calls.values().removeIf(call -> call.parts.isEmpty() && unreadBytes.applyAsInt(call.stream) < 0);
         }
         if (!calls.containsKey(stream)) {
@@ -109,19 +109,19 @@ final class InboundBufferTracker {
     }
 
     /** Records the start of a DATA frame. {@link #data} reports its payload. */
-    void piece(int stream) {
+    void dataFrame(int stream) {
         current = calls.get(stream);
         if (current != null) {
             Part part = part(current);
-            part.bytes += PIECE_BYTES;
-            held += PIECE_BYTES;
+            part.bytes += DATA_FRAME_BYTES;
+            held += DATA_FRAME_BYTES;
             part.end = current.arrived + 1;
         }
     }
 
     /** Records a padded DATA frame. The call's messages are no longer parsed, so its memory is charged until it ends. */
     void padded(int stream, int bytes) {
-        piece(stream);
+        dataFrame(stream);
         if (current != null) {
             current.padded = true;
             current.arrived += bytes;
@@ -140,16 +140,16 @@ final class InboundBufferTracker {
             return;
         }
         if (!call.padded) {
-            follow(call, bytes, at, at + count);
+            parseMessages(call, bytes, at, at + count);
         }
         call.arrived += count;
         part(call).end = call.arrived;
         if (last) {
-            call.framed = call.arrived;
+            call.framesEnd = call.arrived;
         }
     }
 
-    private static void follow(Call call, ByteBuf bytes, int at, int end) {
+    private static void parseMessages(Call call, ByteBuf bytes, int at, int end) {
         int next = at;
         while (next < end) {
             if (call.prefixBytes < PREFIX_BYTES) {
@@ -163,7 +163,7 @@ final class InboundBufferTracker {
             }
             if (call.prefixBytes == PREFIX_BYTES && call.length == 0) {
                 call.prefixBytes = 0;
-                call.whole = call.arrived + next - at;
+                call.messagesEnd = call.arrived + next - at;
             }
         }
     }
@@ -178,19 +178,19 @@ final class InboundBufferTracker {
 
     private Part add(Call call, Part part) {
         call.parts.add(part);
-        keeping.add(call);
+        holding.add(call);
         held += part.bytes;
         return part;
     }
 
     /** Releases the parts whose requests gRPC has read completely. */
     void settle() {
-        for (Iterator<Call> each = keeping.iterator(); each.hasNext(); ) {
+        for (Iterator<Call> each = holding.iterator(); each.hasNext(); ) {
             Call call = each.next();
             int unread = unreadBytes.applyAsInt(call.stream);
-            long done = call.done(unread);
+            long releasedUpTo = call.releasedUpTo(unread);
             Part first = call.parts.peek();
-            while (first != null && first.end <= done) {
+            while (first != null && first.end <= releasedUpTo) {
                 held -= first.bytes;
                 call.parts.remove();
                 first = call.parts.peek();
@@ -219,7 +219,7 @@ final class InboundBufferTracker {
     long sinceNanos() {
         long now = nanoTime.getAsLong();
         long age = -1;
-        for (Call call : keeping) {
+        for (Call call : holding) {
             age = Math.max(age, now - call.parts.element().sinceNanos);
         }
         return age < 0 ? 0 : now - age;

@@ -73,12 +73,12 @@ public final class BrowserPolicy {
 
     /** Answers a CORS preflight request that passed {@link #check}. */
     static void allowPreflight(HttpServerRequest request, String methods) {
-        String asked = Objects.requireNonNullElse(request.getHeader("Access-Control-Request-Headers"), "");
+        String requested = Objects.requireNonNullElse(request.getHeader("Access-Control-Request-Headers"), "");
         request.response()
                 .putHeader("Access-Control-Allow-Methods", methods)
                 .putHeader(
                         "Access-Control-Allow-Headers",
-                        HEADER_NAMES.matcher(asked).matches() ? asked : "")
+                        HEADER_NAMES.matcher(requested).matches() ? requested : "")
                 .putHeader("Access-Control-Max-Age", "600");
     }
 

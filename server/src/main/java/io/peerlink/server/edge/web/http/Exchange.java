@@ -253,11 +253,11 @@ public final class Exchange {
                 giveUpAtNanos = System.nanoTime() + RETRY_WINDOW.toNanos();
             }
             // A new cluster raises its format within moments of its first election.
-            boolean passing = code == ErrorCode.NOT_LEADER
+            boolean transientFailure = code == ErrorCode.NOT_LEADER
                     || code == ErrorCode.SHUTTING_DOWN
                     || code == ErrorCode.UPGRADE_PENDING
                     || (code == ErrorCode.OUTCOME_UNKNOWN && idempotent);
-            if (passing && System.nanoTime() - giveUpAtNanos < 0) {
+            if (transientFailure && System.nanoTime() - giveUpAtNanos < 0) {
                 connection.delay(RETRY_DELAY).thenRun(this::attempt);
             } else {
                 result.completeExceptionally(Objects.requireNonNullElse(unknownOutcome, failure));

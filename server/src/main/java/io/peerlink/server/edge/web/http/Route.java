@@ -37,8 +37,8 @@ public record Route(
         return new Route(method, operation.substring(space + 1), Access.PEER, List.of(), List.of(), false, handler);
     }
 
-    public Route withAccess(Access who) {
-        return new Route(method, path, who, query, fields, rawBody, handler);
+    public Route withAccess(Access required) {
+        return new Route(method, path, required, query, fields, rawBody, handler);
     }
 
     public Route withQuery(String... names) {

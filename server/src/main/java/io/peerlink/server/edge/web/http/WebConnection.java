@@ -100,7 +100,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
                 context.limits().connections().admit(remote, () -> connection.abort(ConnectionCloseReason.UNATTACHED));
         if (refusal.isPresent()) {
             connection.budget.close();
-            context.observer().turnedAway(refusal.get());
+            context.observer().connectionClosed(refusal.get());
             return false;
         }
         channel.attr(KEY).set(connection);
@@ -131,7 +131,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         Optional<ConnectionCloseReason> refusal = context.limits()
                 .connections()
                 .readmitForwarded(remote, next, () -> abort(ConnectionCloseReason.UNATTACHED));
-        refusal.ifPresent(context.observer()::turnedAway);
+        refusal.ifPresent(context.observer()::connectionClosed);
         client = refusal.isEmpty() ? next : null;
         clientAuthenticated = false;
         return refusal;
@@ -341,7 +341,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
 
     /** Closes the socket without waiting for pending writes. Any thread may call this. */
     public void abort(ConnectionCloseReason reason) {
-        context.observer().turnedAway(reason);
+        context.observer().connectionClosed(reason);
         if (channel.isRegistered()) {
             execute(() -> {
                 ChannelHandlerContext first = channel.pipeline().firstContext();

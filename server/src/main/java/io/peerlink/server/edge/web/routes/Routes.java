@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The table of all routes. A test keeps it in step with {@code openapi.json}. */
 public final class Routes {
     /** The same allowance as on the gRPC port. It also covers the base64 expansion of the largest frame. */
-    private static final int MESSAGE_BYTES_BESIDE_BODY = 2 * 1024 * 1024;
+    private static final int MESSAGE_OVERHEAD_BYTES = 2 * 1024 * 1024;
 
     private Routes() {}
 
@@ -47,7 +47,7 @@ public final class Routes {
     }
 
     public static int webSocketMessageBytesMax(ServerConfig config) {
-        return config.limits().bodyBytes() + MESSAGE_BYTES_BESIDE_BODY;
+        return config.limits().bodyBytes() + MESSAGE_OVERHEAD_BYTES;
     }
 
     private static String openApi() {

@@ -48,7 +48,10 @@ final class StateWait {
                 .setSequence(sent.getFirstMessageSequence());
     }
 
-    /** Returns the fields for the response. Never fails: the message is sent whatever happens to the wait, and a client must not send it again. */
+    /**
+     * Returns the fields for the response. Never fails: the message is sent whatever happens to the wait, and a client must not send it
+     * again.
+     */
     static CompletableFuture<JsonObject> await(
             Exchange exchange, AcceptedSends sent, RecipientState wanted, Duration timeout) {
         StateWait wait = new StateWait(exchange, sent, wanted, timeout);

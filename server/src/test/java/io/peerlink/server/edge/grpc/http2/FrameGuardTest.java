@@ -50,7 +50,7 @@ final class FrameGuardTest {
     }
 
     @Test
-    void closesWhoSendsThemTooFast() {
+    void closesConnectionThatFloodsEmptyFrames() {
         send(10, SETTINGS, 0, 6);
         assertThat(channel.isOpen()).isTrue();
         clock.advance(Duration.ofSeconds(2));
@@ -60,11 +60,11 @@ final class FrameGuardTest {
         send(1, 77, 0, 1);
 
         assertThat(channel.isOpen()).isFalse();
-        assertThat(floods).as("told once").hasValue(1);
+        assertThat(floods).as("reported once").hasValue(1);
     }
 
     @Test
-    void whatCarriesSomethingIsNotCounted() {
+    void doesNotCountFramesWithPayload() {
         send(100, DATA, 0, 16);
         send(79, DATA, 0, 1);
         send(100, DATA, END_STREAM, 0);
@@ -74,7 +74,7 @@ final class FrameGuardTest {
     }
 
     @Test
-    void framesMayBeCutAnywhereAndArriveAsTheyWere() {
+    void passesSplitFramesThroughUnchanged() {
         ByteBuf all = Unpooled.buffer();
         for (int i = 0; i < 10; i++) {
             all.writeBytes(frame(SETTINGS, 0, 6)).writeBytes(frame(DATA, 0, 300));
@@ -86,10 +86,10 @@ final class FrameGuardTest {
             channel.writeInbound(all.readRetainedSlice(Math.min(7, all.readableBytes())));
         }
         assertThat(channel.isOpen()).isTrue();
-        ByteBuf came = Unpooled.buffer();
-        channel.inboundMessages().stream().skip(preface).forEach(part -> came.writeBytes((ByteBuf) part));
-        byte[] received = new byte[came.readableBytes()];
-        came.getBytes(0, received);
+        ByteBuf forwarded = Unpooled.buffer();
+        channel.inboundMessages().stream().skip(preface).forEach(part -> forwarded.writeBytes((ByteBuf) part));
+        byte[] received = new byte[forwarded.readableBytes()];
+        forwarded.getBytes(0, received);
         assertThat(received).isEqualTo(sent);
 
         send(1, SETTINGS, 0, 0);

@@ -23,19 +23,19 @@ final class InboundBufferLimiterTest {
     private static final int CALLS_MAX = 1_500;
 
     private final InboundBufferLimiter limiter = new InboundBufferLimiter(800_000);
-    private final List<String> cut = new ArrayList<>();
+    private final List<String> evicted = new ArrayList<>();
 
     /** A connection with a guard. */
     private final class Client {
         private final EmbeddedChannel channel;
 
         private Client(String name, Optional<String> peer) {
-            InboundBufferLimiter.Connection holding = limiter.open(() -> peer, bytes -> cut.add(name));
+            InboundBufferLimiter.Connection holding = limiter.open(() -> peer, bytes -> evicted.add(name));
             channel = new EmbeddedChannel(new FrameGuard.Entry(new FrameGuard(
                     Optional.empty(),
                     CALLS_MAX,
                     holding,
-                    () -> cut.add(name + " floods"),
+                    () -> evicted.add(name + " floods"),
                     new OutboundFrameMonitor(why -> {}, why -> {}))));
             channel.closeFuture().addListener(closed -> holding.close());
             channel.writeInbound(Unpooled.wrappedBuffer(new byte[24]));
@@ -64,7 +64,7 @@ final class InboundBufferLimiterTest {
         }
     }
 
-    private Client stranger(String name) {
+    private Client unattached(String name) {
         return new Client(name, Optional.empty());
     }
 
@@ -74,8 +74,8 @@ final class InboundBufferLimiterTest {
     }
 
     @Test
-    void aRequestIsHeldUntilItIsWhole() {
-        Client client = stranger("a").call(1);
+    void requestIsChargedUntilComplete() {
+        Client client = unattached("a").call(1);
         assertThat(limiter.held()).isEqualTo(CALL);
 
         client.begin(1, 1_000).frame(DATA, 0, 1, new byte[600]);
@@ -86,8 +86,8 @@ final class InboundBufferLimiterTest {
     }
 
     @Test
-    void afterTheFirstOnlyTheirBytesCount() {
-        Client client = stranger("a").call(1).begin(1, 1).frame(DATA, 0, 1, new byte[] {7});
+    void callOverheadIsChargedOnlyForFirstRequest() {
+        Client client = unattached("a").call(1).begin(1, 1).frame(DATA, 0, 1, new byte[] {7});
         assertThat(limiter.held()).isZero();
 
         // Send one complete message and the first two bytes of the next.
@@ -99,8 +99,8 @@ final class InboundBufferLimiterTest {
     }
 
     @Test
-    void messagesMayLieTogetherInAFrameAndFramesInPieces() {
-        Client client = stranger("a").call(1);
+    void tracksSeveralMessagesInOneFragmentedFrame() {
+        Client client = unattached("a").call(1);
         ByteBuf data = Unpooled.buffer();
         for (int i = 0; i < 20; i++) {
             data.writeByte(0).writeInt(i).writeZero(i);
@@ -121,29 +121,29 @@ final class InboundBufferLimiterTest {
     }
 
     @Test
-    void whatIsPaddedStaysUnderWay() {
-        Client client = stranger("a").call(1).begin(1, 2);
+    void paddedDataStaysCharged() {
+        Client client = unattached("a").call(1).begin(1, 2);
         client.frame(DATA, PADDED, 1, (byte) 0, (byte) 1, (byte) 2);
 
         assertThat(limiter.held()).isGreaterThan(CALL);
     }
 
     @Test
-    void ofStrangersTheOldestIsCutOffFirst() {
-        Client first = stranger("first").call(1);
-        Client second = stranger("second").call(1);
+    void evictsUnattachedConnectionWithOldestRequestFirst() {
+        Client first = unattached("first").call(1);
+        Client second = unattached("second").call(1);
         first.begin(1, 10).frame(DATA, 0, 1, new byte[10]).begin(1, 200_000);
 
         second.begin(1, 190_000).frame(DATA, 0, 1, new byte[95_000]);
-        assertThat(cut).as("its request began before that of the first").containsExactly("second");
+        assertThat(evicted).as("its request began before that of the first").containsExactly("second");
         assertThat(limiter.held()).isLessThan(CALL + 1_000);
 
         first.frame(DATA, 0, 1, new byte[101_000]);
-        assertThat(cut).containsExactly("second", "first");
+        assertThat(evicted).containsExactly("second", "first");
     }
 
     @Test
-    void ofPeersWhoHoldsMostIsCutOffWithAllItsConnections() {
+    void evictsConnectionsOfPeerThatHoldsMostMemory() {
         Client honest = new Client("honest", Optional.of("alice")).call(1);
         honest.begin(1, 300_000).frame(DATA, 0, 1, new byte[250_000]);
         List<Client> many = new ArrayList<>();
@@ -151,28 +151,28 @@ final class InboundBufferLimiterTest {
             many.add(new Client("many " + i, Optional.of("mallory")).call(1).begin(1, 200_000));
         }
         new Client("idle", Optional.of("mallory")).call(1).begin(1, 0);
-        Client stranger = stranger("stranger").call(1);
+        Client unattached = unattached("stranger").call(1);
         many.forEach(client -> client.frame(DATA, 0, 1, new byte[90_000]));
-        assertThat(cut).as("within the limit").isEmpty();
+        assertThat(evicted).as("within the limit").isEmpty();
 
         honest.frame(DATA, 0, 1, new byte[40_000]);
 
-        assertThat(cut).containsExactlyInAnyOrder("many 0", "many 1", "many 2", "many 3", "many 4");
-        stranger.begin(1, 10);
+        assertThat(evicted).containsExactlyInAnyOrder("many 0", "many 1", "many 2", "many 3", "many 4");
+        unattached.begin(1, 10);
         assertThat(limiter.held()).isBetween(300_000L, 320_000L);
     }
 
     @Test
-    void aConnectionThatIsGoneHoldsNothing() {
-        Client client = stranger("a").call(1);
+    void closedConnectionReleasesItsMemory() {
+        Client client = unattached("a").call(1);
         client.channel.close();
 
         assertThat(limiter.held()).isZero();
     }
 
     @Test
-    void callsWithoutEndCloseTheConnection() {
-        Client client = stranger("a");
+    void tooManyOpenCallsCloseTheConnection() {
+        Client client = unattached("a");
         for (int i = 0; i < CALLS_MAX; i++) {
             client.call(2 * i + 1).begin(2 * i + 1, 0);
         }
@@ -180,6 +180,6 @@ final class InboundBufferLimiterTest {
         client.call(2 * CALLS_MAX + 1);
 
         assertThat(client.channel.isOpen()).isFalse();
-        assertThat(cut).containsExactly("a floods");
+        assertThat(evicted).containsExactly("a floods");
     }
 }

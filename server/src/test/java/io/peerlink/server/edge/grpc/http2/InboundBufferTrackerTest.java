@@ -25,7 +25,7 @@ final class InboundBufferTrackerTest {
         requests.buffer(CAPACITY);
         for (int i = 0; i < messages; i++) {
             ByteBuf message = Unpooled.buffer().writeByte(0).writeInt(2).writeShort(i);
-            requests.piece(stream);
+            requests.dataFrame(stream);
             requests.data(message, 0, MESSAGE, true);
         }
     }
@@ -36,7 +36,7 @@ final class InboundBufferTrackerTest {
     }
 
     @Test
-    void whatNobodyHasReadCountsAsWhatItTakes() {
+    void unreadRequestsAreChargedByRetainedMemory() {
         requests.headers(1);
         send(1, 10);
         isRead(1, 10);
@@ -61,9 +61,9 @@ final class InboundBufferTrackerTest {
         requests.headers(3);
         requests.buffer(CAPACITY);
         ByteBuf empty = Unpooled.buffer().writeZero(5);
-        requests.piece(1);
+        requests.dataFrame(1);
         requests.data(empty, 0, 5, true);
-        requests.piece(3);
+        requests.dataFrame(3);
         requests.data(empty, 0, 5, true);
         unread.put(3, 5);
         requests.settle();
@@ -72,11 +72,11 @@ final class InboundBufferTrackerTest {
     }
 
     @Test
-    void aCallThatIsOverKeepsNothingHoweverFarItsRequestsCame() {
+    void endedCallReleasesPartialRequests() {
         requests.headers(1);
         send(1, 3);
         requests.buffer(CAPACITY);
-        requests.piece(1);
+        requests.dataFrame(1);
         requests.data(Unpooled.buffer().writeZero(4), 0, 4, false);
         isRead(1, 0);
         assertThat(requests.held()).as("half a prefix").isEqualTo(BUFFER + PIECE);
@@ -88,7 +88,7 @@ final class InboundBufferTrackerTest {
     }
 
     @Test
-    void callsThatAreOverAreForgottenAlsoIfNobodySaysSo() {
+    void endedCallsAreSweptWithoutNotification() {
         for (int call = 1; call < 2_000; call += 2) {
             requests.headers(call);
             send(call, 1);

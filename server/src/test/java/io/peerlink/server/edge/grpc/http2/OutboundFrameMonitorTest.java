@@ -23,11 +23,11 @@ final class OutboundFrameMonitorTest {
     private static final int CANCEL = 8;
     private static final int ENHANCE_YOUR_CALM = 11;
 
-    private final List<Enum<?>> heard = new ArrayList<>();
-    private final OutboundFrameMonitor frames = new OutboundFrameMonitor(heard::add, heard::add);
+    private final List<Enum<?>> reported = new ArrayList<>();
+    private final OutboundFrameMonitor frames = new OutboundFrameMonitor(reported::add, reported::add);
     private final ByteBuf sent = Unpooled.buffer();
 
-    private OutboundFrameMonitorTest farewell(int lastStream, int code, String reason) {
+    private OutboundFrameMonitorTest goAway(int lastStream, int code, String reason) {
         sent.writeMedium(8 + reason.length()).writeByte(GOAWAY).writeByte(0).writeInt(0);
         sent.writeInt(lastStream).writeInt(code).writeCharSequence(reason, StandardCharsets.US_ASCII);
         return this;
@@ -45,13 +45,13 @@ final class OutboundFrameMonitorTest {
         while (sent.isReadable()) {
             frames.read(sent.readSlice(Math.min(piece, sent.readableBytes())));
         }
-        return heard;
+        return reported;
     }
 
     @Test
-    void whatRefusesIsHeardAndNothingElse() {
+    void reportsOnlyRefusalsAndForcedCloses() {
         for (int piece : List.of(1, 7, 1_000)) {
-            heard.clear();
+            reported.clear();
             frame(SETTINGS, 0)
                     .frame(HEADERS, 1, 7, 7, 7)
                     .frame(DATA, 1, RST_STREAM << 24, GOAWAY << 24, ENHANCE_YOUR_CALM)
@@ -63,14 +63,14 @@ final class OutboundFrameMonitorTest {
                     .frame(GOAWAY, 0, Integer.MAX_VALUE, 0, 1, 2)
                     .frame(GOAWAY, 0, 7, ENHANCE_YOUR_CALM, 1, 2)
                     .frame(GOAWAY, 0, 7, PROTOCOL_ERROR)
-                    .farewell(Integer.MAX_VALUE, 0, "max_idle")
-                    .farewell(7, 0, "max_idle")
-                    .farewell(Integer.MAX_VALUE, 0, "max_age")
-                    .farewell(Integer.MAX_VALUE, 0, "app_requested")
-                    .farewell(7, ENHANCE_YOUR_CALM, "too_many_rststreams")
-                    .farewell(7, ENHANCE_YOUR_CALM, "too_many_pings")
-                    .farewell(7, ENHANCE_YOUR_CALM, "Number of small consecutive continuations frames 11")
-                    .farewell(7, ENHANCE_YOUR_CALM, "");
+                    .goAway(Integer.MAX_VALUE, 0, "max_idle")
+                    .goAway(7, 0, "max_idle")
+                    .goAway(Integer.MAX_VALUE, 0, "max_age")
+                    .goAway(Integer.MAX_VALUE, 0, "app_requested")
+                    .goAway(7, ENHANCE_YOUR_CALM, "too_many_rststreams")
+                    .goAway(7, ENHANCE_YOUR_CALM, "too_many_pings")
+                    .goAway(7, ENHANCE_YOUR_CALM, "Number of small consecutive continuations frames 11")
+                    .goAway(7, ENHANCE_YOUR_CALM, "");
 
             assertThat(read(piece))
                     .as("in pieces of %d", piece)

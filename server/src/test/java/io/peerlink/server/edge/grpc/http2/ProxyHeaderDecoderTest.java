@@ -41,7 +41,7 @@ final class ProxyHeaderDecoderTest {
     }
 
     @Test
-    void leavesAConnectionWithoutAHeaderAlone() {
+    void passesThroughConnectionWithoutHeader() {
         assertThat(feedByteByByte(new byte[0])).isEqualTo(PREFACE);
         assertThat(clients).isEmpty();
     }

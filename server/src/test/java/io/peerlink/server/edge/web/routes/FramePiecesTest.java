@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class FramePiecesTest {
     @Test
-    void aShortFrameStaysWholeUnlessItAttaches() {
+    void shortFrameIsUnchangedExceptForAttached() {
         assertThat(FramePieces.split("{}", false)).containsExactly("{}");
         assertThat(FramePieces.split("{}", true)).containsExactly(".{}");
     }
