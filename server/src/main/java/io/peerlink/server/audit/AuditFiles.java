@@ -1,10 +1,9 @@
 package io.peerlink.server.audit;
 
+import io.peerlink.server.disk.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,8 +63,6 @@ record AuditFiles(Path directory) {
 
     /** Syncs the directory, which makes the file names durable. */
     void sync() throws IOException {
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
-        }
+        DurableFiles.syncDirectory(directory);
     }
 }

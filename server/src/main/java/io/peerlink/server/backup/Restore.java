@@ -2,6 +2,7 @@ package io.peerlink.server.backup;
 
 import io.peerlink.server.backup.RestoreException.Kind;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.disk.DurableFiles;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.DataDirectory.Owner;
 import io.peerlink.server.identity.StartRefusedException;
@@ -17,7 +18,6 @@ import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -191,8 +191,7 @@ public final class Restore {
     }
 
     private void move() throws IOException {
-        Files.move(DataDirectory.log(staging), DataDirectory.log(config.dataDir()), StandardCopyOption.ATOMIC_MOVE);
-        CheckpointFiles.sync(config.dataDir());
+        DurableFiles.move(DataDirectory.log(staging), DataDirectory.log(config.dataDir()));
     }
 
     private void unmark() {

@@ -1,16 +1,14 @@
 package io.peerlink.server.identity;
 
+import io.peerlink.server.disk.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
@@ -53,25 +51,9 @@ record PropertiesFile(Path path) {
                 .append('=')
                 .append(value.replace("\\", "\\\\"))
                 .append('\n'));
-        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         try {
-            Path directory = path.toAbsolutePath().getParent();
-            Files.createDirectories(directory);
-            try (FileChannel file = FileChannel.open(
-                    temporary,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8));
-                while (bytes.hasRemaining()) {
-                    file.write(bytes);
-                }
-                file.force(true);
-            }
-            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-                names.force(true);
-            }
+            Files.createDirectories(path.toAbsolutePath().getParent());
+            DurableFiles.replace(path, ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)), ".tmp");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + path, e);
         }

@@ -1,6 +1,7 @@
 package io.peerlink.server.raft.storage;
 
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.disk.DurableFiles;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.DamagedDataException;
@@ -17,7 +18,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -238,8 +238,7 @@ public final class StoredData {
         }
         try {
             CheckpointFiles.delete(checkpoints());
-            Files.move(source, checkpoints(), StandardCopyOption.ATOMIC_MOVE);
-            CheckpointFiles.sync(group);
+            DurableFiles.move(source, checkpoints());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot restore " + source, e);
         }
