@@ -12,9 +12,11 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
 import io.peerlink.server.edge.admin.ClusterAccess;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
+import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.grpc.EdgeServer;
 import io.peerlink.server.edge.limits.ClientLimits;
@@ -195,10 +197,11 @@ public final class PeerLinkServer implements AutoCloseable {
                 random);
         OperatorList operators = OperatorList.of(config);
         LocalApi local = new LocalApi(context, access(config, meters, operators));
-        raft.tunnelService().accept(part("relay endpoint", new RelayEndpoint(context, local))::accept);
+        AdapterContext adapters = AdapterContext.of(context);
+        raft.tunnelService().accept(part("relay endpoint", new RelayEndpoint(adapters, leadership, local))::accept);
         RelayApi relay = new RelayApi(context, local, raft, raft.dialer(), meters.relay());
         ClientApi api = relay;
-        EdgeServer edge = part("edge", new EdgeServer(context, api, relay, tls));
+        EdgeServer edge = part("edge", new EdgeServer(adapters, api, relay, tls));
         Readiness readiness = new Readiness(
                 config.routerId(), raft::status, () -> servingTerm(clock).isPresent(), freeSpace);
         meters.watch(new RouterMeters.Sources(batcher, dispatcher, sessions, readiness, clock, tls, operators));
@@ -219,8 +222,9 @@ public final class PeerLinkServer implements AutoCloseable {
         data.markUsed();
         batcher.start(halt);
         edge.start();
+        work.execute(() -> AttachProof.warmUp(random));
         if (config.web().port() > 0) {
-            part("web", WebServer.start(context, api, tls, meters.web()));
+            part("web", WebServer.start(adapters, api, tls, meters.web()));
         }
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
         // Closes before the adapters, so that relayed sessions get GoingAway.

@@ -22,7 +22,6 @@ import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.Formats;
@@ -38,14 +37,14 @@ final class AccessAdministration {
     private static final long TTL_MIN_MS = Duration.ofMinutes(1).toMillis();
     private static final long TTL_MAX_MS = Duration.ofDays(365).toMillis();
 
-    private final EdgeContext context;
+    private final AdminContext context;
     private final LinearizableReads reads;
     private final AccessChanges changes;
 
-    AccessAdministration(EdgeContext context, LinearizableReads reads) {
+    AccessAdministration(AdminContext context, LinearizableReads reads, AccessChanges changes) {
         this.context = context;
         this.reads = reads;
-        this.changes = new AccessChanges(context.batcher());
+        this.changes = changes;
     }
 
     CompletableFuture<CreateInviteResponse> createInvite(CreateInviteRequest request, String operator) {
@@ -81,7 +80,7 @@ final class AccessAdministration {
 
     CompletableFuture<FreeNameResponse> freeName(FreeNameRequest request) {
         String name = name(request.getName());
-        UnaryAdmission.requireFormat(context, Formats.APPLICATIONS);
+        UnaryAdmission.requireFormat(context.format(), Formats.APPLICATIONS);
         return changes.free(name).thenApply(done -> FreeNameResponse.getDefaultInstance());
     }
 
@@ -95,7 +94,7 @@ final class AccessAdministration {
                     "no issuer is named \"" + ErrorMapper.printable(request.getIssuer()) + "\"",
                     issuers.isEmpty() ? "add it to access.issuers" : "use one of: " + String.join(", ", issuers));
         }
-        UnaryAdmission.requireFormat(context, Formats.APPLICATIONS);
+        UnaryAdmission.requireFormat(context.format(), Formats.APPLICATIONS);
         ByteString subject =
                 request.getSubject().isEmpty() ? ByteString.EMPTY : JwtIssuers.hashSubject(request.getSubject());
         return changes.assign(peer, request.getIssuer(), subject).thenApply(done -> {

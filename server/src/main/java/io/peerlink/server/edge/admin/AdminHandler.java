@@ -21,9 +21,9 @@ import io.peerlink.protocol.v1.RevokeInviteRequest;
 import io.peerlink.protocol.v1.RevokeInviteResponse;
 import io.peerlink.protocol.v1.TransferLeadershipRequest;
 import io.peerlink.protocol.v1.TransferLeadershipResponse;
+import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.raft.MembershipOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class AdminHandler {
     private static final Logger LOGGER = LoggerFactory.getLogger(AdminHandler.class);
 
-    private final EdgeContext context;
+    private final AdminContext context;
     private final ClusterAccess cluster;
     private final OperatorGate gate;
     private final AccessAdministration access;
@@ -55,12 +55,12 @@ public final class AdminHandler {
     private final ThreadPoolExecutor backups =
             new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), AdminHandler::backupThread);
 
-    public AdminHandler(EdgeContext context, ClusterAccess cluster, OperatorGate gate) {
+    public AdminHandler(AdminContext context, ClusterAccess cluster, OperatorGate gate, AccessChanges changes) {
         this.context = context;
         this.cluster = cluster;
         this.gate = gate;
-        this.access = new AccessAdministration(context, cluster.reads());
-        this.members = new MembershipAdministration(context, cluster);
+        this.access = new AccessAdministration(context, cluster.reads(), changes);
+        this.members = new MembershipAdministration(context.config(), context.format(), cluster, context.work());
     }
 
     public GetChallengeResponse challenge() {

@@ -12,7 +12,6 @@ import io.peerlink.protocol.v1.RouterAddress;
 import io.peerlink.protocol.v1.RouterIdentity;
 import io.peerlink.protocol.v1.RouterRole;
 import io.peerlink.server.cluster.RouterIdentityVerifier;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
@@ -34,7 +33,7 @@ import java.util.function.Supplier;
  * methods.
  */
 public final class ClusterHandler {
-    private final EdgeContext context;
+    private final AdminContext context;
     private final ClusterAccess cluster;
     private final OperatorGate gate;
     /** A digest reads the whole state, so only one runs at a time, on a thread that attaches and queries do not use. */
@@ -43,7 +42,7 @@ public final class ClusterHandler {
 
     private final long startedAtNanos = System.nanoTime();
 
-    public ClusterHandler(EdgeContext context, ClusterAccess cluster, OperatorGate gate) {
+    public ClusterHandler(AdminContext context, ClusterAccess cluster, OperatorGate gate) {
         this.context = context;
         this.cluster = cluster;
         this.gate = gate;

@@ -9,12 +9,13 @@ import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.format.ClusterFormat;
 import io.peerlink.server.raft.MembershipChange;
 import io.peerlink.server.raft.MembershipOutcome;
 import io.peerlink.server.raft.RouterStatus.Member;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +27,15 @@ import org.slf4j.LoggerFactory;
 final class MembershipAdministration {
     private static final Logger LOGGER = LoggerFactory.getLogger(MembershipAdministration.class);
 
-    private final EdgeContext context;
+    private final ServerConfig config;
+    private final ClusterFormat format;
+    private final Executor work;
     private final ClusterAccess cluster;
 
-    MembershipAdministration(EdgeContext context, ClusterAccess cluster) {
-        this.context = context;
+    MembershipAdministration(ServerConfig config, ClusterFormat format, ClusterAccess cluster, Executor work) {
+        this.config = config;
+        this.format = format;
+        this.work = work;
         this.cluster = cluster;
     }
 
@@ -74,7 +79,7 @@ final class MembershipAdministration {
                                     .change(change.apply(new Member(
                                             router.getRouterId(), router.getClientAddress(), router.getRaftAddress())));
                         },
-                        context.work());
+                        work);
     }
 
     private static void checkForm(RouterAddress router) {
@@ -90,9 +95,9 @@ final class MembershipAdministration {
 
     private void checkIdentity(RouterAddress router, IntroduceResponse answer) {
         var other = answer.getSelf();
-        if (!other.getClusterId().equals(context.config().clusterId())) {
+        if (!other.getClusterId().equals(config.clusterId())) {
             throw badRouter("the router at " + router.getClientAddress() + " belongs to cluster " + other.getClusterId()
-                    + ", not to " + context.config().clusterId());
+                    + ", not to " + config.clusterId());
         }
         if (!other.getRouterId().equals(router.getRouterId())) {
             throw badRouter("the router at " + router.getClientAddress() + " is " + other.getRouterId() + ", not "
@@ -119,7 +124,7 @@ final class MembershipAdministration {
 
     private void checkFormat(RouterAddress router, IntroduceResponse answer) {
         int supported = RouterIdentityVerifier.supportedFormat(answer);
-        int required = context.format().requiredToJoin();
+        int required = format.requiredToJoin();
         if (supported < required) {
             throw new RouterException(
                     ErrorCode.CHANGE_REFUSED,
@@ -135,6 +140,6 @@ final class MembershipAdministration {
     }
 
     private io.peerlink.protocol.v1.RouterIdentity self() {
-        return RouterIdentityVerifier.self(context.config(), cluster.data().owner());
+        return RouterIdentityVerifier.self(config, cluster.data().owner());
     }
 }

@@ -3,6 +3,8 @@ package io.peerlink.server.edge.api;
 import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.admin.AdminContext;
 import io.peerlink.server.edge.admin.AdminHandler;
 import io.peerlink.server.edge.admin.BackupStream;
 import io.peerlink.server.edge.admin.ClusterAccess;
@@ -12,6 +14,7 @@ import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.chat.ChatHandler;
 import io.peerlink.server.edge.inbox.InboxHandler;
+import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.OperatorQueries;
@@ -21,11 +24,15 @@ import io.peerlink.server.edge.queue.QueueHandler;
 import io.peerlink.server.edge.session.AccountHandler;
 import io.peerlink.server.edge.session.Authenticator;
 import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.JwtLogin;
 import io.peerlink.server.edge.session.PeerStream;
+import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.session.SessionListener;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.edge.session.SubmitHandler;
 import io.peerlink.server.edge.session.TokenHandler;
+import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.statemachine.StateView;
 import java.util.HashMap;
@@ -40,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalApi implements ClientApi, BackupApi {
     private final EdgeContext context;
     private final FrameMapper mapper;
+    private final JwtLogin jwts;
     private final Authenticator authenticator;
     private final QueryHandler queries;
     private final Map<String, Handler<Message, ? extends Message>> handlers = new HashMap<>();
@@ -74,30 +82,65 @@ public final class LocalApi implements ClientApi, BackupApi {
 
     private LocalApi(EdgeContext context, LinearizableReads reads, @Nullable ClusterAccess cluster) {
         this.context = context;
-        this.mapper = new FrameMapper(context.config(), context.freeSpace()::isLow);
-        this.authenticator = new Authenticator(context);
+        ServerConfig config = context.config();
+        this.mapper = new FrameMapper(config, context.freeSpace()::isLow);
+        UnaryAdmission admission = new UnaryAdmission(
+                config.limits(), context.format(), context.batcher(), context.limits(), context.observer(), mapper);
+        WritePath writes = new WritePath(mapper, admission, context.batcher());
+        PollContext polls = new PollContext(context.sessions(), context.dispatcher(), context.timer());
+        AccessChanges changes = new AccessChanges(context.batcher());
+        this.jwts = new JwtLogin(
+                context.issuers(),
+                writes,
+                context.leadership(),
+                context.format(),
+                config.access().registration(),
+                context.work());
+        this.authenticator = new Authenticator(
+                context.leadership(),
+                context.sessions(),
+                context.tokens(),
+                jwts,
+                context.limits().connections(),
+                context.batcher()::clockMs,
+                context.work());
         this.queries = new QueryHandler(reads, context.queries());
-        TokenHandler tokens = new TokenHandler(context, mapper);
-        QueueHandler queues = new QueueHandler(context, mapper, queries);
-        bindPeerOperations(reads, tokens);
+
+        TokenHandler tokens = new TokenHandler(
+                writes,
+                context.leadership(),
+                context.sessions(),
+                context.random(),
+                config.limits().tokensPerPeer());
+        QueueHandler queues = new QueueHandler(writes, polls, queries, context.observer(), context.random());
+        bindPeerOperations(
+                new SubmitHandler(
+                        writes,
+                        reads,
+                        context.signals(),
+                        context.observer(),
+                        context.work(),
+                        config.limits().bodyBytes()),
+                new InboxHandler(writes, polls, queries, reads, context.observer(), context.work()),
+                new AccountHandler(config.clusterId(), changes, context.sessions(), context.work()),
+                tokens);
         bindQueueOperations(queues);
-        bindChatOperations(new ChatHandler(context, mapper));
+        bindChatOperations(new ChatHandler(context.signals(), admission));
         if (cluster == null) {
             this.admin = null;
         } else {
             OperatorGate gate = new OperatorGate(
-                    context.config(), cluster.operators(), cluster.audit(), context.random(), context.observer());
-            this.admin = new AdminHandler(context, cluster, gate);
-            bindClusterOperations(new ClusterHandler(context, cluster, gate), admin);
+                    config, cluster.operators(), cluster.audit(), context.random(), context.observer());
+            AdminContext adminContext = new AdminContext(
+                    config, context.leadership(), context.format(), context.sessions(), context.work());
+            this.admin = new AdminHandler(adminContext, cluster, gate, changes);
+            bindClusterOperations(new ClusterHandler(adminContext, cluster, gate), admin);
             bindInspection(admin, queues, tokens);
         }
     }
 
-    private void bindPeerOperations(LinearizableReads reads, TokenHandler tokens) {
-        SubmitHandler submissions = new SubmitHandler(context, mapper, reads);
-        InboxHandler inbox = new InboxHandler(context, mapper, queries, reads);
-        AccountHandler accounts = new AccountHandler(context);
-
+    private void bindPeerOperations(
+            SubmitHandler submissions, InboxHandler inbox, AccountHandler accounts, TokenHandler tokens) {
         peer(Operations.SUBMIT, (caller, request, call) -> submissions.submit(caller, request));
         peer(
                 Operations.RECEIVE,
@@ -285,7 +328,7 @@ public final class LocalApi implements ClientApi, BackupApi {
 
     @Override
     public SessionListener openSession(SessionTransport transport) {
-        return new PeerStream(context, mapper, transport);
+        return new PeerStream(context, mapper, jwts, transport);
     }
 
     @Override

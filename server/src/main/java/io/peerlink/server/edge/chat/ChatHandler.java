@@ -24,7 +24,6 @@ import io.peerlink.server.edge.protocol.ProfileMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.PeerQueries;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.statemachine.ChatView;
@@ -48,9 +47,9 @@ public final class ChatHandler {
     private final Signals signals;
     private final UnaryAdmission admission;
 
-    public ChatHandler(EdgeContext context, FrameMapper mapper) {
-        this.signals = context.signals();
-        this.admission = new UnaryAdmission(context, mapper);
+    public ChatHandler(Signals signals, UnaryAdmission admission) {
+        this.signals = signals;
+        this.admission = admission;
     }
 
     public ListConversationsResponse listConversations(

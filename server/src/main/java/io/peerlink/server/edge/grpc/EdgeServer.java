@@ -12,11 +12,11 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.peerlink.protocol.v1.RouterGrpc;
 import io.peerlink.server.config.ServerConfig.Connections;
 import io.peerlink.server.config.ServerConfig.HostPort;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.BackupApi;
 import io.peerlink.server.edge.api.ClientApi;
-import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.grpc.http2.ConnectionGate;
-import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.limits.ConnectionLimiter;
 import io.peerlink.server.tls.RouterTls;
 import io.peerlink.server.tls.TlsContexts;
 import java.io.IOException;
@@ -57,7 +57,6 @@ public final class EdgeServer implements AutoCloseable {
             Metadata.Key.of("grpc-status-details-bin", Metadata.BINARY_BYTE_MARSHALLER));
 
     private final Server server;
-    private final EdgeContext context;
     private final ConnectionGate connections;
     private final ThreadPoolExecutor handshakes = handshakeThreads();
     private final HealthStatusManager health = new HealthStatusManager();
@@ -67,8 +66,7 @@ public final class EdgeServer implements AutoCloseable {
      *
      * @param tls empty for plain text
      */
-    public EdgeServer(EdgeContext context, ClientApi api, BackupApi backups, Optional<RouterTls> tls) {
-        this.context = context;
+    public EdgeServer(AdapterContext context, ClientApi api, BackupApi backups, Optional<RouterTls> tls) {
         HostPort address = context.config().self().client();
         Connections limits = context.config().connections();
         this.connections = new ConnectionGate(context.limits(), limits, context.observer());
@@ -96,7 +94,7 @@ public final class EdgeServer implements AutoCloseable {
                 .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_MIN_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .addServices(services(api, backups).stream()
+                .addServices(services(api, backups, context.limits().connections()).stream()
                         .map(MalformedRequestHandler::wrap)
                         .toList());
         this.server = builder.build();
@@ -117,9 +115,8 @@ public final class EdgeServer implements AutoCloseable {
         return threads;
     }
 
-    private List<ServerServiceDefinition> services(ClientApi api, BackupApi backups) {
-        List<ServerServiceDefinition> services =
-                new ArrayList<>(new GrpcServices(api, backups, context.limits().connections()).definitions());
+    private List<ServerServiceDefinition> services(ClientApi api, BackupApi backups, ConnectionLimiter limiter) {
+        List<ServerServiceDefinition> services = new ArrayList<>(new GrpcServices(api, backups, limiter).definitions());
         services.add(health.getHealthService().bindService());
         services.add(ProtoReflectionServiceV1.newInstance().bindService());
         return services;
@@ -127,7 +124,6 @@ public final class EdgeServer implements AutoCloseable {
 
     public void start() throws IOException {
         server.start();
-        context.work().execute(() -> AttachProof.warmUp(context.random()));
     }
 
     /** Sets the health status of the Router service, which is SERVING only on the leader. */

@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.ReceiveResponse;
 import io.peerlink.protocol.v1.RejectRequest;
 import io.peerlink.protocol.v1.RejectResponse;
 import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.CommandFuture;
@@ -19,30 +20,45 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.QueryHandler;
-import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** Serves the unary calls on a peer's inbox. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class InboxHandler {
-    private final EdgeContext context;
+    private final CommandBatcher batcher;
+    private final PollContext polls;
+    private final EdgeObserver observer;
+    private final Executor work;
     private final FrameMapper mapper;
     private final QueryHandler queries;
     private final LinearizableReads reads;
     private final UnaryAdmission admission;
 
-    public InboxHandler(EdgeContext context, FrameMapper mapper, QueryHandler queries, LinearizableReads reads) {
-        this.context = context;
-        this.mapper = mapper;
+    public InboxHandler(
+            WritePath writes,
+            PollContext polls,
+            QueryHandler queries,
+            LinearizableReads reads,
+            EdgeObserver observer,
+            Executor work) {
+        this.batcher = writes.batcher();
+        this.polls = polls;
+        this.observer = observer;
+        this.work = work;
+        this.mapper = writes.mapper();
         this.queries = queries;
         this.reads = reads;
-        this.admission = new UnaryAdmission(context, mapper);
+        this.admission = writes.admission();
     }
 
     /**
@@ -69,10 +85,10 @@ public final class InboxHandler {
                             : "the cursor comes from a read of receipts only");
         }
         InboxSource source = new InboxSource(caller.peer(), after, receiptsOnly, Pages.size(request.getPageSize()));
-        return new LongPoll<>(context, queries, caller, source, closed)
+        return new LongPoll<>(polls, queries, caller, source, closed)
                 .start(waitMs, authenticate)
                 .thenApply(page -> {
-                    context.observer().polled(page.getItemsCount());
+                    observer.polled(page.getItemsCount());
                     return page;
                 });
     }
@@ -87,10 +103,9 @@ public final class InboxHandler {
         long waitMs = Pages.waitMs(request.getWaitMs());
         admission.requireFormat(Formats.QUEUES_AND_CHAT);
         return CompletableFuture.supplyAsync(
-                        () -> reads.read(view -> PeerQueries.conversation(peer, view, request.getConversation())),
-                        context.work())
+                        () -> reads.read(view -> PeerQueries.conversation(peer, view, request.getConversation())), work)
                 .thenCompose(conversation -> new LongPoll<>(
-                                context,
+                                polls,
                                 queries,
                                 caller,
                                 new ReplySource(peer, conversation, request.getSequence()),
@@ -124,7 +139,7 @@ public final class InboxHandler {
         return verified(peer, cursor)
                 .thenCompose(any -> new CommandFuture<>(
                                 Outcome.Executed.class, mapper::error, "the request is safe to repeat")
-                        .submit(context.batcher(), peer, command.apply(cursor.sequence())))
+                        .submit(batcher, peer, command.apply(cursor.sequence())))
                 .thenApply(executed -> mapper.response(executed.result()));
     }
 
@@ -139,9 +154,7 @@ public final class InboxHandler {
     private CompletableFuture<InboxCursor> verified(String peer, InboxCursor cursor) {
         return CompletableFuture.completedFuture(Optional.of(cursor))
                 .thenComposeAsync(
-                        given ->
-                                reads.find(view -> given.filter(position -> position.isIn(peer, view)), context.work()),
-                        context.work())
+                        given -> reads.find(view -> given.filter(position -> position.isIn(peer, view)), work), work)
                 .thenApply(found -> found.orElseThrow(InboxCursor::clusterChanged));
     }
 
@@ -151,7 +164,7 @@ public final class InboxHandler {
      */
     private CompletableFuture<AcknowledgeResponse> advance(String peer, InboxCursor cursor, long reached) {
         return new CommandFuture<>(Outcome.CursorAdvanced.class, mapper::error, "the request is safe to repeat")
-                .submit(context.batcher(), peer, mapper.advanceCursor(peer, cursor.sequence(), cursor.receiptsOnly()))
+                .submit(batcher, peer, mapper.advanceCursor(peer, cursor.sequence(), cursor.receiptsOnly()))
                 .thenCompose(advanced -> advanced.cursor() < cursor.sequence() && advanced.cursor() > reached
                         ? advance(peer, cursor, advanced.cursor())
                         : CompletableFuture.completedFuture(AcknowledgeResponse.getDefaultInstance()));

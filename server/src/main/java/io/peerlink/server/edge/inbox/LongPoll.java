@@ -5,7 +5,7 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.query.QueryHandler;
-import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.statemachine.StateView;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * answer or its time is up. At most one read runs at a time; {@link #wakeUps} orders them.
  */
 final class LongPoll<R extends MessageLite> {
-    private final EdgeContext context;
+    private final PollContext context;
     private final QueryHandler queries;
     private final Principal caller;
     private final Source<R> source;
@@ -50,7 +50,7 @@ final class LongPoll<R extends MessageLite> {
      * @param closed completes when the client has read the response or has gone
      */
     LongPoll(
-            EdgeContext context,
+            PollContext context,
             QueryHandler queries,
             Principal caller,
             Source<R> source,

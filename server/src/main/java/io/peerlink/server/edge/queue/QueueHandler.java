@@ -16,6 +16,7 @@ import io.peerlink.protocol.v1.ListQueuesResponse;
 import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.SettleJobsRequest;
 import io.peerlink.protocol.v1.SettleJobsResponse;
+import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.CommandFuture;
@@ -26,8 +27,9 @@ import io.peerlink.server.edge.protocol.QueueMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.QueryHandler;
-import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
+import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -38,21 +40,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /** Serves the {@code Queues} service. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class QueueHandler {
-    private final EdgeContext context;
+    private final CommandBatcher batcher;
+    private final PollContext polls;
+    private final EdgeObserver observer;
+    private final RandomGenerator random;
     private final FrameMapper mapper;
     private final QueryHandler queries;
     private final UnaryAdmission admission;
     private final ActiveWorkers workers;
 
-    public QueueHandler(EdgeContext context, FrameMapper mapper, QueryHandler queries) {
-        this.context = context;
-        this.mapper = mapper;
+    public QueueHandler(
+            WritePath writes, PollContext polls, QueryHandler queries, EdgeObserver observer, RandomGenerator random) {
+        this.batcher = writes.batcher();
+        this.polls = polls;
+        this.observer = observer;
+        this.random = random;
+        this.mapper = writes.mapper();
         this.queries = queries;
-        this.admission = new UnaryAdmission(context, mapper);
-        this.workers = new ActiveWorkers(context.batcher()::clockMs);
+        this.admission = writes.admission();
+        this.workers = new ActiveWorkers(batcher::clockMs);
     }
 
     /**
@@ -64,19 +74,17 @@ public final class QueueHandler {
             Principal caller, LeaseJobsRequest request, CompletableFuture<Void> closed) {
         String queue = Names.require(request.getQueue());
         long waitMs = Pages.waitMs(request.getWaitMs());
-        long leaseId = request.getLeaseId() != 0
-                ? request.getLeaseId()
-                : context.random().nextLong() | 1;
+        long leaseId = request.getLeaseId() != 0 ? request.getLeaseId() : random.nextLong() | 1;
         admit(caller, Scope.RECEIVE);
         Command command = QueueMapper.lease(caller, request, leaseId);
         Supplier<CompletableFuture<Outcome.Leased>> attempt =
                 () -> work(caller, command, Outcome.Leased.class, "repeat the request with the same lease id");
         CompletableFuture<Outcome.Leased> leased = waitMs == 0 ? attempt.get() : new CompletableFuture<>();
         if (waitMs > 0) {
-            context.sessions().addPoll(caller, leased);
+            polls.sessions().addPoll(caller, leased);
             closed.thenRun(() -> leased.cancel(false));
-            new JobPoll(context.dispatcher().workers(), queue, QueueMapper.jobsMax(request), attempt, leased)
-                    .start(context.timer(), waitMs);
+            new JobPoll(polls.dispatcher().workers(), queue, QueueMapper.jobsMax(request), attempt, leased)
+                    .start(polls.timer(), waitMs);
         }
         return leased.thenCompose(lease -> lease.jobs().isEmpty()
                         ? CompletableFuture.completedFuture(
@@ -87,10 +95,9 @@ public final class QueueHandler {
                                 view -> QueueResponses.withJobs(view, queue, leaseId, lease),
                                 closed::thenRun))
                 .thenApply(response -> {
-                    context.observer()
-                            .polled(response.getJobsList().stream()
-                                    .mapToInt(jobs -> jobs.getMessages().getBodiesCount())
-                                    .sum());
+                    observer.polled(response.getJobsList().stream()
+                            .mapToInt(jobs -> jobs.getMessages().getBodiesCount())
+                            .sum());
                     return response;
                 });
     }
@@ -135,7 +142,7 @@ public final class QueueHandler {
 
     private CompletableFuture<DeadLetterChange> submitChange(String source, Command command) {
         return new CommandFuture<>(Outcome.DeadLettersChanged.class, mapper::error, "list the dead letters to check")
-                .submit(context.batcher(), source, command)
+                .submit(batcher, source, command)
                 .thenApply(changed -> DeadLetterChange.newBuilder()
                         .setCount(changed.count())
                         .setNextSequence(changed.nextSequence())
@@ -222,6 +229,6 @@ public final class QueueHandler {
 
     private <T extends Outcome> CompletableFuture<T> submit(
             Principal caller, Command command, Class<T> outcome, String retryHint) {
-        return new CommandFuture<>(outcome, mapper::error, retryHint).submit(context.batcher(), caller.peer(), command);
+        return new CommandFuture<>(outcome, mapper::error, retryHint).submit(batcher, caller.peer(), command);
     }
 }

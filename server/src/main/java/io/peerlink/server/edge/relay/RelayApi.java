@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.admin.BackupStream;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.BackupApi;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.ClientApi;
@@ -47,7 +48,15 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
     private final Semaphore backups = new Semaphore(1);
 
     public RelayApi(EdgeContext edge, LocalApi local, Routers routers, Tunnel.Dialer dialer, RelayObserver observer) {
-        this.relay = new RelayContext(edge, local, new LeaderTracker(routers), dialer, observer);
+        this.relay = new RelayContext(
+                AdapterContext.of(edge),
+                edge.leadership(),
+                edge.members(),
+                edge.timer(),
+                local,
+                new LeaderTracker(routers),
+                dialer,
+                observer);
         this.routers = routers;
         this.local = local;
         this.leadership = edge.leadership();

@@ -2,8 +2,9 @@ package io.peerlink.server.edge.relay;
 
 import io.peerlink.relay.v1.Envelope;
 import io.peerlink.relay.v1.Open;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.LocalApi;
-import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.raft.tunnel.Tunnel;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class RelayEndpoint implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(RelayEndpoint.class);
 
-    private final EdgeContext edge;
+    private final AdapterContext edge;
+    private final LeaderGate leadership;
     private final LocalApi local;
     private final List<ExecutorService> threads = IntStream.range(
                     0, Runtime.getRuntime().availableProcessors())
@@ -36,8 +38,9 @@ public final class RelayEndpoint implements AutoCloseable {
             .toList();
     private final AtomicInteger next = new AtomicInteger();
 
-    public RelayEndpoint(EdgeContext edge, LocalApi local) {
+    public RelayEndpoint(AdapterContext edge, LeaderGate leadership, LocalApi local) {
         this.edge = edge;
+        this.leadership = leadership;
         this.local = local;
     }
 
@@ -96,7 +99,7 @@ public final class RelayEndpoint implements AutoCloseable {
             }
             return open.getMethod().equals(Envelopes.SESSION_METHOD)
                     ? new ServedSession(edge, tunnel, thread, open).start(local, open.getRequest())
-                    : new ServedCall(edge, local, tunnel, open).start(open);
+                    : new ServedCall(leadership, local, tunnel, open).start(open);
         }
 
         @Override

@@ -60,7 +60,7 @@ final class RelayedCall<Q extends Message, R extends Message> implements Tunnel.
             return;
         }
         try {
-            relay.edge().timer().schedule(tunnel::abort, WRITE_GRACE_MS, TimeUnit.MILLISECONDS);
+            relay.timer().schedule(tunnel::abort, WRITE_GRACE_MS, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException stopping) {
             tunnel.abort();
         }

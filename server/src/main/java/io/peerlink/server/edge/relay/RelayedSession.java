@@ -7,12 +7,12 @@ import io.peerlink.protocol.v1.Hello;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.relay.v1.Envelope;
 import io.peerlink.server.edge.ConnectionCloseReason;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.relay.LeaderTracker.Tenure;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.SessionListener;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.LogUnavailableException;
@@ -46,7 +46,7 @@ final class RelayedSession implements SessionListener {
     private static final int HELLO_BYTES_MAX = 8 * 1024;
 
     private final RelayContext relay;
-    private final EdgeContext edge;
+    private final AdapterContext edge;
     private final SessionTransport transport;
     private final Future<?> attachTimeout;
 
@@ -63,7 +63,7 @@ final class RelayedSession implements SessionListener {
         this.relay = relay;
         this.edge = relay.edge();
         this.transport = transport;
-        this.attachTimeout = edge.timer()
+        this.attachTimeout = relay.timer()
                 .schedule(
                         () -> post(this::onAttachTimeout),
                         edge.config().limits().attachTimeout().toMillis(),
@@ -123,7 +123,7 @@ final class RelayedSession implements SessionListener {
         Optional<Tenure> tenure = relay.leaders().refresh();
         if (!frame.hasHello()
                 || frame.getSerializedSize() > HELLO_BYTES_MAX
-                || edge.leadership().isServing()) {
+                || relay.leadership().isServing()) {
             serveLocally();
         } else if (tenure.isEmpty()) {
             awaitElection("");
@@ -146,14 +146,14 @@ final class RelayedSession implements SessionListener {
                 && tenure.age().compareTo(REDIRECT_PERIOD) < 0
                 && !lost.equals(tenure.leader().clientAddress())
                 && !lost.equals(edge.config().self().client().toString())
-                && edge.members().get().contains(lost);
+                && relay.members().get().contains(lost);
     }
 
     /** Waits for the election if the client has no other address. Other clients get an undecided challenge at once. */
     private void awaitElection(String lostLeader) {
         if (hello().getRelayAtOnce() && !waitedForElection) {
             waitedForElection = true;
-            edge.leadership().whenDecided(lostLeader, onDecided);
+            relay.leadership().whenDecided(lostLeader, onDecided);
         } else {
             serveLocally();
         }
@@ -195,7 +195,7 @@ final class RelayedSession implements SessionListener {
     private void release(boolean interrupted) {
         ended = true;
         attachTimeout.cancel(false);
-        edge.leadership().forget(onDecided);
+        relay.leadership().forget(onDecided);
         if (link != null) {
             link.drop(interrupted);
         }
@@ -246,7 +246,7 @@ final class RelayedSession implements SessionListener {
             if (hello().getRelayAtOnce()) {
                 whileCurrent(this::dial);
             } else {
-                edge.timer().schedule(() -> whileCurrent(this::dial), LEADER_HEAD_START_MS, TimeUnit.MILLISECONDS);
+                relay.timer().schedule(() -> whileCurrent(this::dial), LEADER_HEAD_START_MS, TimeUnit.MILLISECONDS);
             }
         }
 

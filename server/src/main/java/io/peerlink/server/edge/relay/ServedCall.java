@@ -14,7 +14,6 @@ import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operation.Trait;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.raft.tunnel.Tunnel;
 import java.util.Optional;
@@ -32,8 +31,8 @@ final class ServedCall implements Served {
     /** Released when credit arrives or the client has gone. */
     private final Semaphore wakeUps = new Semaphore(0);
 
-    ServedCall(EdgeContext edge, LocalApi local, Tunnel tunnel, Open open) {
-        this.leadership = edge.leadership();
+    ServedCall(LeaderGate leadership, LocalApi local, Tunnel tunnel, Open open) {
+        this.leadership = leadership;
         this.local = local;
         this.tunnel = tunnel;
         this.caller = new CallContext(

@@ -6,10 +6,10 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.relay.v1.Envelope;
 import io.peerlink.relay.v1.Open;
 import io.peerlink.server.edge.ConnectionCloseReason;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.SessionListener;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.tunnel.Tunnel;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * of direct clients.
  */
 final class ServedSession implements Served, SessionTransport {
-    private final EdgeContext edge;
+    private final AdapterContext edge;
     private final Tunnel tunnel;
     private final Executor thread;
     private final @Nullable SocketAddress remote;
@@ -49,7 +49,7 @@ final class ServedSession implements Served, SessionTransport {
     private boolean halfClosePending;
     private boolean ended;
 
-    ServedSession(EdgeContext edge, Tunnel tunnel, Executor thread, Open open) {
+    ServedSession(AdapterContext edge, Tunnel tunnel, Executor thread, Open open) {
         this.edge = edge;
         this.tunnel = tunnel;
         this.thread = thread;

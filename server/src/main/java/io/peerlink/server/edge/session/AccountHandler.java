@@ -11,18 +11,23 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.statemachine.Rejection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Serves the changes that peers make to their own accounts. Thread-safe. */
 public final class AccountHandler {
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-rotate-v1");
 
-    private final EdgeContext context;
+    private final String clusterId;
+    private final SessionRegistry sessions;
+    private final Executor work;
     private final AccessChanges changes;
 
-    public AccountHandler(EdgeContext context) {
-        this.context = context;
-        this.changes = new AccessChanges(context.batcher());
+    public AccountHandler(String clusterId, AccessChanges changes, SessionRegistry sessions, Executor work) {
+        this.clusterId = clusterId;
+        this.sessions = sessions;
+        this.work = work;
+        this.changes = changes;
     }
 
     /** Replaces the caller's identity key and ends the peer's other sessions. The signatures cover the session token. */
@@ -33,14 +38,12 @@ public final class AccountHandler {
         }
         String peer = session.peer();
         try {
-            return CompletableFuture.runAsync(() -> check(peer, token, request), context.work())
+            return CompletableFuture.runAsync(() -> check(peer, token, request), work)
                     .thenCompose(good -> changes.rotate(peer, session.incarnation(), request))
                     .thenApply(changed -> {
-                        context.sessions()
-                                .end(
-                                        other -> other.peer().equals(peer)
-                                                && other.incarnation() != session.incarnation(),
-                                        Rejection.WRONG_KEY);
+                        sessions.end(
+                                other -> other.peer().equals(peer) && other.incarnation() != session.incarnation(),
+                                Rejection.WRONG_KEY);
                         return RotateKeyResponse.getDefaultInstance();
                     });
         } catch (RejectedExecutionException e) {
@@ -51,7 +54,7 @@ public final class AccountHandler {
     private void check(String peer, String token, RotateKeyRequest request) {
         byte[] signed = Signatures.fields(
                 PURPOSE,
-                ByteString.copyFromUtf8(context.config().clusterId()),
+                ByteString.copyFromUtf8(clusterId),
                 ByteString.copyFromUtf8(peer),
                 ByteString.copyFromUtf8(token),
                 request.getOldPublicKey(),

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The router's components that the client edge depends on.
+ * The router's components that the client edge depends on. Only the session core and the classes that assemble the edge see all of them.
+ * Handlers and adapters receive the parts that they use.
  *
  * @param members supplies the client addresses of all current routers, as host:port
  * @param observer records client events for metrics

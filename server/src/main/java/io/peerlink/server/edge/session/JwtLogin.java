@@ -3,13 +3,17 @@ package io.peerlink.server.edge.session;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.config.ServerConfig.Registration;
 import io.peerlink.server.edge.auth.JwtException;
+import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.VerifiedJwt;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
+import io.peerlink.server.format.ClusterFormat;
+import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -18,33 +22,62 @@ import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates one call or attach by a JWT, and on first use registers its name and binds it to its subject.
+ * Authenticates calls and attaches by JWT. On first use, it registers the JWT's name and binds it to its subject. Thread-safe.
  *
  * <p>The leader checks the name's owner here, for queries. The state machine checks the issuer again for every command.
  */
-record JwtLogin(EdgeContext context, @Nullable SocketAddress remote) {
+public final class JwtLogin {
     private static final Error NOT_OWNED = ErrorMapper.error(
             ErrorCode.BAD_TOKEN,
             "the JWT's name does not belong to its issuer, or an operator locked it",
             "use another name, or ask an operator to recover it with peerlink admin assign or free");
 
+    private final JwtIssuers issuers;
+    private final UnaryAdmission admission;
+    private final CommandBatcher batcher;
+    private final LeaderGate leadership;
+    private final ClusterFormat format;
+    private final Registration registration;
+    private final Executor work;
+
+    public JwtLogin(
+            JwtIssuers issuers,
+            WritePath writes,
+            LeaderGate leadership,
+            ClusterFormat format,
+            Registration registration,
+            Executor work) {
+        this.issuers = issuers;
+        this.admission = writes.admission();
+        this.batcher = writes.batcher();
+        this.leadership = leadership;
+        this.format = format;
+        this.registration = registration;
+        this.work = work;
+    }
+
+    /** See {@link JwtIssuers#handles}. */
+    boolean handles(String token) {
+        return issuers.handles(token);
+    }
+
     /**
-     * Returns the JWT's holder. Any thread; the future completes on a work thread or on the replies thread.
+     * Returns the JWT's holder. The future completes on a work thread or on the replies thread.
      *
      * @param expectedName the name that the client announced, if any
      * @param unlockCode the code from the lock of the name; empty if the client sent none
+     * @param remote the client's address, which a registration is charged to; null if there is no socket
      */
-    CompletableFuture<Principal> authenticate(String jwt, Optional<String> expectedName, ByteString unlockCode) {
+    CompletableFuture<Principal> authenticate(
+            String jwt, Optional<String> expectedName, ByteString unlockCode, @Nullable SocketAddress remote) {
         try {
             return CompletableFuture.completedFuture(jwt)
-                    .thenComposeAsync(
-                            token -> context.issuers()
-                                    .verify(token, context.batcher().clockMs()),
-                            context.work())
+                    .thenComposeAsync(token -> issuers.verify(token, batcher.clockMs()), work)
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(translate(failure)))
                     .thenCompose(verified -> {
                         String name = verified.holder().peer();
@@ -52,35 +85,34 @@ record JwtLogin(EdgeContext context, @Nullable SocketAddress remote) {
                             throw new RouterException(
                                     ErrorCode.BAD_TOKEN, "the JWT is for another name", "attach with the name " + name);
                         }
-                        return requireOwner(verified, unlockCode).thenApply(owned -> verified.holder());
+                        return requireOwner(verified, unlockCode, remote).thenApply(owned -> verified.holder());
                     });
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletableFuture<?> requireOwner(VerifiedJwt jwt, ByteString unlockCode) {
+    private CompletableFuture<?> requireOwner(VerifiedJwt jwt, ByteString unlockCode, @Nullable SocketAddress remote) {
         // Leadership may have moved while the issuer's keys were downloaded.
-        context.leadership().requireServing();
+        leadership.requireServing();
         if (jwt.derived()) {
             // Only the binding to a subject protects a derived name.
-            UnaryAdmission.requireFormat(context, Formats.APPLICATIONS);
+            admission.requireFormat(Formats.APPLICATIONS);
         }
-        Optional<JwtOwner> owner = context.issuers().ownerOf(jwt.holder().peer());
+        Optional<JwtOwner> owner = issuers.ownerOf(jwt.holder().peer());
         if (owner.isEmpty() || !jwt.isAcceptedBy(owner.get())) {
             return owner.isEmpty() || !unlockCode.isEmpty()
-                    ? register(jwt, unlockCode)
+                    ? register(jwt, unlockCode, remote)
                     : confirmOwner(jwt, owner.get());
         }
-        boolean binds = owner.get().subject().isEmpty()
-                && !jwt.subject().isEmpty()
-                && context.format().inForce() >= Formats.APPLICATIONS;
-        return binds ? register(jwt, unlockCode) : CompletableFuture.completedFuture(null);
+        boolean binds =
+                owner.get().subject().isEmpty() && !jwt.subject().isEmpty() && format.inForce() >= Formats.APPLICATIONS;
+        return binds ? register(jwt, unlockCode, remote) : CompletableFuture.completedFuture(null);
     }
 
     /** Repeats the ownership check with a linearizable read, so that a deposed leader cannot reject a JWT permanently. */
     private CompletableFuture<?> confirmOwner(VerifiedJwt jwt, JwtOwner known) {
-        return context.issuers().owns(jwt, context.work()).thenAccept(owns -> {
+        return issuers.owns(jwt, work).thenAccept(owns -> {
             if (!owns) {
                 boolean sameIssuer = known.issuer().equals(jwt.holder().issuer());
                 throw new RouterException(error(sameIssuer ? Rejection.OTHER_SUBJECT : Rejection.NAME_TAKEN));
@@ -88,14 +120,10 @@ record JwtLogin(EdgeContext context, @Nullable SocketAddress remote) {
         });
     }
 
-    private CompletableFuture<?> register(VerifiedJwt jwt, ByteString unlockCode) {
-        UnaryAdmission.admitRegistration(context, remote);
+    private CompletableFuture<?> register(VerifiedJwt jwt, ByteString unlockCode, @Nullable SocketAddress remote) {
+        admission.admitRegistration(remote);
         return new CommandFuture<>(Outcome.Registered.class, JwtLogin::error, "the request was not executed; repeat it")
-                .submit(
-                        context.batcher(),
-                        UnaryAdmission.REGISTRATIONS,
-                        TokenMapper.register(
-                                jwt, unlockCode, context.config().access().registration()));
+                .submit(batcher, UnaryAdmission.REGISTRATIONS, TokenMapper.register(jwt, unlockCode, registration));
     }
 
     private static Error error(Rejection rejection) {

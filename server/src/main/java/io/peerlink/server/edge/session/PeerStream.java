@@ -48,6 +48,7 @@ public final class PeerStream implements SessionListener {
 
     private final EdgeContext context;
     private final FrameMapper mapper;
+    private final JwtLogin jwts;
     private final FrameWriter writer;
     private final @Nullable SocketAddress remote;
     private final ByteString certificate;
@@ -61,9 +62,10 @@ public final class PeerStream implements SessionListener {
     private volatile String agent = "";
 
     /** Starts the attach timeout and requests the first frame. */
-    public PeerStream(EdgeContext context, FrameMapper mapper, SessionTransport transport) {
+    public PeerStream(EdgeContext context, FrameMapper mapper, JwtLogin jwts, SessionTransport transport) {
         this.context = context;
         this.mapper = mapper;
+        this.jwts = jwts;
         this.remote = transport.remoteAddress();
         this.certificate = transport.channelBinding();
         this.writer = new FrameWriter(transport);
@@ -203,9 +205,8 @@ public final class PeerStream implements SessionListener {
     }
 
     private CompletableFuture<Principal> authenticate(String name, Attach attach) {
-        if (context.issuers().handles(attach.getToken())) {
-            return new JwtLogin(context, remote)
-                    .authenticate(attach.getToken(), Optional.of(name), attach.getInviteCodeBytes());
+        if (jwts.handles(attach.getToken())) {
+            return jwts.authenticate(attach.getToken(), Optional.of(name), attach.getInviteCodeBytes(), remote);
         }
         return context.tokens()
                 .verify(attach.getToken(), context.batcher().clockMs(), context.work())

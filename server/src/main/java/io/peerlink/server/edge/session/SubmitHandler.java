@@ -8,6 +8,7 @@ import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.SubmitResponse;
+import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.CommandFuture;
@@ -18,34 +19,51 @@ import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PeerQueries;
+import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Executes single requests for clients that keep no session. Thread-safe. */
 public final class SubmitHandler {
 
-    private final EdgeContext context;
+    private final CommandBatcher batcher;
+    private final Signals signals;
+    private final EdgeObserver observer;
+    private final Executor work;
+    private final int bodyBytesMax;
     private final FrameMapper mapper;
     private final UnaryAdmission admission;
     private final LinearizableReads reads;
 
-    public SubmitHandler(EdgeContext context, FrameMapper mapper, LinearizableReads reads) {
+    public SubmitHandler(
+            WritePath writes,
+            LinearizableReads reads,
+            Signals signals,
+            EdgeObserver observer,
+            Executor work,
+            int bodyBytesMax) {
         this.reads = reads;
-        this.context = context;
-        this.mapper = mapper;
-        this.admission = new UnaryAdmission(context, mapper);
+        this.batcher = writes.batcher();
+        this.signals = signals;
+        this.observer = observer;
+        this.work = work;
+        this.bodyBytesMax = bodyBytesMax;
+        this.mapper = writes.mapper();
+        this.admission = writes.admission();
     }
 
     /** Completes once the request is committed. Throws, or fails with, {@link RouterException}. */
     public CompletableFuture<SubmitResponse> submit(Principal caller, SubmitRequest submit) {
         Request request = submit.getRequest();
         if (request.hasMarkRead()) {
-            return CompletableFuture.supplyAsync(() -> withConversationId(caller, submit), context.work())
+            return CompletableFuture.supplyAsync(() -> withConversationId(caller, submit), work)
                     .thenCompose(resolved -> execute(caller, resolved));
         }
         return execute(
@@ -74,20 +92,19 @@ public final class SubmitHandler {
         String peer = Permissions.require(caller, Permissions.scopeOf(request));
         validate(submit);
         admission.requireFormat(RequestMapper.formatOf(request));
-        long kibTooLarge =
-                RequestMapper.kibTooLarge(request, context.config().limits().bodyBytes());
+        long kibTooLarge = RequestMapper.kibTooLarge(request, bodyBytesMax);
         PeerQuota quota = request.hasSend() ? admission.admit(peer, 1 + kibTooLarge, 0) : admission.admit(peer, 0, 1);
-        context.observer().requested(1);
+        observer.requested(1);
         String retryHint = submit.getIdempotencyKey().isEmpty()
                 ? "check whether the request took effect before you repeat it"
                 : "repeat the request with the same idempotency key";
         Command command = mapper.peerRequest(caller, submit);
         return new CommandFuture<>(Outcome.Executed.class, mapper::error, retryHint)
-                .submit(context.batcher(), peer, command)
+                .submit(batcher, peer, command)
                 .thenApply(executed -> {
                     List<Outcome.RequestRun> runs = List.of(new Outcome.RequestRun(0, 1, executed.result()));
                     quota.chargeDeliveries(runs);
-                    context.signals().committed(peer, null, command, runs);
+                    signals.committed(peer, null, command, runs);
                     return mapper.response(executed.result());
                 })
                 .whenComplete(this::observe);
@@ -119,14 +136,14 @@ public final class SubmitHandler {
         if (failure != null) {
             Error error = ErrorMapper.error(failure);
             if (error.getCode() == ErrorCode.OUTCOME_UNKNOWN) {
-                context.observer().unknown(1);
+                observer.unknown(1);
             } else {
-                context.observer().refused(error.getCode(), 1);
+                observer.refused(error.getCode(), 1);
             }
         } else if (response != null && response.hasSent()) {
-            context.observer().sent(1);
+            observer.sent(1);
         } else {
-            context.observer().done(1);
+            observer.done(1);
         }
     }
 }

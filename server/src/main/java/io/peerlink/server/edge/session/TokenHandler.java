@@ -24,6 +24,7 @@ import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -37,23 +38,36 @@ public final class TokenHandler {
     /** The length of 128 bits in Base64. */
     private static final int RANDOM_KEY_LENGTH_MIN = 22;
 
-    private final EdgeContext context;
+    private final CommandBatcher batcher;
+    private final LeaderGate leadership;
+    private final SessionRegistry sessions;
+    private final RandomGenerator random;
+    private final int tokensPerPeer;
     private final FrameMapper mapper;
     private final UnaryAdmission admission;
 
-    public TokenHandler(EdgeContext context, FrameMapper mapper) {
-        this.context = context;
-        this.mapper = mapper;
-        this.admission = new UnaryAdmission(context, mapper);
+    public TokenHandler(
+            WritePath writes,
+            LeaderGate leadership,
+            SessionRegistry sessions,
+            RandomGenerator random,
+            int tokensPerPeer) {
+        this.batcher = writes.batcher();
+        this.leadership = leadership;
+        this.sessions = sessions;
+        this.random = random;
+        this.tokensPerPeer = tokensPerPeer;
+        this.mapper = writes.mapper();
+        this.admission = writes.admission();
     }
 
     public CompletableFuture<CreateTokenResponse> register(RegisterRequest request, @Nullable SocketAddress remote) {
-        context.leadership().requireServing();
+        leadership.requireServing();
         String name = Names.canonical(request.getName())
                 .orElseThrow(() -> new RouterException(mapper.error(Rejection.BAD_NAME)));
-        UnaryAdmission.admitRegistration(context, remote);
+        admission.admitRegistration(remote);
         String key = mayBeRandom(request.getIdempotencyKey(), name) ? request.getIdempotencyKey() : "";
-        ByteString salt = ApiTokens.newSalt(context.random());
+        ByteString salt = ApiTokens.newSalt(random);
         // Without a key, the salt is not stored, so it is the token's secret.
         Command command = TokenMapper.register(
                 mapper.registration(name, request.getInviteCodeBytes()), ApiTokens.derive(name, key, salt), key, salt);
@@ -79,9 +93,8 @@ public final class TokenHandler {
 
     public CompletableFuture<CreateTokenResponse> create(Principal caller, CreateTokenRequest request) {
         String peer = Permissions.require(caller, Scope.MANAGE);
-        String token = ApiTokens.generate(peer, context.random());
-        Command command = TokenMapper.create(
-                caller, request, token, context.config().limits().tokensPerPeer());
+        String token = ApiTokens.generate(peer, random);
+        Command command = TokenMapper.create(caller, request, token, tokensPerPeer);
         admission.admit(peer, 0, 1);
         return issue(
                 created -> token,
@@ -93,7 +106,7 @@ public final class TokenHandler {
     private CompletableFuture<CreateTokenResponse> issue(
             Function<Outcome.TokenCreated, String> token, String source, Command command, String retryHint) {
         return new CommandFuture<>(Outcome.TokenCreated.class, mapper::error, retryHint)
-                .submit(context.batcher(), source, command)
+                .submit(batcher, source, command)
                 .thenApply(created -> CreateTokenResponse.newBuilder()
                         .setToken(token.apply(created))
                         .setInfo(TokenMapper.info(created.token()))
@@ -122,13 +135,12 @@ public final class TokenHandler {
 
     private CompletableFuture<RevokeTokenResponse> revoke(String peer, ByteString id, String source, Command command) {
         return new CommandFuture<>(Outcome.AccessChanged.class, mapper::error, "the request is safe to repeat")
-                .submit(context.batcher(), source, command)
+                .submit(batcher, source, command)
                 .thenApply(revoked -> {
-                    context.sessions()
-                            .end(
-                                    session -> session.peer().equals(peer)
-                                            && session.tokenHash().startsWith(id),
-                                    Rejection.BAD_TOKEN);
+                    sessions.end(
+                            session -> session.peer().equals(peer)
+                                    && session.tokenHash().startsWith(id),
+                            Rejection.BAD_TOKEN);
                     return RevokeTokenResponse.getDefaultInstance();
                 });
     }

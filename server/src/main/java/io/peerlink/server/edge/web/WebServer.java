@@ -2,8 +2,8 @@ package io.peerlink.server.edge.web;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.WebObserver;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.ClientApi;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.web.http.BrowserPolicy;
 import io.peerlink.server.edge.web.http.ConnectionAcceptor;
 import io.peerlink.server.edge.web.http.ConsoleFiles;
@@ -51,7 +51,7 @@ public final class WebServer implements AutoCloseable {
      *
      * @param tls empty for plain text
      */
-    public static WebServer start(EdgeContext context, ClientApi api, Optional<RouterTls> tls, WebObserver observer)
+    public static WebServer start(AdapterContext context, ClientApi api, Optional<RouterTls> tls, WebObserver observer)
             throws IOException {
         ServerConfig config = context.config();
         InetAddress address =
@@ -88,7 +88,7 @@ public final class WebServer implements AutoCloseable {
         return server;
     }
 
-    private static Vertx vertx(EdgeContext context) {
+    private static Vertx vertx(AdapterContext context) {
         // The port makes no outgoing connections, so it needs no DNS client.
         System.setProperty("vertx.disableDnsResolver", "true");
         return Vertx.builder()

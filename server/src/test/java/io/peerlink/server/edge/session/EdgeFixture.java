@@ -105,6 +105,13 @@ public abstract class EdgeFixture {
             threads,
             new Random(1));
 
+    final WritePath writes = new WritePath(
+            mapper,
+            new UnaryAdmission(config.limits(), format, batcher, context.limits(), context.observer(), mapper),
+            batcher);
+    final JwtLogin jwts = new JwtLogin(
+            context.issuers(), writes, leadership, format, config.access().registration(), Runnable::run);
+
     private static Dispatcher noDeliveries() {
         Dispatcher dispatcher = new Dispatcher(new NoReads(), Executors.newSingleThreadExecutor());
         dispatcher.close();

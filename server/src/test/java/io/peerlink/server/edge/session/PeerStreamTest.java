@@ -31,7 +31,7 @@ final class PeerStreamTest extends EdgeFixture {
 
     private final KeyPair keys = newKeys();
     private final ByteString publicKey = ByteString.copyFrom(keys.getPublic().getEncoded());
-    private PeerStream stream = new PeerStream(context, mapper, client);
+    private PeerStream stream = new PeerStream(context, mapper, jwts, client);
 
     private static KeyPair newKeys() {
         try {
@@ -175,7 +175,7 @@ final class PeerStreamTest extends EdgeFixture {
         }
         leadership.gained(7);
         client.address = REMOTE;
-        stream = new PeerStream(context, mapper, client);
+        stream = new PeerStream(context, mapper, jwts, client);
         hello();
     }
 
@@ -211,7 +211,7 @@ final class PeerStreamTest extends EdgeFixture {
         }
         leadership.gained(7);
         client.address = REMOTE;
-        stream = new PeerStream(context, mapper, client);
+        stream = new PeerStream(context, mapper, jwts, client);
         hello();
     }
 

@@ -110,7 +110,12 @@ final class UpgradePendingTest extends EdgeFixture {
         leadership.gained(1);
         appliedFormat.set(Formats.SESSION_DELIVERY);
         Principal bob = Principal.ofKey("bob").inSession(1);
-        TokenHandler tokens = new TokenHandler(context, mapper);
+        TokenHandler tokens = new TokenHandler(
+                writes,
+                leadership,
+                context.sessions(),
+                context.random(),
+                config.limits().tokensPerPeer());
 
         assertThat(List.<ThrowingCallable>of(
                         () -> tokens.register(
@@ -121,7 +126,13 @@ final class UpgradePendingTest extends EdgeFixture {
                                 RevokeTokenRequest.newBuilder()
                                         .setId("0".repeat(16))
                                         .build()),
-                        () -> new SubmitHandler(context, mapper, new NoReads())
+                        () -> new SubmitHandler(
+                                        writes,
+                                        new NoReads(),
+                                        context.signals(),
+                                        context.observer(),
+                                        Runnable::run,
+                                        config.limits().bodyBytes())
                                 .submit(bob, SubmitRequest.getDefaultInstance())))
                 .allSatisfy(call -> assertThatThrownBy(call).hasMessageStartingWith("UPGRADE_PENDING"));
         assertThat(batcher.appendNext()).isFalse();

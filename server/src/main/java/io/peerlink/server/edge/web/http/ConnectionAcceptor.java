@@ -4,7 +4,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.net.TcpConfig;
 import io.vertx.core.transport.Transport;
@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * listening channel, so this class is the NIO transport with one more handler.
  */
 public final class ConnectionAcceptor extends NioTransport implements Transport {
-    private final EdgeContext context;
+    private final AdapterContext context;
 
-    public ConnectionAcceptor(EdgeContext context) {
+    public ConnectionAcceptor(AdapterContext context) {
         this.context = context;
     }
 

@@ -7,9 +7,9 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.CallRefusalReason;
 import io.peerlink.server.edge.ConnectionCloseReason;
 import io.peerlink.server.edge.WebObserver;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.protocol.ErrorMapper;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
@@ -31,7 +31,7 @@ public final class RequestRouter {
      * @param registration the mode in force, never {@code AUTO}
      */
     public record Services(
-            EdgeContext context,
+            AdapterContext context,
             ClientApi api,
             BrowserPolicy browsers,
             ConsoleFiles console,

@@ -11,9 +11,9 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.ConnectionCloseReason;
+import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
-import io.peerlink.server.edge.session.EdgeContext;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.impl.HttpServerConnection;
@@ -46,7 +46,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     /** Each byte of a body or a stream postpones the deadline by this much, so 1,000 bytes per second keep it open. */
     private static final long NANOS_PER_RECEIVED_BYTE = 1_000_000;
 
-    private final EdgeContext context;
+    private final AdapterContext context;
     private final ServerConfig.Connections limits;
     private final Channel channel;
     private final InetSocketAddress remote;
@@ -76,7 +76,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
         STREAMING
     }
 
-    private WebConnection(EdgeContext context, Channel channel, InetSocketAddress remote) {
+    private WebConnection(AdapterContext context, Channel channel, InetSocketAddress remote) {
         this.context = context;
         this.limits = context.config().connections();
         this.channel = channel;
@@ -91,7 +91,7 @@ public final class WebConnection extends ChannelInboundHandlerAdapter implements
     }
 
     /** Installs the handler on an accepted channel, or returns false if a limit refuses the connection. */
-    static boolean admit(EdgeContext context, Channel channel) {
+    static boolean admit(AdapterContext context, Channel channel) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             return false;
         }
