@@ -82,7 +82,7 @@ public final class AuditLog implements AutoCloseable {
         this.clock = clock;
         this.opener = opener;
         FileEnd found = FileEnd.of(files.current());
-        this.end = found.whole();
+        this.end = found.completeBytes();
         this.cutOff = found.cutOff();
         this.last = files.lastLine();
         this.channel = opener.open(files.current());

@@ -12,11 +12,11 @@ import java.nio.file.StandardOpenOption;
 /**
  * The tail of a line-oriented file.
  *
- * @param whole the total size of the complete lines in bytes
+ * @param completeBytes the total size of the complete lines in bytes
  * @param lastLine the last complete line without its terminator; empty if there is none
  * @param cutOff up to 8 KiB of the unterminated text after the last complete line
  */
-record FileEnd(long whole, String lastLine, String cutOff) {
+record FileEnd(long completeBytes, String lastLine, String cutOff) {
     private static final int BLOCK = 8_192;
 
     /** Reads backwards from the end of the file, only as far as necessary. Treats a missing file as empty. */
@@ -26,9 +26,12 @@ record FileEnd(long whole, String lastLine, String cutOff) {
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             long size = channel.size();
-            long whole = afterLastNewline(channel, size);
-            String last = whole == 0 ? "" : text(channel, afterLastNewline(channel, whole - 1), whole - 1);
-            return new FileEnd(whole, last, text(channel, whole, Math.min(size, whole + BLOCK)));
+            long completeBytes = afterLastNewline(channel, size);
+            String last = completeBytes == 0
+                    ? ""
+                    : text(channel, afterLastNewline(channel, completeBytes - 1), completeBytes - 1);
+            return new FileEnd(
+                    completeBytes, last, text(channel, completeBytes, Math.min(size, completeBytes + BLOCK)));
         }
     }
 

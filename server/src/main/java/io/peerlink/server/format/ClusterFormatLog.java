@@ -5,7 +5,7 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.server.raft.CommandLog;
 import java.util.concurrent.CompletableFuture;
 
-/** A log that writes each entry in the cluster format, so that every member can apply it. Submit thread only. */
+/** Writes each entry in the cluster format, so that every member can apply it. Only the submit thread may use it. */
 public final class ClusterFormatLog implements CommandLog {
     private final CommandLog log;
     private final ClusterFormat format;

@@ -19,7 +19,7 @@ final class ReferencesTest {
 
     /** Follow-on errors, such as n1 missing from the routers, must not be reported either. */
     @Test
-    void noProblemHidesOthers() throws IOException {
+    void unresolvedSubstitutionDoesNotHideOtherProblems() throws IOException {
         Path file = write("""
                 peerlink {
                   router-id = ${nope}

@@ -39,7 +39,7 @@ public final class LeadershipProof {
     private static final class Round {
         private final CompletableFuture<Void> proven = new CompletableFuture<>();
         private long sinceNanos;
-        private final Map<Follower, Long> asked = new HashMap<>();
+        private final Map<Follower, Long> firstRequestIds = new HashMap<>();
         private final Set<String> accepted = new HashSet<>();
     }
 
@@ -57,7 +57,7 @@ public final class LeadershipProof {
         followers.put(id, follower);
         Round round = current;
         if (round != null) {
-            round.asked.put(follower, follower.ask());
+            round.firstRequestIds.put(follower, follower.ask());
         }
     }
 
@@ -90,7 +90,7 @@ public final class LeadershipProof {
         }
         round.sinceNanos = nanoTime.getAsLong();
         current = round;
-        followers.values().forEach(follower -> round.asked.put(follower, follower.ask()));
+        followers.values().forEach(follower -> round.firstRequestIds.put(follower, follower.ask()));
     }
 
     /** Records that the follower accepted the request with this id from its current leader. */
@@ -98,7 +98,7 @@ public final class LeadershipProof {
         Round proven;
         synchronized (this) {
             Round round = current;
-            Long first = round == null ? null : round.asked.get(follower);
+            Long first = round == null ? null : round.firstRequestIds.get(follower);
             if (round == null || first == null || number < first || !isCurrent(id, follower)) {
                 return;
             }

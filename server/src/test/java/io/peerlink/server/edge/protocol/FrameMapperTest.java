@@ -268,7 +268,7 @@ final class FrameMapperTest {
     }
 
     @Test
-    void outcomesKeepTheirRuns() {
+    void mapsEachRunToOneOutcome() {
         List<OutcomeRun> runs = mapper.outcomes(List.of(
                         new RequestRun(1, 3, new RequestResult.Sent("alice~bob", 9, 77, 1)),
                         new RequestRun(4, 1, new RequestResult.Done("team", 78)),

@@ -103,7 +103,7 @@ final class AttachedSessionTest extends EdgeFixture {
     }
 
     @Test
-    void aLongAckIsProposedUntilItIsDoneAndAReadMarkWaitsForIt() {
+    void readMarkWaitsForAckThatNeedsSeveralCommands() {
         session.push(new InboxPage(List.of(), 25_000, false));
         ack(25_000);
         assertThat(nextInLog()).isEqualTo(25_000);

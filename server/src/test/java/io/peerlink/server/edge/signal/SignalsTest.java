@@ -82,7 +82,7 @@ final class SignalsTest {
     }
 
     @Test
-    void aSlowReaderGetsTheCurrentPresenceInPlaceOfWhatItMissed() {
+    void slowReaderGetsCurrentPresenceInsteadOfDroppedSignals() {
         writable = false;
         signals.connected("ann");
         type();

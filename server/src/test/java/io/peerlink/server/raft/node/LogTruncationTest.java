@@ -72,7 +72,7 @@ final class LogTruncationTest {
     }
 
     @Test
-    void aFollowerConfirmsNoOverwrittenIndexBeforeTheNewEntryIsSynced() throws IOException {
+    void followerDoesNotAcknowledgeOverwrittenIndexBeforeSync() throws IOException {
         try (RaftNode follower = follower()) {
             follower.start();
             assertThat(confirmed(append(1, 0, 10))).isEqualTo(10);

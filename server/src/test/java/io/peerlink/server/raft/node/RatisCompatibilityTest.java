@@ -35,7 +35,7 @@ final class RatisCompatibilityTest {
     }
 
     @Test
-    void refusesAnElectionClassWithoutTheMethodsFoundByName() throws IOException {
+    void refusesElectionClassThatLacksExpectedMethods() throws IOException {
         String election = "org.apache.ratis.server.impl.LeaderElection";
         byte[] renamed;
         try (InputStream original = REAL.getResourceAsStream(election.replace('.', '/') + ".class")) {

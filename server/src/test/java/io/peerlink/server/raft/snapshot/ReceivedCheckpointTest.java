@@ -129,7 +129,7 @@ final class ReceivedCheckpointTest {
     }
 
     @Test
-    void isSyncedWhenItIsInstalled() throws Throwable {
+    void receivedCheckpointIsSyncedOnInstall() throws Throwable {
         start();
         Checkpoint received = receive();
 
@@ -143,7 +143,7 @@ final class ReceivedCheckpointTest {
     }
 
     @Test
-    void isSyncedAtTheStartAfterACrash() throws Throwable {
+    void receivedCheckpointIsSyncedOnStartupAfterCrash() throws Throwable {
         Checkpoint received = receive();
 
         Set<Path> synced = synced(this::start);

@@ -24,7 +24,7 @@ final class DiskFloorTest {
     }
 
     @Test
-    void zeroDisablesIt() {
+    void zeroDisablesTheFloor() {
         assertThat(floor(0, 24_000 * MIB)).isZero();
     }
 }

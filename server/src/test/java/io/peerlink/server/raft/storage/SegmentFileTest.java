@@ -104,7 +104,7 @@ final class SegmentFileTest {
     }
 
     @Test
-    void aFlippedBitAmongZerosIsDamage() throws IOException {
+    void flippedBitInMostlyZeroEntriesIsDamage() throws IOException {
         int entries = 60;
         byte[] whole = segment(entries, true);
         Random random = new Random(2);

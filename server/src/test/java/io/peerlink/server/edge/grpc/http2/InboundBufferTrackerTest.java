@@ -56,7 +56,7 @@ final class InboundBufferTrackerTest {
     }
 
     @Test
-    void eachCallKeepsItsBuffer() {
+    void callWithUnreadDataPinsItsBuffer() {
         requests.headers(1);
         requests.headers(3);
         requests.buffer(CAPACITY);

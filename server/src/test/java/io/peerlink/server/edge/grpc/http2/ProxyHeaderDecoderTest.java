@@ -63,7 +63,7 @@ final class ProxyHeaderDecoderTest {
     }
 
     @Test
-    void passesNothingOnForAClientOverItsLimit() {
+    void closesConnectionOfClientOverItsLimit() {
         verdict = Optional.of(ConnectionCloseReason.TOO_MANY);
         assertThat(feedByteByByte(encode("PROXY TCP4 192.0.2.7 10.0.0.1 4711 7401")))
                 .isEmpty();
