@@ -229,7 +229,7 @@ public final class PeerLinkServer implements AutoCloseable {
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
         // Closes before the adapters, so that relayed sessions get GoingAway.
         schedulePeriodic(timer, RelayApi.CHECK_MS, part("relay", relay)::checkLeader);
-        schedulePeriodic(timer, CLOCK_MS, clock::look);
+        schedulePeriodic(timer, CLOCK_MS, clock::poll);
         schedulePeriodic(timer, CHECK_MS, freeSpace::refresh);
         schedulePeriodic(timer, CHECK_MS, () -> edge.setReady(readiness.check().ready()));
         schedulePeriodic(timer, CHECK_MS, duties::check);

@@ -112,7 +112,7 @@ public final class AgreedClock implements InstantSource {
     }
 
     /** Samples the local clock, and queries the other routers if a round is due. Call it several times per second. */
-    public synchronized void look() {
+    public synchronized void poll() {
         long now = monotonicMs.getAsLong();
         long ownMs = ownOffsetMs(now);
         if (compared && Math.abs(ownMs - seenMs) > TOLERANCE_MS) {

@@ -30,7 +30,7 @@ public final class AuditCheck {
         record Empty() implements Verdict {}
 
         /** The hash chain is intact. */
-        record Whole(int files, long lines) implements Verdict {}
+        record Intact(int files, long lines) implements Verdict {}
 
         /** The chain is intact, but the log ends in a partial line, because of a crash, a full disk or a write in progress. */
         record CutOff(Path file, long lines) implements Verdict {}
@@ -76,7 +76,7 @@ public final class AuditCheck {
             return new Verdict.Broken(unexplained, "is missing");
         }
         return FileEnd.of(current).cutOff().isEmpty()
-                ? new Verdict.Whole(rotated.size() + 1, lines)
+                ? new Verdict.Intact(rotated.size() + 1, lines)
                 : new Verdict.CutOff(current, lines);
     }
 

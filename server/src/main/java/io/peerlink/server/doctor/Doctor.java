@@ -238,10 +238,10 @@ public final class Doctor {
             AuditCheck.Verdict verdict = AuditCheck.of(directory);
             if (verdict instanceof AuditCheck.Verdict.Empty) {
                 findings.add(Finding.ok("audit log", "none yet"));
-            } else if (verdict instanceof AuditCheck.Verdict.Whole whole) {
+            } else if (verdict instanceof AuditCheck.Verdict.Intact intact) {
                 findings.add(Finding.ok(
                         "audit log",
-                        "hash chain is intact: " + whole.lines() + " lines in " + whole.files() + " files"));
+                        "hash chain is intact: " + intact.lines() + " lines in " + intact.files() + " files"));
             } else if (verdict instanceof AuditCheck.Verdict.CutOff cutOff) {
                 add(
                         Level.WARN,

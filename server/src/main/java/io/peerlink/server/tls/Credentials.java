@@ -78,7 +78,7 @@ public final class Credentials {
     }
 
     /** Reloads the files if they have changed and are valid. Warns once a day if the certificate expires soon. */
-    void look() {
+    void reload() {
         Instant now = Instant.now();
         if (now.isAfter(validUntil.minus(EXPIRY_WARNING_PERIOD)) && now.isAfter(warned.plus(WARNING_INTERVAL))) {
             warned = now;

@@ -36,8 +36,8 @@ public final class RouterTls {
 
     /** Reloads changed files for new connections. Reads six small files. Only one thread may call this. */
     public void reload() {
-        clients.look();
-        raft.look();
+        clients.reload();
+        raft.reload();
     }
 
     /** Returns the earliest expiry of the current certificates. */

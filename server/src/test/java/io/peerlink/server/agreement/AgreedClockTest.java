@@ -56,7 +56,7 @@ final class AgreedClockTest {
     private void advance(long millis) {
         for (long passed = 0; passed < millis; passed += POLL_MS) {
             monotonic += POLL_MS;
-            clock.look();
+            clock.poll();
         }
     }
 
@@ -226,7 +226,7 @@ final class AgreedClockTest {
     void correctsReadingByHalfTheRoundTrip() {
         CompletableFuture<Long> slow = new CompletableFuture<>();
         clock = new AgreedClock(() -> Instant.ofEpochMilli(own() + DAY), () -> monotonic, () -> List.of(slow));
-        clock.look();
+        clock.poll();
         monotonic += 500;
         long reported = truth();
         monotonic += 500;

@@ -57,7 +57,7 @@ final class AuditLogTest {
                 .isEqualTo(
                         "{\"time\":\"2026-11-27T12:00:00Z\",\"operator\":\"ann\",\"call\":\"LockPeer\",\"what\":\"peer=bob\","
                                 + "\"result\":\"asked\",\"previous\":\"\"}");
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 3));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(1, 3));
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
@@ -73,7 +73,7 @@ final class AuditLogTest {
                 List.copyOf(new AuditFiles(directory).rotatedFiles().values());
         assertThat(rotated.stream().mapToLong(path -> path.toFile().length()).sum())
                 .isBetween(2_000L, 4_000L);
-        assertThat(verdict()).isInstanceOf(Verdict.Whole.class);
+        assertThat(verdict()).isInstanceOf(Verdict.Intact.class);
 
         Files.delete(rotated.get(0));
         assertThat(verdict()).isEqualTo(new Verdict.Broken(rotated.get(0), "is missing"));
@@ -106,7 +106,7 @@ final class AuditLogTest {
 
         write("ann");
 
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 5));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(1, 5));
         assertThat(AuditLine.parse(Files.readAllLines(file).get(3)))
                 .as("the torn line is recorded")
                 .hasValueSatisfying(line -> assertThat(line.toString())
@@ -126,7 +126,7 @@ final class AuditLogTest {
 
         write("ann");
 
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 5));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(1, 5));
     }
 
     @Test
@@ -136,7 +136,7 @@ final class AuditLogTest {
 
         write("ann");
 
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 2));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(1, 2));
     }
 
     @Test
@@ -156,7 +156,7 @@ final class AuditLogTest {
             disk.room = 20;
             assertThatThrownBy(() -> log.write("ann", "Backup", "lost", "asked").join())
                     .hasRootCauseMessage(SmallDisk.FULL);
-            assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 3));
+            assertThat(verdict()).isEqualTo(new Verdict.Intact(1, 3));
 
             disk.truncates = false;
             assertThatThrownBy(() -> log.write("ann", "Backup", "lost", "asked").join())
@@ -167,7 +167,7 @@ final class AuditLogTest {
             disk.room = LARGE.fileBytes();
             log.write("ann", "Backup", "kept", "asked").join();
         }
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(1, 4));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(1, 4));
         assertThat(Files.readString(file)).contains("kept").doesNotContain("lost");
     }
 
@@ -183,10 +183,10 @@ final class AuditLogTest {
         assertThat(Files.size(file)).isLessThan(700);
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         int files = directory.toFile().list().length;
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(files, 13));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(files, 13));
 
         write("ann");
-        assertThat(verdict()).as("the chain continues after a restart").isEqualTo(new Verdict.Whole(files, 14));
+        assertThat(verdict()).as("the chain continues after a restart").isEqualTo(new Verdict.Intact(files, 14));
     }
 
     @Test
@@ -215,7 +215,7 @@ final class AuditLogTest {
                 .isInstanceOfSatisfying(
                         Verdict.Broken.class, broken -> assertThat(broken.why()).startsWith("is missing"));
         Files.move(away, file);
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(4, 6));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(4, 6));
 
         List<String> lines = Files.readAllLines(second);
         Files.writeString(second, lines.get(0).replace("ann", "eve") + "\n");
@@ -230,7 +230,7 @@ final class AuditLogTest {
 
         write("ann");
 
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(2, 4));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(2, 4));
     }
 
     @Test
@@ -249,7 +249,7 @@ final class AuditLogTest {
             trouble.set(false);
             log.write("ann", "Backup", "kept", "asked").join();
         }
-        assertThat(verdict()).isEqualTo(new Verdict.Whole(2, 4));
+        assertThat(verdict()).isEqualTo(new Verdict.Intact(2, 4));
     }
 
     @Test

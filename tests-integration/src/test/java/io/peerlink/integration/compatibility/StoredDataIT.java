@@ -205,7 +205,7 @@ final class StoredDataIT {
 
     private static long auditLines(LocalRouter router) throws IOException {
         AuditCheck.Verdict verdict = AuditCheck.of(router.data());
-        assertThat(verdict).isInstanceOf(AuditCheck.Verdict.Whole.class);
-        return ((AuditCheck.Verdict.Whole) verdict).lines();
+        assertThat(verdict).isInstanceOf(AuditCheck.Verdict.Intact.class);
+        return ((AuditCheck.Verdict.Intact) verdict).lines();
     }
 }

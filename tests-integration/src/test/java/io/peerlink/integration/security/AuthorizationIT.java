@@ -85,7 +85,7 @@ final class AuthorizationIT {
             return digests.size() == 1 && digests.get(0).isPresent();
         });
         for (LocalRouter router : CLUSTER.routers()) {
-            assertThat(AuditCheck.of(router.data())).isInstanceOf(AuditCheck.Verdict.Whole.class);
+            assertThat(AuditCheck.of(router.data())).isInstanceOf(AuditCheck.Verdict.Intact.class);
         }
     }
 
@@ -228,7 +228,7 @@ final class AuthorizationIT {
             admin(Optional.of(ANN)).checkpoint(router.clientAddress());
             assertThat(AuditCheck.of(router.data()))
                     .isInstanceOfSatisfying(
-                            AuditCheck.Verdict.Whole.class,
+                            AuditCheck.Verdict.Intact.class,
                             whole -> assertThat(whole.lines()).isGreaterThan(4));
         }
     }

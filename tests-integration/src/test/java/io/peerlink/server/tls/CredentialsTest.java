@@ -47,11 +47,11 @@ final class CredentialsTest {
     void reloadsMatchingFiles() throws IOException, GeneralSecurityException {
         Credentials credentials = Credentials.read(files, HOST.get(0));
         BigInteger first = serial(credentials);
-        credentials.look();
+        credentials.reload();
         assertThat(serial(credentials)).isEqualTo(first);
 
         cluster.issue(HOST, Duration.ofDays(2), true);
-        credentials.look();
+        credentials.reload();
 
         assertThat(serial(credentials)).isNotEqualTo(first);
     }
@@ -64,16 +64,16 @@ final class CredentialsTest {
         cluster.issue(HOST, Duration.ofDays(2), true);
         byte[] newKey = Files.readAllBytes(files.key());
         Files.write(files.key(), key);
-        credentials.look();
+        credentials.reload();
         assertThat(serial(credentials)).isEqualTo(first);
 
         Files.delete(files.key());
-        credentials.look();
+        credentials.reload();
         assertThat(serial(credentials)).isEqualTo(first);
 
         Files.write(files.key(), newKey);
         Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-------"));
-        credentials.look();
+        credentials.reload();
         assertThat(serial(credentials)).isNotEqualTo(first);
     }
 
@@ -83,13 +83,13 @@ final class CredentialsTest {
         BigInteger first = serial(credentials);
         cluster.issue(HOST, Duration.ofDays(2), true);
         Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r--r--"));
-        credentials.look();
+        credentials.reload();
         assertThat(serial(credentials)).isEqualTo(first);
         assertThatThrownBy(() -> Credentials.read(files, HOST.get(0)))
                 .hasMessageContaining("is world-readable or world-writable (rw-r--r--)");
 
         Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r-----"));
-        credentials.look();
+        credentials.reload();
         assertThat(serial(credentials)).isNotEqualTo(first);
     }
 
@@ -100,7 +100,7 @@ final class CredentialsTest {
         Path other = cluster.issue(List.of("other.example.org"), Duration.ofDays(1), false);
         Files.copy(other.resolve("router.key"), files.key(), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(other.resolve("router.pem"), files.certificate(), StandardCopyOption.REPLACE_EXISTING);
-        credentials.look();
+        credentials.reload();
         assertThat(serial(credentials)).isEqualTo(first);
         assertThat(serial(Credentials.read(files, "10.0.0.1")))
                 .as("at the start there is no other")

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ErrorMapperTest {
     @ParameterizedTest
     @EnumSource
-    void everyRejectionHasACodeOfItsNameAndWords(Rejection rejection) {
+    void mapsEveryRejectionToACodeMessageAndHint(Rejection rejection) {
         Error error = ErrorMapper.error(rejection);
 
         assertThat(error.getCode().name())
@@ -28,7 +28,7 @@ final class ErrorMapperTest {
     }
 
     @Test
-    void anExceededLimitIsNamedWithItsValueAndKey() {
+    void namesAnExceededLimitWithItsValueAndKey() {
         var config = ConfigLoader.load(Optional.empty(), Map.of("PEERLINK_LIMITS_MEMBERS_PER_GROUP", "1500"));
 
         assertThat(new FrameMapper(config, () -> false)
