@@ -33,7 +33,9 @@ final class FilePermissionsTest {
     @Test
     void trustsOwnFileOfUserWithoutPasswdEntry() throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("own"), "");
-        assumeTrue((int) Files.getAttribute(file, "unix:uid") == 0 && Files.isExecutable(SETPRIV), "not root");
+        boolean canSwitchUser = (int) Files.getAttribute(file, "unix:uid") == 0 && Files.isExecutable(SETPRIV);
+        assumeTrue(canSwitchUser || "true".equals(System.getenv("CI")), "SKIPPED: needs root and setpriv");
+        assertThat(canSwitchUser).as("runs as root, and setpriv is installed").isTrue();
         Files.setAttribute(file, "unix:uid", UNKNOWN_UID);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
