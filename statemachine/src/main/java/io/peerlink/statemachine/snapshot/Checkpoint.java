@@ -15,11 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A checkpoint: a directory with a manifest. Its name is {@code <term>_<index>} where finished ones lie; immutable once it has
- * this name.
+ * A checkpoint: a directory of database files with a manifest. A published checkpoint is named {@code <term>_<index>} and is immutable.
  *
- * @param directory where it lies
- * @param position the log position it covers
+ * @param directory the checkpoint's directory
+ * @param position the last log entry that it covers
  */
 public record Checkpoint(Path directory, LogPosition position) {
     private static final Pattern NAME = Pattern.compile("(\\d{1,18})_(\\d{1,18})");
@@ -29,13 +28,13 @@ public record Checkpoint(Path directory, LogPosition position) {
     }
 
     /**
-     * Gives a checkpoint that is complete and synced its name, in one step; it is on disk when this returns.
+     * Publishes a complete, fsynced checkpoint with an atomic rename. The rename is durable when this method returns.
      *
-     * @param parent where finished ones lie, on the same file system; holds none of this position
+     * @param parent the directory of published checkpoints. It must be on the same file system and have no checkpoint at this position
      */
     public Checkpoint moveTo(Path parent) {
         Checkpoint named = at(parent, position);
-        // Left over from a transfer that broke off, if anything: a finished one is never made again.
+        // An existing directory can only come from an interrupted transfer, because a published checkpoint is never re-created.
         CheckpointFiles.delete(named.directory);
         try {
             Files.move(directory, named.directory, StandardCopyOption.ATOMIC_MOVE);
@@ -46,7 +45,7 @@ public record Checkpoint(Path directory, LogPosition position) {
         return named;
     }
 
-    /** Finished checkpoints under {@code parent}, newest first; temporary and foreign names are passed over. */
+    /** Returns the published checkpoints under {@code parent}, newest first. Ignores temporary and unrelated files. */
     public static List<Checkpoint> list(Path parent) {
         if (!Files.isDirectory(parent)) {
             return List.of();
@@ -70,9 +69,9 @@ public record Checkpoint(Path directory, LogPosition position) {
         return List.copyOf(found);
     }
 
-    /** All files of the checkpoint, the manifest included, sorted, as they are to be shipped. */
+    /** Returns the files to transfer, including the manifest, in sorted order. */
     public List<Path> files() {
-        // By the manifest, because Ratis lays checksum files of its own beside what it received.
+        // Use the manifest instead of listing the directory, because Ratis adds its own checksum files to a received checkpoint.
         List<Path> files = new ArrayList<>();
         manifest().getFilesList().forEach(file -> files.add(directory.resolve(file.getName())));
         files.add(directory.resolve(Manifest.FILE_NAME));
@@ -107,7 +106,7 @@ public record Checkpoint(Path directory, LogPosition position) {
         }
     }
 
-    /** A file of the checkpoint, as it must be. */
+    /** The expected name, size and checksum of a checkpoint file. */
     public record Content(String name, long sizeBytes, int crc32c) {}
 
     /** All files of the checkpoint, the manifest included, in the order of {@link #files}. */
@@ -126,15 +125,15 @@ public record Checkpoint(Path directory, LogPosition position) {
                 .toList();
     }
 
-    /** Layout of the tables. */
+    /** Returns the table format. */
     public int format() {
         return manifest().getFormat();
     }
 
     /**
-     * The same checkpoint in another place, which stays when this one is cleaned up: table files by hard link.
+     * Copies the checkpoint, hard-linking its table files, so that the copy survives the deletion of the original.
      *
-     * @param parent exists; gets a directory of the same name
+     * @param parent an existing directory, in which the copy is created under the same name
      */
     public Checkpoint linkTo(Path parent) {
         Path copy = parent.resolve(directory.getFileName());
@@ -145,7 +144,7 @@ public record Checkpoint(Path directory, LogPosition position) {
         return new Checkpoint(copy, position);
     }
 
-    /** Fsyncs every file and the directories; for checkpoints that came over the network. */
+    /** Fsyncs every file and the directories. Used for checkpoints received over the network. */
     public void sync() {
         files().forEach(CheckpointFiles::sync);
         CheckpointFiles.sync(directory);
@@ -155,7 +154,7 @@ public record Checkpoint(Path directory, LogPosition position) {
         }
     }
 
-    /** Fills a directory with the database of this checkpoint: table files by hard link, as they never change. */
+    /** Restores the checkpoint's database into a directory. Table files are immutable, so they are hard-linked. */
     public void restoreTo(Path liveDirectory) {
         for (CheckpointFile file : manifest().getFilesList()) {
             CheckpointFiles.bring(directory.resolve(file.getName()), liveDirectory.resolve(file.getName()));

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/** What checkpoints need of the file system; failures name the file. Stateless. */
+/** File operations for checkpoints. Every failure names the affected file. */
 public final class CheckpointFiles {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private CheckpointFiles() {}
 
-    /** Leaves an empty directory. */
+    /** Creates an empty directory, deleting any existing content. */
     public static void recreate(Path directory) {
         delete(directory);
         try {
@@ -28,7 +28,7 @@ public final class CheckpointFiles {
         }
     }
 
-    /** Deletes a directory with everything in it, if it is there. */
+    /** Deletes a directory recursively, if it exists. */
     public static void delete(Path tree) {
         if (!Files.exists(tree)) {
             return;
@@ -50,7 +50,7 @@ public final class CheckpointFiles {
         }
     }
 
-    /** Size and checksum, from the bytes. */
+    /** Reads a file and returns its size and checksum. */
     static CheckpointFile describe(Path file) {
         CRC32C crc = new CRC32C();
         long size = 0;
@@ -79,7 +79,7 @@ public final class CheckpointFiles {
         }
     }
 
-    /** Links table files, which nobody writes to again, and copies everything else (or where links do not work). */
+    /** Hard-links a table file, which is immutable. Copies any other file, and any table file that cannot be linked. */
     static void bring(Path from, Path to) {
         try {
             if (isTable(from) && link(from, to)) {
@@ -100,7 +100,7 @@ public final class CheckpointFiles {
             Files.createLink(to, from);
             return true;
         } catch (IOException | UnsupportedOperationException e) {
-            // Another file system: the caller copies, and reports if that fails too.
+            // The target is probably on another file system. The caller falls back to copying, and reports a failure of the copy.
             return false;
         }
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Makes checkpoints of the open database, which have no name until everything is on disk. */
+/** Creates checkpoints of the open database. A checkpoint gets its final name only after all of its files are durable. */
 public final class CheckpointWriter {
     private final RocksStore store;
     private final Function<Path, Content> contents;
@@ -20,20 +20,18 @@ public final class CheckpointWriter {
     /** The last entry that a database holds, and its table format. */
     public record Content(LogPosition position, int format) {}
 
-    /**
-     * @param contents reads what a database holds that is not open
-     */
+    /** @param contents reads the position and format of a closed database */
     public CheckpointWriter(RocksStore store, Function<Path, Content> contents) {
         this.store = store;
         this.contents = contents;
     }
 
     /**
-     * Makes a checkpoint while the apply thread goes on, complete but for its place: {@link Checkpoint#moveTo} gives it that.
-     * It ends with an entry of the time of the call or a later one. One thread at a time.
+     * Creates a checkpoint in a staging directory without blocking the apply thread. {@link Checkpoint#moveTo} publishes it. The checkpoint
+     * includes at least the entries applied before the call. Calls must not overlap.
      *
-     * @param parent where finished ones lie; only read
-     * @param place its directory for the time being; what is there is deleted
+     * @param parent the directory of published checkpoints; only read
+     * @param staging the staging directory; existing content is deleted
      */
     public Checkpoint prepare(Path parent, Path place) {
         CheckpointFiles.delete(place);
@@ -44,7 +42,7 @@ public final class CheckpointWriter {
         return checkpoint;
     }
 
-    /** Makes {@code parent/<term>_<index>}, unless it is there already. Apply thread, which stands still meanwhile. */
+    /** Creates {@code parent/<term>_<index>} unless it exists. Runs on the apply thread and blocks it. */
     public Checkpoint write(Path parent, Content content) {
         LogPosition position = content.position();
         Checkpoint checkpoint = Checkpoint.at(parent, position);
@@ -60,7 +58,7 @@ public final class CheckpointWriter {
         return unnamed.moveTo(parent);
     }
 
-    /** Adds the manifest, and has all of it on disk. */
+    /** Writes the manifest and fsyncs all files. */
     private void complete(Checkpoint checkpoint, int format, Path parent) {
         Path directory = checkpoint.directory();
         Map<String, CheckpointFile> known = knownTables(parent, directory);
@@ -81,7 +79,7 @@ public final class CheckpointWriter {
         CheckpointFiles.sync(directory);
     }
 
-    /** Table files that the newest checkpoint holds too (the same file, by hard link): synced and read when that was made. */
+    /** Returns the table files that are hard links to those of the newest checkpoint, and are thus already synced and checksummed. */
     private static Map<String, CheckpointFile> knownTables(Path parent, Path temporary) {
         Map<String, CheckpointFile> known = new TreeMap<>();
         for (Checkpoint newest : Checkpoint.list(parent).stream().limit(1).toList()) {
@@ -100,7 +98,7 @@ public final class CheckpointWriter {
         try {
             return Files.isSameFile(before, now);
         } catch (NoSuchFileException e) {
-            // The open database drops tables at any moment.
+            // The open database can delete table files at any time.
             return false;
         } catch (IOException e) {
             throw new CheckpointException("cannot compare " + before + " and " + now, e);

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * The file that makes a directory a checkpoint: what must be in it. Protobuf bytes behind their own CRC-32C, because
- * everything else is judged by them. Stateless.
+ * Reads and writes the manifest, which lists a checkpoint's files. The file holds a CRC-32C followed by the protobuf bytes. It needs its
+ * own checksum because all other files are verified against it.
  */
 final class Manifest {
     static final String FILE_NAME = "MANIFEST.peerlink";
@@ -33,7 +33,7 @@ final class Manifest {
         }
     }
 
-    /** Reads it and checks its form, not the files it names. */
+    /** Reads and validates the manifest. Does not check the files that it lists. */
     static CheckpointManifest read(Path directory) {
         Path path = directory.resolve(FILE_NAME);
         try {
@@ -63,7 +63,7 @@ final class Manifest {
         }
     }
 
-    /** Whether a name cannot lead out of the directory, which matters because a manifest may have come over the network. */
+    /** Returns true if the name cannot escape the directory. A manifest may come from the network, so its names are untrusted. */
     private static boolean isFileBeside(String name) {
         return !name.isEmpty()
                 && name.indexOf('/') < 0

@@ -5,18 +5,16 @@ import com.google.protobuf.MessageLite;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of one row. Apply thread only, until its entry is committed: then nothing changes any more. */
+/** A put or a deletion of one row. Confined to the apply thread until its entry is committed, and immutable afterwards. */
 final class Change {
     private final RowKey key;
     private final @Nullable MessageLite value;
-    /** Where the value lies as bytes, once it was encoded. */
+    /** The buffer that holds the encoded value, starting at offset {@code at}. */
     private byte[] encoded = {};
 
     private int at;
 
-    /**
-     * @param value null: the row is deleted
-     */
+    /** @param value null for a deletion */
     Change(RowKey key, @Nullable MessageLite value) {
         this.key = key;
         this.value = value;
@@ -30,12 +28,12 @@ final class Change {
         return value;
     }
 
-    /** Of the value, as bytes. */
+    /** Returns the serialized size of the value. */
     int length() {
         return value == null ? 0 : value.getSerializedSize();
     }
 
-    /** Encodes the value into an array that is kept: it may be written with later entries. */
+    /** Encodes the value into the buffer and keeps a reference to it, because the row may be written together with later entries. */
     void encode(byte[] into, CodedOutputStream output) throws IOException {
         encoded = into;
         at = output.getTotalBytesWritten();

@@ -5,15 +5,13 @@ import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Only the rows that one entry changed, as it left them. Nothing changes any more: any thread. */
+/** The rows that one committed entry changed, with their final values. Immutable and thread-safe. */
 final class ChangedRows implements Rows {
     private static final Change[] NONE = {};
 
     private final Map<ColumnFamily, Change[]> changes;
 
-    /**
-     * @param changes in the order of their keys
-     */
+    /** @param changes sorted by key */
     ChangedRows(Map<ColumnFamily, Change[]> changes) {
         this.changes = changes;
     }
@@ -22,7 +20,7 @@ final class ChangedRows implements Rows {
         return changes.getOrDefault(table.family(), NONE);
     }
 
-    /** Where the key is, or would be: then it is negative, as {@link Arrays#binarySearch} has it. */
+    /** Returns the key's index, or a negative insertion point as {@link Arrays#binarySearch} does. */
     private static int find(Change[] rows, byte[] key) {
         int low = 0;
         int high = rows.length - 1;

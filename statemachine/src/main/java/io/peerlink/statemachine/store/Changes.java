@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that are to be written. Most are only asked for by their keys, and come nearly in order: a hash table and one sort at the end
- * cost less than a tree, which is made for a table only if somebody asks for a row's neighbours. Not thread-safe.
+ * Pending row changes. Most are accessed only by key and arrive almost sorted, so a hash table with one final sort is cheaper than a tree.
+ * A table's tree is built only when a range read needs it. Not thread-safe.
  */
 final class Changes {
     private static final NavigableMap<byte[], Change> NONE =
             Collections.unmodifiableNavigableMap(new TreeMap<>(Arrays::compareUnsigned));
 
-    /** Only those that change. */
+    /** Contains only the tables that have changes. */
     private final Map<ColumnFamily, ChangedTable> tables = new EnumMap<>(ColumnFamily.class);
 
     private static final class ChangedTable {
@@ -69,13 +69,13 @@ final class Changes {
         return table == null ? null : table.byKey.get(key);
     }
 
-    /** A table's changes by their keys, as they are now; to be asked for anew after a change. */
+    /** Returns a table's changes sorted by key. Call it again after any change, because the returned map may be stale. */
     NavigableMap<byte[], Change> tree(ColumnFamily family) {
         ChangedTable table = tables.get(family);
         return table == null ? NONE : table.tree();
     }
 
-    /** Only those that change, each with its changes in the order of their keys. */
+    /** Returns the changed tables, each with its changes sorted by key. */
     Map<ColumnFamily, Change[]> inOrder() {
         Map<ColumnFamily, Change[]> all = new EnumMap<>(ColumnFamily.class);
         tables.forEach((family, table) -> all.put(family, table.inOrder()));

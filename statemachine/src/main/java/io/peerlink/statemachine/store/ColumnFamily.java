@@ -3,8 +3,8 @@ package io.peerlink.statemachine.store;
 import java.nio.charset.StandardCharsets;
 
 /**
- * All tables. Append-only: a number is never reused and a retired table keeps its line. Keys are drawn with {@code |0|} for
- * the separator byte after a name; numbers are eight bytes big-endian, so that key order is number order.
+ * All tables. A number is never reused, and a retired table keeps its constant. In the key layouts, {@code |0|} is the separator byte after
+ * a name. Numbers are eight bytes, big-endian, so that keys sort numerically.
  */
 public enum ColumnFamily {
     // "applied" -> AppliedRecord: the last entry whose effects are in the tables
@@ -20,17 +20,17 @@ public enum ColumnFamily {
     OUTCOMES(5),
     // group -> GroupRecord
     GROUPS(6),
-    // group |0| peer -> MemberRecord: members now
+    // group |0| peer -> MemberRecord: current members
     MEMBERS(7),
     // group |0| peer |0| after sequence -> TenureRecord: ended memberships
     TENURES(8),
-    // peer |0| group -> empty: MEMBERS the other way round
+    // peer |0| group -> empty: the reverse index of MEMBERS
     MEMBERSHIPS(9),
     // conversation -> ConversationRecord
     CONVERSATIONS(10),
-    // conversation |0| first sequence -> MessageRun: what one entry brought to one conversation
+    // conversation |0| first sequence -> MessageRun: the messages that one log entry appended to the conversation
     MESSAGES(11),
-    // peer |0| first inbox sequence -> InboxRun: what one entry brought to one inbox
+    // peer |0| first inbox sequence -> InboxRun: the inbox entries that one log entry appended
     INBOX(12),
     // peer -> CursorRecord
     CURSORS(13),
@@ -40,17 +40,17 @@ public enum ColumnFamily {
     READ_MARKS(15),
     // conversation |0| peer |0| last sequence -> EndingRecord: ranges that ended for the peer without delivery
     ENDINGS(16),
-    // type, time ms, what -> DueRecord: work for ticks, in the order it is due
+    // type, time ms, name |0| number -> DueRecord: scheduled tasks, ordered by due time
     DUE(17),
-    // SHA-256 of the code -> InviteRecord: who holds the code may register
+    // SHA-256 of the code -> InviteRecord: invite codes for registration
     INVITES(18),
-    // peer |0| group -> InvitationRecord: groups that the peer may join and has not
+    // peer |0| group -> InvitationRecord: pending group invitations
     INVITATIONS(19),
     // group |0| peer -> BanRecord
     BANS(20),
     // peer |0| blocked peer -> empty
     BLOCKS(21),
-    // group |0| peer -> empty: who left, or was removed, as a reader
+    // group |0| peer -> empty: peers that left or were removed while they were readers
     FORMER_READERS(22),
     // peer |0| SHA-256 of the token -> TokenRecord
     TOKENS(23),
@@ -85,20 +85,20 @@ public enum ColumnFamily {
         this.number = number;
     }
 
-    /** The permanent number. */
+    /** Returns the table's permanent number. */
     public int number() {
         return number;
     }
 
     /**
-     * Whether the table is created only with its first row. An older router cannot open a checkpoint that has a table
-     * unknown to it, and no row is written before every router supports the table's log format.
+     * Returns true if the table is created only when its first row is written. An older router cannot open a checkpoint with an unknown
+     * table, and no row is written before every router supports the table's log format.
      */
     boolean isCreatedOnFirstWrite() {
         return number > LAST_OF_BASELINE;
     }
 
-    /** RocksDB's name for it: the number, so that renaming the constant moves nothing. */
+    /** Returns the RocksDB column family name. It is the table's number, so renaming the constant does not affect stored data. */
     byte[] storedName() {
         return Integer.toString(number).getBytes(StandardCharsets.US_ASCII);
     }

@@ -31,16 +31,14 @@ final class DeletedRowCompaction {
     /** The first key of the next step; null between passes over the family. */
     private byte @Nullable [] next;
 
-    /**
-     * @param stepBytes of the deepest level that one step rewrites, rounded up to whole files
-     */
+    /** @param stepBytes how many bytes of the deepest level one step rewrites, rounded up to whole files */
     DeletedRowCompaction(RocksDB db, ColumnFamilyHandle family, long stepBytes) {
         this.db = db;
         this.family = family;
         this.stepBytes = stepBytes;
     }
 
-    /** Compacts the next key range, if one is due and its files would fit into the free space again. Returns whether it did. */
+    /** Compacts the next key range, if one is due and a copy of its files fits into the free space. Returns true if it did. */
     boolean step(long freeBytes) throws RocksDBException {
         if (next == null && !isDue()) {
             return false;

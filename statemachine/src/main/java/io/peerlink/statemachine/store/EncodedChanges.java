@@ -10,11 +10,11 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * The changes of one entry as bytes, in table and key order: what is hashed is what is written. All rows lie in one array, one
- * behind the other, because a call for each costs more than its row: into RocksDB as well as for a checksum. Not thread-safe.
+ * The encoded changes of one entry, in table and key order. The same bytes are hashed and written. All rows share one array, because the
+ * overhead of a JNI or checksum call per row would exceed the cost of the row itself. Not thread-safe.
  */
 final class EncodedChanges {
-    /** Before each row: number of its table, lengths of key and value. */
+    /** The size of each row's header: table number, key length and value length. */
     private static final int HEAD_BYTES = 3 * Integer.BYTES;
 
     private static final int DELETED = -1;
@@ -23,7 +23,7 @@ final class EncodedChanges {
     private static final byte DELETION = 4;
 
     private static final byte VALUE = 5;
-    /** A family's number takes one byte, as there are fewer than 128; so does what is done with the row. */
+    /** One byte for the operation, and one for the family id, which is below 128. */
     private static final int BATCH_ROW_BYTES = 2;
 
     private final byte[] rows;
@@ -32,7 +32,7 @@ final class EncodedChanges {
         this.rows = rows;
     }
 
-    /** Encodes them; from then on each knows its bytes. */
+    /** Encodes the changes. Each change keeps a reference to its encoded value. */
     static EncodedChanges of(Map<ColumnFamily, Change[]> changes) {
         int bytes = 0;
         for (Change[] table : changes.values()) {
@@ -65,7 +65,7 @@ final class EncodedChanges {
         output.write(key, 0, key.length);
     }
 
-    /** Big-endian. */
+    /** Writes a big-endian int. */
     private static void writeInt(int value, CodedOutputStream output) throws IOException {
         output.writeFixed32NoTag(Integer.reverseBytes(value));
     }
@@ -75,9 +75,9 @@ final class EncodedChanges {
     }
 
     /**
-     * CRC-32C and CRC-32, 64 bits, over table number, lengths of key and value (-1: deleted), key and value of each. Enough to
-     * notice routers that differ by accident; nobody chooses what they write. The quick compiler has instructions for these
-     * two and none for SHA-256, which took a third of the time of applying.
+     * Returns the CRC-32C and the CRC-32 of the encoded rows, 64 bits in total. Each row contributes its table number, key length, value
+     * length (-1 for a deletion), key and value. This detects accidental divergence; malicious routers are out of scope. The C1 compiler
+     * has intrinsics for both checksums but none for SHA-256, which took a third of the apply time.
      */
     byte[] checksums() {
         CRC32C castagnoli = new CRC32C();
@@ -91,10 +91,10 @@ final class EncodedChanges {
     }
 
     /**
-     * Encoded rows, perhaps of several entries, as RocksDB serialises a batch of writes (the head of its {@code write_batch.cc}): eight
-     * bytes for it to fill in, the count, then for each row what is done, the column family, and key and value behind their lengths.
+     * Serializes the encoded rows of one or more entries in RocksDB's WriteBatch format (see {@code write_batch.cc}): eight bytes for the
+     * sequence number, the row count, and for each row the operation, the column family, and the length-prefixed key and value.
      *
-     * @param familyId RocksDB's own number for a column family
+     * @param familyId returns RocksDB's id of a column family
      */
     static byte[] toBatch(Map<ColumnFamily, Change[]> changes, ToIntFunction<ColumnFamily> familyId) {
         int count = 0;

@@ -14,13 +14,13 @@ public final class KeyCodec {
         return name.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Start of all keys whose first part is this name. */
+    /** Returns the prefix of all keys whose first part is this name. */
     public static byte[] prefix(String name) {
         byte[] bytes = name(name);
         return Arrays.copyOf(bytes, bytes.length + 1);
     }
 
-    /** Start of all keys whose first parts are these names. */
+    /** Returns the prefix of all keys whose first two parts are these names. */
     public static byte[] prefix(String first, String second) {
         byte[] bytes = names(first, second);
         return Arrays.copyOf(bytes, bytes.length + 1);
@@ -74,7 +74,7 @@ public final class KeyCodec {
         return Arrays.copyOf(key, key.length + 1);
     }
 
-    /** The number that the last eight bytes hold. */
+    /** Returns the number in the key's last eight bytes. */
     public static long lastNumber(byte[] key) {
         return number(key, key.length - Long.BYTES);
     }
@@ -87,7 +87,7 @@ public final class KeyCodec {
         return number;
     }
 
-    /** The name that starts at {@code at} and ends before a zero byte or with the key. */
+    /** Returns the name that starts at {@code at} and ends at the next zero byte or at the end of the key. */
     public static String nameAt(byte[] key, int at) {
         int end = at;
         while (end < key.length && key[end] != 0) {
@@ -96,7 +96,7 @@ public final class KeyCodec {
         return new String(key, at, end - at, StandardCharsets.UTF_8);
     }
 
-    /** Where the part behind the name at {@code at} starts. */
+    /** Returns the offset of the key part that follows the name at {@code at}. */
     public static int behindName(byte[] key, int at) {
         int end = at;
         while (end < key.length && key[end] != 0) {

@@ -13,15 +13,20 @@ import org.jspecify.annotations.Nullable;
  * apply thread is the only writer and reports every change. Apply thread only.
  */
 final class LastKeyCache {
-    /** Above the members that a group may have by default: a round over more than fit finds none. Some 5 MB a table. */
+    /**
+     * Exceeds the default group size limit, because a pass over more members than the cache holds would never hit. About 5 MB per table.
+     */
     private static final int PREFIXES_PER_TABLE_MAX = 32_768;
 
-    /** Keys of these are a prefix and a number. */
+    /** The cached tables. Their keys consist of a prefix and a number. */
     private final Map<ColumnFamily, Map<RowKey, Last>> tables = new EnumMap<>(ColumnFamily.class);
 
     private boolean isUncommitted;
 
-    /** No row of the prefix has a higher number. Changed in place: each ack moves it, and new ones would outlive the young. */
+    /**
+     * An upper bound on the numbers under a prefix. It is mutable because every ack changes it, and replacement objects would be promoted
+     * to the old generation.
+     */
     static final class Last {
         private long number;
         private boolean isExact;
@@ -30,7 +35,7 @@ final class LastKeyCache {
             return number;
         }
 
-        /** Whether it is that of a row, or 0. */
+        /** Returns true if the bound is the number of an existing row, or is 0 for a prefix without rows. */
         boolean isExact() {
             return isExact;
         }
@@ -42,7 +47,7 @@ final class LastKeyCache {
         tables.put(ColumnFamily.ENDINGS, new LruCache<>(PREFIXES_PER_TABLE_MAX));
     }
 
-    /** A transaction begins. What one before has told and not committed does not hold. */
+    /** Starts a transaction. Clears the cache if the previous transaction did not commit. */
     void begin() {
         if (isUncommitted) {
             tables.values().forEach(Map::clear);
@@ -54,13 +59,13 @@ final class LastKeyCache {
         isUncommitted = false;
     }
 
-    /** Null: not known. */
+    /** Returns the cached bound, or null if it is unknown. */
     @Nullable Last of(ColumnFamily family, byte[] prefix) {
         Map<RowKey, Last> prefixes = tables.get(family);
         return prefixes == null ? null : prefixes.get(new RowKey(prefix));
     }
 
-    /** Takes note that a read found no row above the number. */
+    /** Records that a read found no row above the number. */
     void found(ColumnFamily family, byte[] prefix, long number, boolean isExact) {
         Map<RowKey, Last> prefixes = tables.get(family);
         if (prefixes != null) {
@@ -70,7 +75,7 @@ final class LastKeyCache {
         }
     }
 
-    /** Takes note of a row that is put or deleted. */
+    /** Updates the bound after a put or a deletion. */
     void changed(ColumnFamily family, byte[] key, boolean isPut) {
         Last last = tables.containsKey(family) ? of(family, Arrays.copyOf(key, key.length - Long.BYTES)) : null;
         if (last == null) {

@@ -6,8 +6,8 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.Snapshot;
 
 /**
- * The tables as of one applied entry. For the thread that opened it, which must close it soon: it keeps the database open
- * and old versions of rows alive.
+ * A snapshot of the tables as of one applied entry. It is confined to the thread that opened it. Close it promptly, because it keeps the
+ * database open and retains old row versions.
  */
 public final class ReadSnapshot implements Rows, AutoCloseable {
     private final RocksStore store;
@@ -34,7 +34,7 @@ public final class ReadSnapshot implements Rows, AutoCloseable {
         }
     }
 
-    /** Reads no value. */
+    /** Avoids reading the value. */
     @Override
     public byte @Nullable [] floorKey(Table<?> table, byte[] lowest, byte[] key) {
         try (StoredRange range = stored(table.family()).descending(lowest, key)) {
@@ -71,7 +71,7 @@ public final class ReadSnapshot implements Rows, AutoCloseable {
         store.release(snapshot);
     }
 
-    /** Called per row with stored bytes; the return value says whether to go on. */
+    /** Called for each row with its stored bytes. Returns false to stop the scan. */
     @FunctionalInterface
     public interface RawVisitor {
         boolean visit(byte[] key, byte[] value);

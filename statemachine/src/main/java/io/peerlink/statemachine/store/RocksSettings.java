@@ -12,11 +12,11 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 
-/** How the database is tuned, with the reasons. Owns the native option objects; must outlive the database. */
+/** The RocksDB tuning options. Owns the native option objects, so it must outlive the database. */
 final class RocksSettings implements AutoCloseable {
     private static final long MIB = 1L << 20;
     private static final long KIB = 1L << 10;
-    /** Above the length of every key whose row is written again and again, so that each key is a prefix of its own. */
+    /** Exceeds the length of every frequently rewritten key, so that each such key is its own prefix. */
     private static final int KEY_BYTES_MAX = 1024;
 
     private final ArrayDeque<AbstractNativeReference> handles = new ArrayDeque<>();
@@ -32,12 +32,12 @@ final class RocksSettings implements AutoCloseable {
         database = new DBOptions()
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
-                // Without a write-ahead log, a flush of one family alone would tear an entry apart.
+                // There is no write-ahead log, so flushing one family alone would persist only part of an entry.
                 .setAtomicFlush(true)
                 .setDbWriteBufferSize(64 * MIB)
                 .setMaxBackgroundJobs(2)
-                // A merged table has up to 64 MB. Written back all at once, it kept the log's syncs, and so everybody,
-                // waiting for 100 to 180 ms.
+                // Compaction writes files of up to 64 MB. Syncing one at once stalled the Raft log's fsyncs, and thus all clients, for 100
+                // to 180 ms.
                 .setBytesPerSync(512 * KIB)
                 .setStrictBytesPerSync(true)
                 .setMaxOpenFiles(1024)
@@ -59,8 +59,8 @@ final class RocksSettings implements AutoCloseable {
     }
 
     /**
-     * For rows that every other entry writes anew: their place among the newest is remembered, one for each key, not looked up.
-     * Measured: 6 to 13 % more messages applied that come one by one. The Java API has no setter for it.
+     * Returns options for tables whose rows most entries rewrite. The memtable caches each key's insert position instead of searching for
+     * it, which raised the throughput of unbatched messages by 6 to 13%. The Java API has no setter for this option.
      */
     private static ColumnFamilyOptions withInsertHints() {
         Properties hints = new Properties();
@@ -70,7 +70,7 @@ final class RocksSettings implements AutoCloseable {
 
     private static ColumnFamilyOptions tune(ColumnFamilyOptions options, BlockBasedTableConfig tables) {
         return options
-                // Measured: compression and eager compaction cost apply a sixth of its throughput.
+                // Compression and eager compaction reduced apply throughput by a sixth.
                 .setCompressionType(CompressionType.NO_COMPRESSION)
                 .setWriteBufferSize(16 * MIB)
                 .setMaxWriteBufferNumber(4)
@@ -88,7 +88,7 @@ final class RocksSettings implements AutoCloseable {
         return database;
     }
 
-    /** For the family that RocksDB insists on. */
+    /** Returns the options for RocksDB's mandatory default family. */
     ColumnFamilyOptions unused() {
         return family;
     }

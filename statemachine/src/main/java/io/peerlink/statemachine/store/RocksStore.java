@@ -58,7 +58,7 @@ public final class RocksStore implements AutoCloseable {
         RocksDB.loadLibrary();
         settings = new RocksSettings();
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-        // RocksDB insists on its default family; it stays empty.
+        // RocksDB requires its default family, which stays empty.
         descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, settings.unused()));
         List<ColumnFamilyHandle> opened = new ArrayList<>();
         List<ColumnFamily> present;
@@ -72,7 +72,7 @@ public final class RocksStore implements AutoCloseable {
         }
         keep(db);
         opened.forEach(this::keep);
-        // In the order of the descriptors, behind the default family.
+        // The handles are in descriptor order, with the default family first.
         Iterator<ColumnFamilyHandle> handle = opened.iterator();
         empty = handle.next();
         present.forEach(family -> register(family, handle.next()));
@@ -108,12 +108,12 @@ public final class RocksStore implements AutoCloseable {
         return new RocksStore(directory);
     }
 
-    /** Begins the changes of one entry. */
+    /** Begins the transaction of one entry. */
     public Transaction begin() {
         return new Transaction(this, cache, lastKeys, readOptions, behind);
     }
 
-    /** Writes what is held back. Any thread; waits while RocksDB stalls its writers. */
+    /** Writes the buffered rows to RocksDB. Thread-safe. Blocks during a RocksDB write stall. */
     public void flush() {
         lockOpen();
         try {
@@ -123,13 +123,13 @@ public final class RocksStore implements AutoCloseable {
         }
     }
 
-    /** The tables with all that was committed until now, after a {@link #flush}. Close it on the same thread. */
+    /** Calls {@link #flush} and returns a snapshot of all committed entries. Close it on the same thread. */
     public ReadSnapshot snapshot() {
         flush();
         return writtenSnapshot();
     }
 
-    /** The tables without the entries that are held back: waits for no write. Close it on the same thread. */
+    /** Returns a snapshot that excludes buffered entries, so it never waits for a write. Close it on the same thread. */
     public ReadSnapshot writtenSnapshot() {
         lockOpen();
         return new ReadSnapshot(this, db.getSnapshot());
@@ -144,9 +144,8 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /**
-     * Writes everything to table files and links them into a directory that must not exist yet. Any thread; the apply thread
-     * may go on meanwhile. What is copied then ends with some entry, whole: writes hold whole entries, and all families are
-     * flushed together.
+     * Flushes all data to table files and hard-links them into a new directory. May run on any thread, concurrently with apply. The copy
+     * ends at an entry boundary, because writes contain whole entries and all families are flushed atomically.
      */
     public void copyTo(Path directory) {
         lockOpen();
@@ -184,11 +183,11 @@ public final class RocksStore implements AutoCloseable {
         }
     }
 
-    /** One row of a database that is not open, and stays as it is. */
+    /** Reads one row of a closed database without modifying the database. */
     public static <V extends MessageLite> @Nullable V peek(Path directory, Table<V> table, byte[] key) {
         RocksDB.loadLibrary();
         List<ColumnFamilyHandle> handles = new ArrayList<>();
-        // Else it would begin a log file in the directory that it only reads.
+        // Without a custom logger, RocksDB would create a log file in the directory even in read-only mode.
         try (Logger silent = silence();
                 DBOptions options = new DBOptions().setLogger(silent);
                 ColumnFamilyOptions family = new ColumnFamilyOptions();
@@ -211,12 +210,12 @@ public final class RocksStore implements AutoCloseable {
         return new Logger(InfoLogLevel.HEADER_LEVEL) {
             @Override
             protected void log(InfoLogLevel level, String message) {
-                // What goes wrong is thrown.
+                // Errors are reported as exceptions.
             }
         };
     }
 
-    /** What the database takes now. Any thread. */
+    /** Returns the current disk and memory usage. Thread-safe. */
     public StoreUsage use() {
         lockOpen();
         try {
@@ -234,7 +233,7 @@ public final class RocksStore implements AutoCloseable {
         }
     }
 
-    /** Over all column families. */
+    /** Sums a property over all column families. */
     private long total(String property) throws RocksDBException {
         return db.getAggregatedLongProperty(property);
     }
@@ -274,9 +273,9 @@ public final class RocksStore implements AutoCloseable {
         open.readLock().unlock();
     }
 
-    /** Writes rows that know their bytes. */
+    /** Writes changes that have already been encoded. */
     private void write(Map<ColumnFamily, Change[]> changes) {
-        // Of this thread. Else it counts each comparison of keys, for nobody: a ninth of the time of applying.
+        // The perf level is per thread. By default RocksDB counts every key comparison, which took a ninth of the apply time.
         db.setPerfLevel(PerfLevel.DISABLE);
         run("write", () -> {
             for (ColumnFamily family : changes.keySet()) {

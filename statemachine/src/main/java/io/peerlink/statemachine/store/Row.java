@@ -2,7 +2,7 @@ package io.peerlink.statemachine.store;
 
 import com.google.protobuf.MessageLite;
 
-/** A row that was found. Immutable; the key array must not be changed. */
+/** A key and its decoded value. Immutable; callers must not modify the key array. */
 public final class Row<V extends MessageLite> {
     private final byte[] key;
     private final V value;

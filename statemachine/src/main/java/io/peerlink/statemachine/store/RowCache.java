@@ -8,12 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stored rows that apply used lately, decoded. Nothing here is ever stale, because apply is the only writer and tells what it
- * wrote. The next entry mostly asks for what the one before wrote: cursors, the outcomes just told, what was just confirmed.
- * Apply thread only.
+ * Caches the decoded rows that apply used recently. An entry mostly reads rows that the previous one wrote, such as cursors, outcomes and
+ * inbox rows. The cache is never stale, because the apply thread is the only writer and reports every change. Apply thread only.
  */
 final class RowCache {
-    /** What apply finds by its key. Messages and marks are only ever written by it. */
+    /** The tables that apply reads by key. It rarely reads messages and marks that way. */
     private static final Set<ColumnFamily> KEPT = EnumSet.of(
             ColumnFamily.NAMES,
             ColumnFamily.PEERS,
@@ -30,7 +29,7 @@ final class RowCache {
             ColumnFamily.LEASES);
 
     private static final int ROWS_PER_TABLE_MAX = 2_048;
-    /** Together with the above at most 13 MiB as stored. */
+    /** With the row limit above, this bounds the cache to 13 MiB of serialized data. */
     private static final int ROW_BYTES_MAX = 512;
 
     private final Map<ColumnFamily, Map<RowKey, MessageLite>> tables = new EnumMap<>(ColumnFamily.class);
@@ -39,13 +38,13 @@ final class RowCache {
         KEPT.forEach(family -> tables.put(family, new LruCache<>(ROWS_PER_TABLE_MAX)));
     }
 
-    /** The stored row, or null if it is not kept here. */
+    /** Returns the cached row, or null. */
     @Nullable MessageLite get(ColumnFamily family, RowKey key) {
         Map<RowKey, MessageLite> rows = tables.get(family);
         return rows == null ? null : rows.get(key);
     }
 
-    /** Takes note of a stored row. */
+    /** Caches a row, unless it is too large. */
     void put(ColumnFamily family, RowKey key, MessageLite value) {
         Map<RowKey, MessageLite> rows = tables.get(family);
         if (rows != null) {
@@ -57,7 +56,6 @@ final class RowCache {
         }
     }
 
-    /** Takes note of a deletion. */
     void remove(ColumnFamily family, RowKey key) {
         Map<RowKey, MessageLite> rows = tables.get(family);
         if (rows != null) {

@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A row's key with its hash, because apply looks for most rows several times. The bytes must not change. Ordered as RocksDB orders
- * keys.
+ * A row key with a cached hash code, because apply looks up most rows several times. The bytes must not change. Keys sort in RocksDB's
+ * order.
  */
 final class RowKey implements Comparable<RowKey> {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -26,7 +26,7 @@ final class RowKey implements Comparable<RowKey> {
         return bytes;
     }
 
-    /** Eight bytes at a time: {@link Arrays#hashCode(byte[])} takes them one by one, and keys are 20 to 100 bytes long. */
+    /** Hashes eight bytes at a time. {@link Arrays#hashCode(byte[])} processes single bytes, and keys are 20 to 100 bytes long. */
     private static int hash(byte[] bytes) {
         long hash = bytes.length;
         int at = 0;
@@ -40,8 +40,8 @@ final class RowKey implements Comparable<RowKey> {
     }
 
     /**
-     * Else keys that differ in their last bytes only, as numbers do, would fall into few places of a hash table. Stafford's variant 4 of
-     * MurmurHash3's last step, as in {@link java.util.SplittableRandom}.
+     * Mixes the bits, so that keys that differ only in a trailing number spread over all buckets. This is Stafford's variant 4 of the
+     * MurmurHash3 finalizer, as in {@link java.util.SplittableRandom}.
      */
     private static int spread(long hash) {
         long half = (hash ^ (hash >>> 33)) * 0x62A9_D9ED_7997_05F5L;
@@ -63,7 +63,7 @@ final class RowKey implements Comparable<RowKey> {
         return hash;
     }
 
-    /** Also keeps a hash table quick whose keys somebody chose so that their hashes are alike. */
+    /** Comparable keys also keep a hash table fast if an attacker chooses keys with colliding hashes. */
     @Override
     public int compareTo(RowKey other) {
         return Arrays.compareUnsigned(bytes, other.bytes);

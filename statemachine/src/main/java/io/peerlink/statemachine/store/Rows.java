@@ -4,8 +4,8 @@ import com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read access to all tables as of one moment: the entry being applied ({@link Transaction}) or a snapshot
- * ({@link ReadSnapshot}); or to what one entry changed ({@link ChangedRows}). Not thread-safe, if an implementation does not say so.
+ * Read access to a consistent state of the tables: the entry being applied ({@link Transaction}), a snapshot ({@link ReadSnapshot}), or the
+ * changes of one entry ({@link ChangedRows}). Not thread-safe unless the implementation says so.
  */
 public interface Rows {
     <V extends MessageLite> @Nullable V get(Table<V> table, byte[] key);
@@ -19,16 +19,16 @@ public interface Rows {
         return row == null ? null : row.key();
     }
 
-    /** Visits rows with {@code from <= key < end} in key order until the visitor returns false. It may change the table. */
+    /** Visits rows with {@code from <= key < end} in key order until the visitor returns false. The visitor may change the table. */
     <V extends MessageLite> void scan(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor);
 
-    /** Of the rows whose keys are the prefix and a number, the highest number; 0 if there is none. */
+    /** Returns the highest number that follows the prefix in any key, or 0 if there is none. */
     default long lastNumber(Table<?> table, byte[] prefix) {
         byte[] key = floorKey(table, prefix, KeyCodec.append(prefix, Long.MAX_VALUE));
         return key == null ? 0 : KeyCodec.lastNumber(key);
     }
 
-    /** As {@link #scan}, of the rows whose keys are the prefix and a number from {@code first} on. */
+    /** Like {@link #scan}, but visits the keys that consist of the prefix and a number of at least {@code first}. */
     default <V extends MessageLite> void scanFrom(Table<V> table, byte[] prefix, long first, Visitor<V> visitor) {
         scan(table, KeyCodec.append(prefix, first), KeyCodec.endOf(prefix), visitor);
     }
@@ -40,7 +40,7 @@ public interface Rows {
         return first.row;
     }
 
-    /** Called per row; the return value says whether to go on. */
+    /** Called for each row. Returns false to stop the scan. */
     @FunctionalInterface
     interface Visitor<V extends MessageLite> {
         boolean visit(Row<V> row);

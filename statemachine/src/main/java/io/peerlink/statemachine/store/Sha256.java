@@ -3,11 +3,11 @@ package io.peerlink.statemachine.store;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The hash of digests and of the running hash. */
+/** The hash function of state digests and the running hash. */
 public final class Sha256 {
     private Sha256() {}
 
-    /** A hash to be fed; the caller's own. */
+    /** Returns a new digest instance. */
     public static MessageDigest begin() {
         try {
             return MessageDigest.getInstance("SHA-256");

@@ -1,6 +1,6 @@
 package io.peerlink.statemachine.store;
 
-/** The database failed or holds what it must not hold. The router cannot go on with it. */
+/** The database failed or contains invalid data. The router cannot continue to use it. */
 public final class StoreException extends RuntimeException {
     public StoreException(String message) {
         super(message);

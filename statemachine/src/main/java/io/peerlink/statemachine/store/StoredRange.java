@@ -7,15 +7,14 @@ import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
 
 /**
- * The stored rows of a range of keys, one after the other. RocksDB is told where the range ends. Else a step that finds no row goes on
- * to the next one that lives, through all that others have deleted since the last compaction: each session would pay for its
- * neighbours' past.
+ * Iterates over the stored rows in a key range. The range's end is passed to RocksDB as an iterator bound. Without the bound, a step past
+ * the last row would scan all tombstones up to the next live row, so each session would pay for the deletions of adjacent sessions.
  *
- * <p>For one thread, which must close it before the database is.
+ * <p>Not thread-safe. Must be closed before the database.
  */
 final class StoredRange implements AutoCloseable {
     private final ReadOptions options = new ReadOptions();
-    /** RocksDB keeps a pointer to it. */
+    /** Must stay alive, because RocksDB keeps a native pointer to it. */
     private final @Nullable Slice bound;
 
     private final boolean ascends;
@@ -41,22 +40,22 @@ final class StoredRange implements AutoCloseable {
     /**
      * One table of a database.
      *
-     * @param snapshot null: as it is when a range is made
+     * @param snapshot null to read the latest state when a range is opened
      */
     record Source(
             RocksStore store, ColumnFamily family, @Nullable Snapshot snapshot) {
-        /** Rows with {@code from <= key < end}; without an end, up to that of the table. */
+        /** Opens the rows with {@code from <= key < end}. A null end means the end of the table. */
         StoredRange ascending(byte[] from, byte @Nullable [] end) {
             return new StoredRange(this, from, end, true);
         }
 
-        /** Rows with {@code lowest <= key <= highest}, the greatest first. */
+        /** Opens the rows with {@code lowest <= key <= highest} in descending order. */
         StoredRange descending(byte[] lowest, byte[] highest) {
             return new StoredRange(this, highest, lowest, false);
         }
     }
 
-    /** Of the present row; null behind the last. Throws if the disk failed, which would look like the end. */
+    /** Returns the current key, or null after the last row. Throws on an I/O error, which would otherwise look like the end. */
     byte @Nullable [] key() {
         if (iterator.isValid()) {
             return iterator.key();
@@ -65,12 +64,12 @@ final class StoredRange implements AutoCloseable {
         return null;
     }
 
-    /** Of the present row; there must be one. */
+    /** Returns the current value. The iterator must be on a row. */
     byte[] value() {
         return iterator.value();
     }
 
-    /** Goes to the next row and gives its {@link #key}; there must be a present one. */
+    /** Advances to the next row and returns its {@link #key}. The iterator must be on a row. */
     byte @Nullable [] next() {
         if (ascends) {
             iterator.next();

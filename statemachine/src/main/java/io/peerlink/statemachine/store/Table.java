@@ -5,13 +5,13 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 
 /**
- * Name and value type of a table; holds no data. Immutable.
+ * The column family and value type of a table. Holds no data. Immutable.
  *
- * @param family where the rows are
- * @param parser reads a stored value
+ * @param family stores the rows
+ * @param parser decodes a stored value
  */
 public record Table<V extends MessageLite>(ColumnFamily family, Parser<V> parser) {
-    /** The value of a row. Throws {@link StoreException} if it is damaged. */
+    /** Decodes a stored value. Throws {@link StoreException} if it is corrupt. */
     public V decode(byte[] stored) {
         try {
             return parser.parseFrom(stored);
@@ -20,7 +20,7 @@ public record Table<V extends MessageLite>(ColumnFamily family, Parser<V> parser
         }
     }
 
-    /** The value that was put into this table. */
+    /** Casts a value that was put into this table. */
     @SuppressWarnings("unchecked")
     V cast(MessageLite value) {
         return (V) value;

@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 
 /**
- * Changes of one log entry over the stored tables. Reads see the changes; {@link #commit} hands them on all at once. Values
- * stay decoded until then, so that commands of one entry share rows without parsing. Apply thread only. What others have written
- * meanwhile is hidden by its overlay ({@link WriteBehind}), which is why iterators made at any point of the entry agree.
+ * The changes of one log entry, layered over the stored tables. Reads see the changes, and {@link #commit} publishes them atomically.
+ * Values stay decoded until then, so the commands of one entry share rows without parsing. Apply thread only.
+ *
+ * <p>Another thread may flush buffered rows during the entry. The {@link WriteBehind} overlay shadows those rows, so all iterators of the
+ * entry see the same state.
  */
 public final class Transaction implements Rows {
     private final RocksStore store;
@@ -19,12 +21,12 @@ public final class Transaction implements Rows {
     private final LastKeyCache lastKeys;
     private final ReadOptions options;
     private final WriteBehind behind;
-    /** Of this entry. */
+    /** This entry's changes. */
     private final Changes own = new Changes();
-    /** What lies over the stored rows: that, and what is held back of entries before. */
+    /** The overlay on the stored rows: this entry's changes plus the buffered changes of earlier entries. */
     private final Changes all;
 
-    /** That of this entry, in order, once it is committed. */
+    /** This entry's changes in key order. Empty until the commit. */
     private Map<ColumnFamily, Change[]> changed = Map.of();
 
     Transaction(RocksStore store, RowCache cache, LastKeyCache lastKeys, ReadOptions options, WriteBehind behind) {
@@ -72,7 +74,7 @@ public final class Transaction implements Rows {
         return value;
     }
 
-    /** The row with this very key, if it can be had without asking the database. */
+    /** Returns the row with exactly this key if it is in the overlay or the cache, or else null. */
     private <V extends MessageLite> @Nullable Row<V> atHand(Table<V> table, byte[] key) {
         RowKey wanted = new RowKey(key);
         Change change = all.get(table.family(), wanted);
@@ -88,7 +90,7 @@ public final class Transaction implements Rows {
         }
         NavigableMap<byte[], Change> changed = all.tree(table.family());
         Map.Entry<byte[], Change> change = changed.floorEntry(key);
-        // Below a row that is not written yet, RocksDB may have nothing but deleted ones.
+        // Stop the RocksDB seek at the buffered row. Below it, the iterator might scan a long run of tombstones.
         byte[] bound = change != null
                         && change.getValue().value() != null
                         && Arrays.compareUnsigned(change.getKey(), lowest) > 0
@@ -123,7 +125,7 @@ public final class Transaction implements Rows {
         if (Arrays.compareUnsigned(from, end) >= 0) {
             return;
         }
-        // Many a scan ends with its first row: then it costs no iterator.
+        // Many scans end at their first row. If that row is in memory, they need no iterator.
         Row<V> first = atHand(table, from);
         if (first == null) {
             scanStored(table, from, end, visitor);
@@ -180,16 +182,16 @@ public final class Transaction implements Rows {
                 if (order >= 0) {
                     stored = range.next();
                 }
-                // Looked up anew: the visitor may have changed the table.
+                // Look up the next change again, because the visitor may have changed the table.
                 change = all.tree(table.family()).higherEntry(least);
             }
         }
     }
 
     /**
-     * Ends the transaction. Whoever reads from now on sees all of its changes.
+     * Commits the transaction. Every later read sees all of its changes.
      *
-     * @param seal makes the last row from the checksums of all others of this entry, in order
+     * @param seal builds the entry's last row from the checksums of all its other rows
      */
     public <V extends MessageLite> void commit(Table<V> table, byte[] key, Function<byte[], V> seal) {
         changed = own.inOrder();
@@ -218,12 +220,12 @@ public final class Transaction implements Rows {
         }
     }
 
-    /** Whether this entry, once it is committed, changed a row of the table. */
+    /** Returns true if this entry changed a row of the table. Valid after the commit. */
     public boolean hasChanged(Table<?> table) {
         return changed.containsKey(table.family());
     }
 
-    /** What this entry changed. Once it is committed, and then for any thread. */
+    /** Returns this entry's changes. Valid after the commit, and safe to share between threads. */
     public Rows changed() {
         return new ChangedRows(changed);
     }

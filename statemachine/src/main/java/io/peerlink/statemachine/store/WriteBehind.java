@@ -5,53 +5,51 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the rows of applied entries back until they are many or somebody reads the database (write-behind). A row that each entry
- * changes, as a cursor is, then reaches RocksDB once, and the others in long sorted runs, which its skip lists take cheaply. Nothing
- * is at stake in a crash: the database is rebuilt from the Raft log in any case.
+ * Buffers the rows of applied entries until the buffer is full or a reader needs the database. A row that every entry changes, such as a
+ * cursor, then reaches RocksDB once, and the other rows arrive in long sorted runs, which are cheap to insert into its skip lists. A crash
+ * loses nothing, because the database is always rebuilt from a checkpoint and the Raft log.
  *
- * <p>Threads: {@link #flush} from any, the rest from the apply thread. The lock is not held while an entry is carried out, so a reader
- * waits for writes only. Writes hold whole entries, in the order of the log.
+ * <p>Any thread may call {@link #flush}; the other methods are for the apply thread. The lock is not held while an entry is applied, so a
+ * reader waits only for writes. Each write contains whole entries in log order.
  */
 final class WriteBehind {
-    /** Of encoded rows. Writing so much holds up the next entry for a few milliseconds at worst. */
+    /** The buffer size in encoded bytes. Writing a full buffer delays the next entry by a few milliseconds at most. */
     static final int BYTES_MAX = 256 * 1024;
 
     private final Consumer<Map<ColumnFamily, Change[]>> database;
-    /** Of whole entries; null: the database has them all. Guarded by this. */
+    /** The rows of committed entries that are not yet in the database; null if there are none. Guarded by this. */
     private @Nullable Changes unwritten;
     /**
-     * The same rows for the next transaction, which reads and adds to them without the lock. They hide the stored ones, so it sees
-     * no difference if a reader has them written meanwhile. Null while it has them.
+     * A second index of the same rows, which the next transaction reads and extends without the lock. It shadows the stored rows, so a
+     * concurrent flush does not affect the transaction. Null while a transaction holds it.
      */
     private @Nullable Changes overlay;
 
     private long overlayBytes;
 
-    /**
-     * @param database writes rows, all or none
-     */
+    /** @param database writes rows atomically */
     WriteBehind(Consumer<Map<ColumnFamily, Change[]>> database) {
         this.database = database;
     }
 
-    /** What a transaction must see over the stored rows; null if there is nothing. It gives them back by {@link #add}. */
+    /** Hands the overlay to a new transaction, which returns it through {@link #add}. Returns null if no rows are buffered. */
     synchronized @Nullable Changes takeOverlay() {
         Changes taken = overlay;
         overlay = null;
         if (taken != null && unwritten != null) {
             return taken;
         }
-        // A transaction that was not committed has left half an entry in its overlay, and kept it.
+        // If the previous transaction did not commit, its overlay holds a partial entry and was never returned. Flush and start again.
         flush();
         overlayBytes = 0;
         return null;
     }
 
     /**
-     * Takes the rows of one entry.
+     * Buffers the rows of one entry.
      *
-     * @param bytes of these rows, encoded
-     * @param grown the overlay, with these rows in it
+     * @param bytes the encoded size of the rows
+     * @param grown the overlay, including these rows
      */
     synchronized void add(Map<ColumnFamily, Change[]> entry, int bytes, Changes grown) {
         Changes rows = unwritten == null ? new Changes() : unwritten;
@@ -69,7 +67,7 @@ final class WriteBehind {
         }
     }
 
-    /** Has the database hold every entry that was added. If that fails they stay here, so that apply meets the fault, too. */
+    /** Writes all buffered entries to the database. If the write fails, they stay buffered, so the apply thread hits the error too. */
     synchronized void flush() {
         if (unwritten != null) {
             database.accept(unwritten.inOrder());

@@ -1,4 +1,4 @@
-/** Typed tables over RocksDB: the only package that knows RocksDB. One transaction per log entry. */
+/** Typed tables over RocksDB, with one transaction per log entry. No other package uses the RocksDB API. */
 @NullMarked
 package io.peerlink.statemachine.store;
 
