@@ -5,7 +5,7 @@ import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 
-/** What the conversation list needs of one conversation: the fields of {@code ConversationRecord} since log format 13. */
+/** The fields of {@code ConversationRecord} that the conversation lists use, since log format 13. */
 final class ConversationActivity {
     private final String conversation;
     private long activeAtMs;
@@ -24,7 +24,7 @@ final class ConversationActivity {
         this.secondPosition = stored.getSecondListPosition();
     }
 
-    /** Whether the fields are set, by a new message or by the migration. */
+    /** Returns true if a new message or the migration has set the fields. */
     boolean isKnown() {
         return activeAtMs != 0;
     }

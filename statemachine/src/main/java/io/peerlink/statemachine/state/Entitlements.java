@@ -12,21 +12,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a message was for. In a pair's conversation: the other side. In a group: everybody who was a member at the message's
- * place, without the sender; each running or ended membership is an interval of sequences. Stateless.
+ * Determines the recipients of a message. In a direct conversation, the recipient is the other peer. In a group, the recipients are the
+ * members at the message's sequence, except the sender. Each current or past membership is an interval of sequences.
  */
 public final class Entitlements {
     private Entitlements() {}
 
-    /** Called per membership; the return value says whether to go on. */
+    /** Called for each membership. Returns false to stop the scan. */
     @FunctionalInterface
     public interface PartVisitor {
         boolean visit(Interval part);
     }
 
     /**
-     * The last membership that began at this place or before; it may have ended before it, too. Null if there is none. Whoever comes
-     * and goes all the time has very many: nobody may read them all to know about one place.
+     * Returns the last membership that began at or before this sequence, or null. It may have ended before the sequence. A peer that often
+     * joins and leaves has many memberships, so this is a seek instead of a scan.
      */
     public static @Nullable Interval latest(Rows rows, String conversation, String peer, long sequence) {
         if (sequence <= 0) {
@@ -53,8 +53,8 @@ public final class Entitlements {
     }
 
     /**
-     * Visits the parts of a range that were for this peer (its own messages apart), one for each membership, ascending, until the
-     * visitor returns false.
+     * Visits the parts of a range during which the peer was a member, in ascending order, until the visitor returns false. The parts may
+     * include the peer's own messages.
      */
     public static void walk(Rows rows, String conversation, String peer, Interval range, PartVisitor visitor) {
         Interval first = latest(rows, conversation, peer, range.first());
@@ -77,21 +77,21 @@ public final class Entitlements {
     }
 
     /**
-     * Whether the peer takes or took part. A membership of which no message is left is forgotten; then only who had a message
-     * delivered is still known.
+     * Returns true if the peer is or was a participant. A past membership is pruned when none of its messages remain. After that, the peer
+     * is recognized only if a message was delivered to it.
      */
     public static boolean isPart(Rows rows, String conversation, String peer) {
         return Marks.DELIVERED.watermark(rows, conversation, peer) > 0
                 || latest(rows, conversation, peer, Interval.OPEN) != null;
     }
 
-    /** Whether a message of this sender at this place was for this peer. */
+    /** Returns true if the peer was a recipient of this sender's message at this sequence. */
     public static boolean isRecipient(Rows rows, String conversation, long sequence, String sender, String peer) {
         Interval membership = latest(rows, conversation, peer, sequence);
         return membership != null && membership.contains(sequence) && isOwed(conversation, sender, peer);
     }
 
-    /** Whether messages of the sender are for the peer at all: one's own are not, except in the conversation with oneself. */
+    /** Returns true if the peer receives this sender's messages. A peer receives its own only in a conversation with itself. */
     public static boolean isOwed(String conversation, String sender, String peer) {
         return !sender.equals(peer)
                 || (Conversations.isDirect(conversation)
@@ -101,10 +101,10 @@ public final class Entitlements {
     }
 
     /**
-     * Recipients of a message by name.
+     * Returns the recipients of a message in name order.
      *
-     * @param afterPeer only greater names; empty for all
-     * @param peersMax at most this many
+     * @param afterPeer include only greater names; empty for all
+     * @param peersMax the maximum number of recipients
      */
     public static List<String> recipients(
             Rows rows, String conversation, long sequence, String sender, String afterPeer, int peersMax) {
@@ -125,13 +125,13 @@ public final class Entitlements {
                 }
                 return peers.size() < peersMax;
             });
-            // Of those who left, only the first so many, and none behind the last member.
+            // Add at most peersMax former members. If the page is already full, stop at its last name.
             byte[] endOfFormer =
                     peers.size() < peersMax ? end : KeyCodec.endOf(KeyCodec.prefix(conversation, peers.last()));
             int found = 0;
             String former = afterPeer;
             while (former != null && found < peersMax) {
-                // From peer to peer, however many memberships of each have ended.
+                // Seek to the next peer, skipping any number of past memberships of the previous one.
                 byte[] behind = KeyCodec.endOf(KeyCodec.prefix(conversation, former));
                 var next = Arrays.compareUnsigned(behind, endOfFormer) < 0
                         ? rows.ceiling(Tables.TENURES, behind, endOfFormer)

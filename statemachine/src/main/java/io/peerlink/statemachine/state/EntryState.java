@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The whole state, writable, while one log entry is applied. Changes collect in the transaction and in open runs until
- * {@link #commit}. Apply thread only; thrown away after the entry.
+ * Read and write access to the whole state while one log entry is applied. Changes accumulate in the transaction and in open runs until
+ * {@link #commit}. An instance serves one entry. Apply thread only.
  */
 public final class EntryState {
     /**
-     * What confirmations, read marks and sessions that settle may look at in one entry, together. Each has a bound of its own, but a
-     * thousand may come together: members of busy groups after a weekend.
+     * The scan budget that all confirmations, read marks and session commands of one entry share. Each command has its own limit, but one
+     * entry can hold a thousand commands, for example when the members of busy groups reconnect after a weekend.
      */
     private static final long LOOKS_MAX = 50_000;
 
@@ -38,31 +38,31 @@ public final class EntryState {
     private long looks;
 
     /**
-     * What is applied.
+     * Describes the log entry being applied.
      *
-     * @param format of the batch
-     * @param epoch which history of the cluster it belongs to
-     * @param clusterFormat the highest format applied, this entry included
+     * @param format the batch's log format
+     * @param epoch identifies the cluster history that the entry belongs to
+     * @param clusterFormat the highest format applied, including this entry's
      */
     public record Entry(LogPosition position, int format, long epoch, int clusterFormat) {
         /**
-         * Whether the entry has this format or a later one. Behaviour that a format introduced never applies to older
-         * entries, because every version must derive the same rows from the same log.
+         * Returns true if the entry has this format or a later one. Behaviour that a format introduced never applies to older entries,
+         * because every version must derive the same rows from the same log.
          */
         public boolean supports(int least) {
             return format >= least;
         }
 
         /**
-         * Whether the cluster has reached {@link Formats#QUEUES_AND_CHAT}. Its counts and indexes must follow every later entry,
-         * whatever the entry's own format.
+         * Returns true if the cluster has reached {@link Formats#QUEUES_AND_CHAT}. Every later entry must maintain that format's counts and
+         * indexes, regardless of its own format.
          */
         public boolean hasQueuesAndChat() {
             return clusterFormat >= Formats.QUEUES_AND_CHAT;
         }
     }
 
-    /** What lives longer than an entry. */
+    /** The in-memory state that outlives an entry. */
     public record Memory(
             MemberCache members, TaskProgress taskProgress, SharedInboxCache sharedInboxes, RunningHash hashes) {
         public Memory() {
@@ -147,7 +147,7 @@ public final class EntryState {
         return hashes;
     }
 
-    /** How many more inbox entries, messages or outcomes this log entry may scan. */
+    /** Returns the number of inbox entries, messages or outcomes that this log entry may still scan. */
     public long looksLeft() {
         return Math.max(0, LOOKS_MAX - looks);
     }
@@ -156,13 +156,13 @@ public final class EntryState {
         looks += at;
     }
 
-    /** Whose name it is; {@code NAME_KIND_UNSPECIFIED} if nobody's. */
+    /** Returns the kind of the name's owner, or {@code NAME_KIND_UNSPECIFIED} if the name is unused. */
     public NameKind nameKind(String name) {
         var record = transaction.get(Tables.NAMES, KeyCodec.name(name));
         return record == null ? NameKind.NAME_KIND_UNSPECIFIED : record.getKind();
     }
 
-    /** Commits everything together with the position, and tells what changed for whom. */
+    /** Commits all changes atomically with the log position, and returns the entry's effects. */
     public List<Effect> commit() {
         messages.store(inboxes);
         List<Effect> jobs = queues.store();

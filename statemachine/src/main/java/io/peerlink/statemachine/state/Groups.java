@@ -18,11 +18,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups, who is in them as what, and who may not come in. Apply thread only. Invariants: MEMBERS and MEMBERSHIPS say the same;
- * the counts in a GroupRecord are those of its rows.
+ * Groups with their members, roles and bans. Apply thread only.
+ *
+ * <p>Invariants: MEMBERS and MEMBERSHIPS hold the same pairs, and the counts in a GroupRecord match the group's rows.
  */
 public final class Groups {
-    /** Kept of one group. Only who has power in it makes readers, but that may be anybody. */
+    /** The limit on former readers recorded per group. Only admins can assign the reader role, but any peer can create a group. */
     private static final int FORMER_READERS_MAX = 10_000;
 
     private final Transaction transaction;
@@ -38,12 +39,12 @@ public final class Groups {
         this.clockMs = clockMs;
     }
 
-    /** Rises with every change of any membership or role in this entry. */
+    /** Returns a counter that increases with every membership or role change in this entry. */
     public long changes() {
         return changes;
     }
 
-    /** A new group or queue under a name that is free, with its creator in it. */
+    /** Creates a group or queue under an unused name, with the creator as its first member. */
     public void create(NameKind kind, String group, String creator, Role role, boolean isPrivate) {
         byte[] key = KeyCodec.name(group);
         transaction.put(Tables.NAMES, key, NameRecord.newBuilder().setKind(kind).build());
@@ -80,7 +81,6 @@ public final class Groups {
         changed(group, record);
     }
 
-    /** Gives a member another role. */
     public void setRole(String group, String peer, MemberRecord member, Role role) {
         MemberRecord changed = member.toBuilder().setRole(role).build();
         transaction.put(Tables.MEMBERS, KeyCodec.names(group, peer), changed);
@@ -89,7 +89,7 @@ public final class Groups {
         changed(group, record);
     }
 
-    /** Whether nobody would own the group without this member. */
+    /** Returns true if this member is the group's only owner. */
     public boolean isLastOwner(String group, MemberRecord member) {
         return owners(member) == 1 && known(group).getOwnerCount() == 1;
     }
@@ -98,13 +98,13 @@ public final class Groups {
         return member.getRole() == Role.ROLE_OWNER ? 1 : 0;
     }
 
-    /** Ends a running membership. */
+    /** Ends a current membership. */
     public void leave(String group, String peer, MemberRecord member, long untilSequence) {
         transaction.delete(Tables.MEMBERS, KeyCodec.names(group, peer));
         transaction.delete(Tables.MEMBERSHIPS, KeyCodec.names(peer, group));
         cache.changed(peer, -1);
         cache.changed(group, peer, false);
-        // A membership without a message in it entitles to nothing, but the peer did take part.
+        // Record even a membership that covers no messages, because it shows that the peer was a participant.
         transaction.put(
                 Tables.TENURES,
                 KeyCodec.numbered(group, peer, member.getAfterSequence()),
@@ -117,12 +117,12 @@ public final class Groups {
         changed(group, record);
     }
 
-    /** Forgets a membership that ended: it entitled only to messages that are no longer stored. */
+    /** Deletes a past membership whose messages have all been trimmed. */
     public void forget(String group, String peer, Interval ended) {
         transaction.delete(Tables.TENURES, KeyCodec.numbered(group, peer, ended.first() - 1));
     }
 
-    /** Ends the group: its name stays taken, its messages stay owed to those who were members. */
+    /** Deletes a group. Its name stays reserved, and its former members still receive their pending messages. */
     public void delete(String group, long untilSequence) {
         List<String> peers = members(group);
         cache.drop(group);
@@ -139,7 +139,7 @@ public final class Groups {
         forgetReaders(group);
     }
 
-    /** How often the name has been freed. An invitation from an earlier generation is void. */
+    /** Returns how many times the name has been freed. An invitation from an earlier generation is invalid. */
     public static int generation(Rows rows, String group) {
         GroupRecord record = rows.get(Tables.GROUPS, KeyCodec.name(group));
         return record == null ? 0 : record.getGeneration();
@@ -173,7 +173,7 @@ public final class Groups {
         return left[0];
     }
 
-    /** Notes who left as a reader: else it would get its voice back by joining again. */
+    /** Records that a reader left, so that it cannot regain the right to send by rejoining. */
     public void rememberReader(String group, String peer) {
         GroupRecord.Builder record = known(group);
         if (record.getFormerReaders() < FORMER_READERS_MAX) {
@@ -182,7 +182,7 @@ public final class Groups {
         }
     }
 
-    /** Whether the peer left as a reader. Asked when it comes back, after which its role says so. */
+    /** Returns true if the peer left as a reader, and deletes that record. Called on rejoining, when the role replaces the record. */
     public boolean takeFormerReader(String group, String peer) {
         GroupRecord.Builder record = known(group);
         byte[] key = KeyCodec.names(group, peer);
@@ -206,7 +206,7 @@ public final class Groups {
         }
     }
 
-    /** Counts an invitation that came (1) or went (-1). */
+    /** Adjusts the group's count of pending invitations by 1 or -1. */
     public void countInvited(String group, int by) {
         GroupRecord.Builder record = known(group);
         store(group, record.setInvited(record.getInvited() + by));
@@ -216,7 +216,7 @@ public final class Groups {
         return transaction.get(Tables.BANS, KeyCodec.names(group, peer)) != null;
     }
 
-    /** Bans a peer that is not banned. */
+    /** Bans a peer, which must not be banned already. */
     public void ban(String group, String peer, String by) {
         transaction.put(
                 Tables.BANS,
@@ -226,19 +226,19 @@ public final class Groups {
         store(group, record.setBanned(record.getBanned() + 1));
     }
 
-    /** Lets a peer that is banned come again. */
+    /** Lifts a ban, which must exist. */
     public void unban(String group, String peer) {
         transaction.delete(Tables.BANS, KeyCodec.names(group, peer));
         GroupRecord.Builder record = known(group);
         store(group, record.setBanned(record.getBanned() - 1));
     }
 
-    /** The running membership, or null. */
+    /** Returns the current membership, or null. */
     public @Nullable MemberRecord member(String group, String peer) {
         return transaction.get(Tables.MEMBERS, KeyCodec.names(group, peer));
     }
 
-    /** Whether the group has at least so many members; 0 is no limit, which none reaches. */
+    /** Returns true if the group has reached the member limit. A limit of 0 means unlimited. */
     public boolean hasMembers(String group, int limit) {
         GroupRecord record = find(group);
         return limit != 0
@@ -246,12 +246,12 @@ public final class Groups {
                 && Long.compare(record.getMemberCount(), Integer.toUnsignedLong(limit)) >= 0;
     }
 
-    /** Whether the peer is a member of at least so many groups; 0 is no limit. */
+    /** Returns true if the peer has reached the membership limit. A limit of 0 means unlimited. */
     public boolean hasMemberships(String peer, int limit) {
         return limit != 0 && Integer.compareUnsigned(memberships(peer), limit) >= 0;
     }
 
-    /** Counted once, since a peer that asks again and again must not have its rows read each time. */
+    /** Returns the peer's number of memberships. The count is cached so that repeated requests do not rescan the rows. */
     private int memberships(String peer) {
         Integer known = cache.memberships(peer);
         if (known != null) {
@@ -264,7 +264,7 @@ public final class Groups {
         return found[0];
     }
 
-    /** All members by name. */
+    /** Returns the names of all members in order. */
     public List<String> members(String group) {
         List<String> known = cache.get(group);
         if (known == null) {

@@ -7,19 +7,19 @@ import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 
 /**
- * Reads a peer's inbox rows. Rows above the confirmed cursor are without gaps, so a walk starts at the row that holds its
- * first entry and stops by counting: it never looks for rows that were deleted. Stateless.
+ * Reads a peer's inbox rows. Rows above the confirmed cursor have no gaps, so a scan starts at the row that holds its first entry and stops
+ * by counting entries. It therefore never iterates over deleted rows.
  */
 public final class InboxRows {
     private InboxRows() {}
 
-    /** Called per row with the inbox sequence of its first entry; the return value says whether to go on. */
+    /** Called for each row with the inbox sequence of its first entry. Returns false to stop the scan. */
     @FunctionalInterface
     public interface RowVisitor {
         boolean visit(long first, InboxRun row);
     }
 
-    /** Called per span with the inbox sequence of its first entry; the return value says whether to go on. */
+    /** Called for each span with the inbox sequence of its first entry. Returns false to stop the scan. */
     @FunctionalInterface
     public interface SpanVisitor {
         boolean visit(long first, InboxSpan span);
@@ -41,12 +41,12 @@ public final class InboxRows {
         });
     }
 
-    /** Visits the spans that hold {@code first..last}, message spans cut to it. */
+    /** Visits the spans that hold {@code first..last}. Message spans are clipped to that range. */
     public static void walk(Rows rows, String peer, long first, long last, SpanVisitor visitor) {
         walkRows(rows, peer, first, last, (rowFirst, row) -> walkSpans(rowFirst, row, first, last, visitor));
     }
 
-    /** As {@link #walk}, but {@code first} may lie below the confirmed cursor, where rows may be missing. */
+    /** Like {@link #walk}, but {@code first} may be below the confirmed cursor, where rows may be missing. */
     public static void walkStored(Rows rows, String peer, long first, long last, SpanVisitor visitor) {
         if (first > last) {
             return;
@@ -61,7 +61,7 @@ public final class InboxRows {
                 row -> walkSpans(row.lastNumber(), row.value(), first, last, visitor));
     }
 
-    /** Visits the spans of one row that hold {@code first..last}; false if the visitor wanted no more. */
+    /** Visits the spans of one row that hold {@code first..last}. Returns false if the scan should stop. */
     public static boolean walkSpans(long rowFirst, InboxRun row, long first, long last, SpanVisitor visitor) {
         long at = rowFirst;
         for (InboxSpan span : row.getSpansList()) {
@@ -104,7 +104,7 @@ public final class InboxRows {
                 .build();
     }
 
-    /** The first messages' part of the span's bytes: so cut that the parts of a span add up to all of it. */
+    /** Returns the bytes attributed to the span's first {@code messages} messages, rounded so that the parts add up to the total. */
     private static long share(MessageSpan span, long messages) {
         long count = span.getCount();
         return span.getBytes() / count * messages + span.getBytes() % count * messages / count;

@@ -4,7 +4,7 @@ import io.peerlink.state.v1.ShareRecord;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 
-/** The rows that count what each sender added to an inbox that was at least half full. Stateless. */
+/** Counts the messages and bytes that each sender added to an inbox that was at least half full. */
 public final class InboxShares {
     private InboxShares() {}
 
@@ -13,7 +13,7 @@ public final class InboxShares {
         return share == null ? ShareRecord.getDefaultInstance() : share;
     }
 
-    /** Negative amounts release a part of the share. */
+    /** Adds to a sender's share. Negative amounts release part of it. */
     public static void add(Transaction transaction, String peer, String sender, long messages, long bytes) {
         ShareRecord before = of(transaction, peer, sender);
         byte[] key = KeyCodec.names(peer, sender);

@@ -45,12 +45,12 @@ public final class Inboxes {
         return inbox;
     }
 
-    /** Makes rows of what was appended to the inbox so far. */
+    /** Writes the entries appended to the inbox so far as a row. */
     public void seal(OpenInbox inbox) {
         inbox.seal(transaction);
     }
 
-    /** Notes that messages in the peer's inbox ended without delivery. */
+    /** Records that messages in the peer's inbox ended without delivery. */
     public void messagesEnded(String peer) {
         withEnded.add(peer);
     }

@@ -1,10 +1,10 @@
 package io.peerlink.statemachine.state;
 
 /**
- * Consecutive sequences of a conversation.
+ * A range of consecutive sequences.
  *
- * @param first the lowest one
- * @param last the highest one; {@link #OPEN} while the membership runs
+ * @param first the lowest sequence
+ * @param last the highest sequence; {@link #OPEN} for a current membership
  */
 public record Interval(long first, long last) {
     public static final long OPEN = Long.MAX_VALUE;

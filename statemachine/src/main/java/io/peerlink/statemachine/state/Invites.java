@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Codes that let their holders register, found by their hashes: the codes themselves are nowhere. Apply thread only. */
+/** The invite codes for registration. Only their hashes are stored. Apply thread only. */
 public final class Invites {
-    /** Length of a key: a SHA-256. */
+    /** The length of a key, which is a SHA-256 hash. */
     public static final int HASH_BYTES = 32;
 
     private static final int SWEPT_ROWS = 64;
@@ -17,7 +17,7 @@ public final class Invites {
     private final Transaction transaction;
     private final long clockMs;
 
-    /** A key behind all of theirs. */
+    /** Returns a key that sorts after every invite key. */
     public static byte[] end() {
         byte[] end = new byte[HASH_BYTES + 1];
         Arrays.fill(end, (byte) 0xff);
@@ -30,8 +30,8 @@ public final class Invites {
     }
 
     /**
-     * Keeps a new one. Expired ones that lie behind it are dropped: hashes are spread evenly, so every row is passed some time
-     * and there are never many more than are valid.
+     * Stores an invite, and deletes the expired ones among the next 64 rows. Hashes are uniformly distributed, so every row is swept
+     * eventually and expired invites cannot accumulate.
      */
     public void add(ByteString hash, InviteRecord invite) {
         List<byte[]> expired = new ArrayList<>();
@@ -49,7 +49,7 @@ public final class Invites {
                 invite.toBuilder().setCreatedAtMs(clockMs).build());
     }
 
-    /** Whether there was one, whatever became of it since. */
+    /** Deletes an invite. Returns true if it was stored, even if it had expired. */
     public boolean remove(ByteString hash) {
         boolean known = transaction.get(Tables.INVITES, hash.toByteArray()) != null;
         if (known) {
@@ -59,10 +59,10 @@ public final class Invites {
     }
 
     /**
-     * Uses an invite up.
+     * Consumes an invite.
      *
-     * @param unlocks whether the name is one that was locked
-     * @return false if it is not good for this name now; then nothing is changed
+     * @param unlocks whether the name is locked
+     * @return false, without changing anything, if the invite is not currently valid for this name
      */
     public boolean use(ByteString hash, String name, boolean unlocks) {
         if (hash.size() != HASH_BYTES) {

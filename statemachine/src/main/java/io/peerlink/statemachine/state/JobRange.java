@@ -40,21 +40,21 @@ public record JobRange(long first, JobRun run) {
                 && lastAttempt().getWorker().equals(worker);
     }
 
-    /** Whether the newest lease that ended, and was not returned, timed out. */
+    /** Returns true if the most recent finished attempt timed out. Returning jobs unstarted does not count as an attempt. */
     public boolean hasTimedOut() {
         return run.getHistoryCount() + run.getUncountedCount() > 0
                 && endsWithTimeout(
                         attempts().filter(attempt -> attempt.getResult() != AttemptResult.ATTEMPT_IN_PROGRESS));
     }
 
-    /** Whether the worker's newest lease of these jobs timed out. */
+    /** Returns true if the worker's most recent lease of these jobs timed out. */
     public boolean wasLostBy(String worker) {
         return !(state() == JobState.JOB_LEASED && lastAttempt().getWorker().equals(worker))
                 && endsWithTimeout(
                         attempts().filter(attempt -> attempt.getWorker().equals(worker)));
     }
 
-    /** Whether the lease still holds these jobs, or held them until it timed out. */
+    /** Returns true if the lease still holds these jobs, or held them until it timed out. */
     public boolean isUnsettledIn(String worker, long leaseId) {
         return isHeldBy(worker, leaseId)
                 || endsWithTimeout(attempts()

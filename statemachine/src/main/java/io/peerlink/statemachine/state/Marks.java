@@ -8,21 +8,21 @@ import io.peerlink.statemachine.store.Transaction;
 import java.util.OptionalLong;
 
 /**
- * How far a peer has got in a conversation, step by step: a row per step, so that every message keeps the time of the step
- * that passed over it. The greatest row is the watermark and is never deleted. Immutable.
+ * A peer's delivery or read progress in a conversation. Each advance of the watermark adds a row, which records when the covered messages
+ * were delivered or read. The highest row is the watermark and is never deleted. Immutable.
  *
- * @param table delivered or read marks
+ * @param table the table of delivered marks or of read marks
  */
 public record Marks(Table<MarkRecord> table) {
     public static final Marks DELIVERED = new Marks(Tables.DELIVERED_MARKS);
     public static final Marks READ = new Marks(Tables.READ_MARKS);
 
-    /** The highest sequence passed; 0 for none. */
+    /** Returns the highest marked sequence, or 0 if there is none. */
     public long watermark(Rows rows, String conversation, String peer) {
         return rows.lastNumber(table, KeyCodec.prefix(conversation, peer));
     }
 
-    /** When the message was passed over, if it was. */
+    /** Returns when the watermark reached this message, or empty if it has not. */
     public OptionalLong passedAt(Rows rows, String conversation, String peer, long sequence) {
         byte[] prefix = KeyCodec.prefix(conversation, peer);
         var row = rows.ceiling(table, KeyCodec.append(prefix, sequence), KeyCodec.endOf(prefix));
@@ -35,7 +35,7 @@ public record Marks(Table<MarkRecord> table) {
     /**
      * Raises the watermark.
      *
-     * @param oldestSequence oldest message that is still stored: a former watermark below it is of no more use
+     * @param oldestSequence the oldest stored message; the previous watermark is deleted if it is below this sequence
      */
     public void raise(Transaction transaction, String conversation, String peer, Step step, long oldestSequence) {
         if (oldestSequence > 1) {
@@ -50,7 +50,7 @@ public record Marks(Table<MarkRecord> table) {
                 MarkRecord.newBuilder().setAtMs(step.atMs()).build());
     }
 
-    /** Forgets the steps, but not the watermark. */
+    /** Deletes the marks of trimmed messages, except the watermark. */
     public void forget(Transaction transaction, String peer, PruneProgress progress) {
         long watermark = watermark(transaction, progress.conversation(), peer);
         progress.visit(transaction, table, peer, watermark, row -> transaction.delete(table, row.key()));

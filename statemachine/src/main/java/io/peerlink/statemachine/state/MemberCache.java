@@ -8,8 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Member names of groups used lately, so that fan-out does not read rows, and in how many groups peers are that joined lately. Outlives entries; changes of membership change
- * the group's list. Never iterated, so that what it happens to hold cannot reach the state. Apply thread only.
+ * Caches the member names of recently used groups, so that fan-out reads no rows, and the membership counts of peers that joined a group
+ * recently. The cache outlives entries, and membership changes update it. It is never iterated, so its contents cannot influence the state.
+ * Apply thread only.
  */
 public final class MemberCache {
     private static final int NAMES_MAX = 100_000;
@@ -32,7 +33,7 @@ public final class MemberCache {
         names += peers.size();
     }
 
-    /** In how many groups the peer is, if that was counted lately. */
+    /** Returns the peer's number of memberships, or null if it is not cached. */
     @Nullable Integer memberships(String peer) {
         return memberships.get(peer);
     }
@@ -44,12 +45,12 @@ public final class MemberCache {
         memberships.put(peer, groups);
     }
 
-    /** The peer joined ({@code by} 1) or left (-1). */
+    /** Adjusts the peer's cached membership count by 1 for a join or -1 for a leave. */
     void changed(String peer, int by) {
         memberships.computeIfPresent(peer, (any, groups) -> groups + by);
     }
 
-    /** The peer joined the group, or left it. Its list is not read anew for each who comes and goes. */
+    /** Updates the group's cached member list, which avoids rereading it after every join or leave. */
     void changed(String group, String peer, boolean joined) {
         List<String> known = members.get(group);
         if (known == null) {

@@ -8,7 +8,7 @@ import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.TreeMap;
 
-/** The conversations that the entry being applied touches, and reading of message rows. Apply thread only, statics apart. */
+/** Tracks the conversations that the current entry uses, and reads message rows. Instances are confined to the apply thread. */
 public final class Messages {
     private final Transaction transaction;
     private final LogPosition position;
@@ -28,7 +28,7 @@ public final class Messages {
         this.taskQueue = taskQueue;
     }
 
-    /** Called per row with the sequence of its first message; the return value says whether to go on. */
+    /** Called for each row with the sequence of its first message. Returns false to stop the scan. */
     @FunctionalInterface
     public interface RowVisitor {
         boolean visit(long first, MessageRun row);
@@ -49,14 +49,14 @@ public final class Messages {
         return known;
     }
 
-    /** The conversation with everything appended so far readable as rows. */
+    /** Returns the conversation after writing its appended messages as a row, so that they can be read. */
     public OpenConversation sealed(String conversation) {
         OpenConversation known = of(conversation);
         known.seal(transaction, taskQueue);
         return known;
     }
 
-    /** Makes rows of all messages appended so far. */
+    /** Writes all messages appended so far as rows. */
     public void seal() {
         open.values().forEach(conversation -> conversation.seal(transaction, taskQueue));
     }
@@ -65,7 +65,7 @@ public final class Messages {
         open.values().forEach(conversation -> conversation.store(transaction, taskQueue, inboxes));
     }
 
-    /** Visits the rows that hold {@code first..last}, as far as they still exist. */
+    /** Visits the rows that hold {@code first..last} and have not been trimmed. */
     public static void walk(Rows rows, String conversation, long first, long last, RowVisitor visitor) {
         if (first > last) {
             return;

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One conversation while an entry is applied: messages appended so far are held in one open run, which {@link #seal} makes
- * a row with its due work. Apply thread only. Invariant: sequences have no gaps.
+ * One conversation while an entry is applied. Appended messages accumulate in an open run, and {@link #seal} writes the run as a row and
+ * schedules its expiry and retention tasks. Apply thread only. Invariant: sequences have no gaps.
  */
 public final class OpenConversation {
     private static final long TTL_MS_MAX = Long.MAX_VALUE / 4;
@@ -35,7 +35,7 @@ public final class OpenConversation {
     private long runFirst;
     private final TreeMap<String, Integer> senders = new TreeMap<>();
     private final TreeSet<Long> expiries = new TreeSet<>();
-    /** The last of the run: what is alike is added to it. */
+    /** The run's last span. Messages with the same attributes are added to it. */
     private StoredSpan.@Nullable Builder span;
 
     private String lastSender = "";
@@ -65,23 +65,23 @@ public final class OpenConversation {
         return lastSequence;
     }
 
-    /** No message below this is stored any more. */
+    /** Returns the lowest sequence that may still be stored. */
     public long firstSequence() {
         return firstSequence;
     }
 
-    /** Says that everything below has been deleted. */
+    /** Records that all messages below this sequence have been deleted. */
     public void trimmedBelow(long sequence) {
         firstSequence = sequence;
         changed = true;
     }
 
-    /** What became of the messages below this is forgotten: at most those below {@link #firstSequence}. */
+    /** Returns the sequence below which the delivery state has been pruned. It never exceeds {@link #firstSequence}. */
     public long forgottenBelow() {
         return forgottenBelow;
     }
 
-    /** Says that nothing is stored any more about what became of messages below. */
+    /** Records that the delivery state below this sequence has been pruned. */
     public void forgotBelow(long sequence) {
         forgottenBelow = sequence;
         changed = true;
@@ -92,7 +92,7 @@ public final class OpenConversation {
         holdsJobs = true;
     }
 
-    /** Whether the conversation has messages, all of which predate the conversation lists. */
+    /** Returns true if the conversation has messages, all of which predate the conversation lists. */
     public boolean needsListing() {
         return lastSequence > 0 && !activity.isKnown();
     }
@@ -103,12 +103,12 @@ public final class OpenConversation {
         changed = true;
     }
 
-    /** A time to live within the range that keeps tasks in order. The edge enforces a much lower limit. */
+    /** Clamps the time to live, so that expiry times cannot overflow. The edge enforces a much lower limit. */
     public static long ttlMs(SendMessage request) {
         return Math.max(1, Math.min(request.getTtlMs(), TTL_MS_MAX));
     }
 
-    /** Appends messages and gives the sequence of the first. */
+    /** Appends messages and returns the sequence of the first. */
     public long append(String sender, SendMessage request, List<ByteString> bodies) {
         MessageRun.Builder open = run;
         long first = lastSequence + 1;

@@ -14,8 +14,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One peer's inbox while an entry is applied: entries appended so far are held in one open run, which {@link #seal} makes a
- * row. Apply thread only. Invariant: {@code confirmed <= head}; inbox sequences have no gaps.
+ * One peer's inbox while an entry is applied. Appended entries accumulate in an open run, which {@link #seal} writes as a row. Apply thread
+ * only. Invariants: {@code confirmed <= head}, and inbox sequences have no gaps.
  */
 public final class OpenInbox {
     private final String peer;
@@ -38,7 +38,7 @@ public final class OpenInbox {
     private InboxRun.@Nullable Builder run;
     private long runFirst;
 
-    // The span being extended, held in fields because a fan-out of thousands of messages passes here. Empty: count 0.
+    // The span being extended; count is 0 if there is none. Plain fields avoid allocations on the fan-out path.
     private String conversation = "";
     private String sender = "";
     private long first;
@@ -110,18 +110,18 @@ public final class OpenInbox {
 
     /** How messages count towards the inbox's limits. */
     public enum Accounting {
-        /** They count towards the limits. */
+        /** The messages count towards the limits. */
         DIRECT,
-        /** They also count towards their sender's share. */
+        /** The messages count towards the limits and towards their sender's share. */
         CHARGED,
-        /** They do not count, so that a group cannot lock out direct messages. */
+        /** The messages do not count, so that a group cannot lock out direct messages. */
         GROUP
     }
 
     /**
      * Appends pointers to consecutive messages.
      *
-     * @return whether they go on where the last ones ended, and so cost nothing
+     * @return true if they extended the previous span, which needs no additional memory
      */
     public boolean appendMessages(
             String inConversation,
@@ -168,7 +168,7 @@ public final class OpenInbox {
         waitingReceipts += countsReceipts ? 1 : 0;
     }
 
-    /** Makes a row of what was appended, so that it can be read. */
+    /** Writes the appended entries as a row, so that they can be read. */
     void seal(Transaction transaction) {
         endSpan();
         InboxRun.Builder sealed = run;
@@ -179,17 +179,17 @@ public final class OpenInbox {
     }
 
     /**
-     * Moves the confirmed cursor. The run must be sealed.
+     * Advances the confirmed cursor. The run must be sealed.
      *
-     * @param passed is given each span that the cursor passes, cut to what it passes
-     * @param passedRows is given the first inbox sequence of each row that now lies wholly below the cursor, ascending
+     * @param passed receives each confirmed span, clipped to the confirmed range
+     * @param passedRows receives the first inbox sequence of each row that is now fully confirmed, in ascending order
      */
     public void confirm(Transaction transaction, long upTo, Consumer<InboxSpan> passed, LongConsumer passedRows) {
         long from = confirmed + 1;
         InboxRows.walkRows(transaction, peer, from, upTo, (rowFirst, row) -> {
             InboxRows.walkSpans(rowFirst, row, from, upTo, (first, span) -> {
                 waitingBytes -= span.getMessages().getBytes();
-                // Receipts from before the count began leave first, so the count may be too low until the inbox drains.
+                // Receipts that predate this counter are confirmed first, so the count may be too low until the inbox drains.
                 waitingReceipts -= span.hasReceipt() && waitingReceipts > 0 ? 1 : 0;
                 if (span.hasMessages()) {
                     release(transaction, span.getMessages());
@@ -209,7 +209,7 @@ public final class OpenInbox {
         if (span.getCharged()) {
             InboxShares.add(transaction, peer, span.getSender(), -span.getCount(), -span.getBytes());
         } else if (!Conversations.isDirect(span.getConversation())) {
-            // As with receipts, the counts may be too low until older entries have left.
+            // As with receipts, the counts may be too low until the entries that predate them are confirmed.
             waitingGroupMessages = Math.max(0, waitingGroupMessages - span.getCount());
             waitingGroupBytes = Math.max(0, waitingGroupBytes - span.getBytes());
         }
@@ -239,7 +239,7 @@ public final class OpenInbox {
         }
     }
 
-    // Called before the head moves for the entry that starts the run.
+    // Returns the open run, starting one if necessary. Must be called before the head is incremented.
     private InboxRun.Builder startRun() {
         InboxRun.Builder open = run;
         if (open == null) {

@@ -6,7 +6,7 @@ import io.peerlink.state.v1.SentSpan;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 
-/** Turns request results into stored spans, where like results share one, and back. Stateless. */
+/** Converts between request results and stored spans. Consecutive equivalent results share one span. */
 final class OutcomeSpans {
     private OutcomeSpans() {}
 
@@ -43,7 +43,7 @@ final class OutcomeSpans {
     }
 
     /**
-     * Without the spans that lie wholly below {@code sequence}, and their checksums.
+     * Returns the record without the spans that end below {@code sequence}, and without their checksums.
      *
      * @param first the sequence of the first outcome
      */

@@ -7,26 +7,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Memberships in a conversation, running and ended. Of a group there may be very many, so a look ends after a number of them, and
- * another goes on behind the last. Immutable.
+ * One page of a conversation's current and past memberships. A group can have very many, so they are read in pages. Immutable.
  *
- * @param list in the order of their places
- * @param hasMore whether there may be others behind them
+ * @param list ordered by position
+ * @param hasMore whether more memberships may follow
  */
 public record Participants(List<Participant> list, boolean hasMore) {
-    /** In the place of who left, before the name and behind it: no name has it. */
+    /** Encloses the peer's name in the position of a past membership. No name contains this character. */
     private static final String LEFT = "~";
 
     /**
-     * @param place behind which another look may go on
-     * @param membership which messages were for the peer, its own apart
+     * @param position the position after which the next page can start
+     * @param membership the sequences during which the peer was a member
      */
     public record Participant(String place, String peer, Interval membership) {}
 
     /**
-     * Running memberships by peer, then ended ones.
+     * Reads one page: current memberships in name order, followed by past ones.
      *
-     * @param after the place behind which to begin; empty: with the first
+     * @param after the position after which the page starts; empty for the first page
      */
     public static Participants some(Rows rows, String conversation, String after, int max) {
         List<Participant> found = new ArrayList<>();
@@ -75,7 +74,7 @@ public record Participants(List<Participant> list, boolean hasMore) {
         });
     }
 
-    /** Whether others may be behind this place: that of one of them, or where the look began. */
+    /** Returns true if participants may follow this position, which is on the page or is the position that the page started after. */
     public boolean hasBehind(String place) {
         return hasMore || (!list.isEmpty() && !list.get(list.size() - 1).place().equals(place));
     }

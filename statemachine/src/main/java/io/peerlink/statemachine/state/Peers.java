@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registered peers: their keys, whom they block, and which groups they are invited to. Apply thread only. Invariant: the
- * counts in a PeerRecord are those of its rows in BLOCKS and INVITATIONS.
+ * Registered peers with their keys, block lists and group invitations. Apply thread only.
+ *
+ * <p>Invariant: the counts in a PeerRecord match the peer's rows in BLOCKS and INVITATIONS.
  */
 public final class Peers {
     private final Transaction transaction;
@@ -31,12 +32,12 @@ public final class Peers {
         this.clockMs = clockMs;
     }
 
-    /** The peer, or null if nobody registered the name. */
+    /** Returns the peer, or null if the name is not registered. */
     public @Nullable PeerRecord find(String name) {
         return transaction.get(Tables.PEERS, KeyCodec.name(name));
     }
 
-    /** A new peer under a name that is free. */
+    /** Registers a peer under an unused name. */
     public void add(String name, ByteString publicKey, String issuer) {
         byte[] key = KeyCodec.name(name);
         transaction.put(
@@ -82,7 +83,7 @@ public final class Peers {
         return unlock;
     }
 
-    /** Gives a registered peer another key, and returns how often it has changed. An issuer loses the name. */
+    /** Replaces a peer's key, and returns the number of key changes so far. An issuer that owned the name loses it. */
     public int setKey(String name, ByteString publicKey) {
         PeerRecord.Builder record = changed(name, publicKey).clearIssuer().clearSubject();
         store(name, record);
@@ -92,8 +93,8 @@ public final class Peers {
     /**
      * Removes the key of a registered peer. The peer cannot register the same key again.
      *
-     * @param unlock the invite that gives it another one
-     * @return the one that was to do so before; empty if there was none
+     * @param unlock the hash of the invite that lets the peer register a new key
+     * @return the hash of the previous unlock invite; empty if there was none
      */
     public ByteString lock(String name, ByteString unlock) {
         PeerRecord before = known(name).build();
@@ -103,7 +104,7 @@ public final class Peers {
         return before.getUnlock();
     }
 
-    /** Also drops what the previous key vouched for: the published encryption key and all tokens. */
+    /** Returns the peer's record with a new key. Also revokes the published encryption key and all tokens, which the old key authorized. */
     private PeerRecord.Builder changed(String name, ByteString publicKey) {
         tokens.removeIf(name, any -> true);
         PeerRecord.Builder record = known(name);
@@ -118,7 +119,7 @@ public final class Peers {
                 .clearEncryptionKeySignature();
     }
 
-    /** Takes what a registered peer publishes for others to encrypt with, in place of what it published before. */
+    /** Replaces a peer's published encryption key and its signature. */
     public void publish(String name, ByteString encryptionKey, ByteString signature) {
         store(name, known(name).setEncryptionKey(encryptionKey).setEncryptionKeySignature(signature));
     }
@@ -127,20 +128,20 @@ public final class Peers {
         store(name, known(name).setPresenceHidden(hidden));
     }
 
-    /** Rises with every change of any block list in this entry. */
+    /** Returns a counter that increases with every block list change in this entry. */
     public long blockChanges() {
         return blockChanges;
     }
 
     public boolean isBlocked(String peer, String blocked) {
         PeerRecord record = find(peer);
-        // Most block nobody, and that there is no row is the one answer that costs a search of the database each time.
+        // Check the count first. Most peers have an empty block list, and missing rows are not cached, so each lookup would reach RocksDB.
         return record != null
                 && record.getBlocked() > 0
                 && transaction.get(Tables.BLOCKS, KeyCodec.names(peer, blocked)) != null;
     }
 
-    /** Changes nothing if it is so already. */
+    /** Blocks or unblocks a name. Idempotent. */
     public void setBlocked(String peer, String other, boolean blocked) {
         if (isBlocked(peer, other) == blocked) {
             return;
@@ -156,7 +157,7 @@ public final class Peers {
         }
     }
 
-    /** Groups that the other peer invited this one to. */
+    /** Returns the groups to which {@code by} has invited the peer. */
     public List<String> invitationsBy(String peer, String by) {
         return invitations(peer).entrySet().stream()
                 .filter(invitation -> invitation.getValue().equals(by))
@@ -164,13 +165,13 @@ public final class Peers {
                 .toList();
     }
 
-    /** Groups that the peer was invited to, in the order of their names, and by whom. */
+    /** Returns the peer's invitations as a sorted map from group to inviter. */
     public SortedMap<String, String> invitations(String peer) {
         SortedMap<String, String> invitations = new TreeMap<>();
         PeerRecord record = find(peer);
         int waiting = record == null ? 0 : record.getInvitations();
         if (waiting == 0) {
-            // Nor is one looked for behind those that were taken back.
+            // Skip the scan, which would iterate over the tombstones of deleted invitations.
             return invitations;
         }
         byte[] prefix = KeyCodec.prefix(peer);
@@ -187,7 +188,7 @@ public final class Peers {
         return invitation != null && invitation.getGeneration() == Groups.generation(transaction, group);
     }
 
-    /** Adds an invitation that the peer does not have. It replaces a void one to an earlier group of that name. */
+    /** Adds an invitation that the peer does not have. It replaces a stale one to an earlier group of that name. */
     public void invite(String peer, String group, String by) {
         byte[] key = KeyCodec.names(peer, group);
         if (transaction.get(Tables.INVITATIONS, key) == null) {
@@ -204,7 +205,7 @@ public final class Peers {
                         .build());
     }
 
-    /** Takes back, or uses up, an invitation that the peer has. */
+    /** Deletes an existing invitation, which was revoked, declined or accepted. */
     public void uninvite(String peer, String group) {
         transaction.delete(Tables.INVITATIONS, KeyCodec.names(peer, group));
         PeerRecord.Builder record = known(peer);

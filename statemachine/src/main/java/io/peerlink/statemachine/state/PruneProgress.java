@@ -32,12 +32,12 @@ public final class PruneProgress {
         return conversation;
     }
 
-    /** Everything up to this sequence is forgotten, for the peers that had their turn. */
+    /** Returns the sequence up to which the state of the visited peers has been pruned. */
     public long last() {
         return last;
     }
 
-    /** How many rows were looked at. */
+    /** Returns the number of rows visited. */
     public long rows() {
         return rows;
     }

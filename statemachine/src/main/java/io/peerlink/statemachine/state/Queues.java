@@ -23,7 +23,7 @@ public final class Queues {
         transaction.put(Tables.QUEUES, KeyCodec.name(name), settings);
     }
 
-    /** Forgets a deleted queue that never held a job, if the name was one. */
+    /** Deletes the record of a deleted queue that never held a job. Does nothing if the name was not a queue. */
     public void free(String name) {
         if (find(name) != null) {
             open.remove(name);
@@ -31,7 +31,7 @@ public final class Queues {
         }
     }
 
-    /** The queue, even if it was deleted; null if the name never was a queue's, or was freed. */
+    /** Returns the queue, even if it was deleted, or null if the name was never a queue or has been freed. */
     public @Nullable OpenQueue find(String name) {
         OpenQueue queue = open.get(name);
         if (queue == null && !Conversations.isDirect(name)) {

@@ -8,11 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Indexes replies by the message that they answer, so that a requester finds its reply without reading its inbox. Apply
- * thread only.
+ * Indexes replies by the message that they answer, so that a requester finds its reply without reading its inbox. Apply thread only.
  *
- * <p>The index takes the sender's word, because checking it would read a second conversation. Readers check that the
- * replier was a recipient of the request.
+ * <p>The index trusts the reply's reference, because checking it would read a second conversation. Readers check that the replier was a
+ * recipient of the request.
  */
 public final class Replies {
     private static final char SEPARATOR = ' ';

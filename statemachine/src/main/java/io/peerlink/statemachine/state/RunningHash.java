@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The hash chain over everything ever applied: two routers that changed any row differently have different hashes from there
- * on. It is stored with the applied position, so a restart or a checkpoint carries it on. Remembers the last
- * {@value #RECENT_MAX} hashes, and those that were compared last. Written by the apply thread, read by any.
+ * A hash chain over all applied changes. If two routers change any row differently, all their later hashes differ. The hash is stored with
+ * the applied position, so it survives restarts and checkpoints. The last {@value #RECENT_MAX} hashes and the most recently compared ones
+ * are cached. The apply thread writes, and any thread may read.
  */
 public final class RunningHash {
     private static final int RECENT_MAX = 2_048;
@@ -26,7 +26,7 @@ public final class RunningHash {
     private final List<Effect> comparisons = new ArrayList<>();
     private ByteString newest = ByteString.EMPTY;
 
-    /** The newest entries only. */
+    /** A map that keeps only its newest entries. */
     private static final class Recent extends LinkedHashMap<Long, ByteString> {
         private static final long serialVersionUID = 1;
         private final int max;
@@ -41,13 +41,13 @@ public final class RunningHash {
         }
     }
 
-    /** Goes on from a stored state. */
+    /** Continues the chain from a stored hash. */
     public synchronized void restore(LogPosition position, ByteString chain) {
         newest = chain;
         recent.put(position.index(), chain);
     }
 
-    /** The hash after an entry that is still remembered. */
+    /** Returns the hash after an entry, if it is still cached. */
     public synchronized Optional<ByteString> at(long index) {
         ByteString known = recent.get(index);
         return Optional.ofNullable(known != null ? known : compared.get(index));
@@ -66,7 +66,7 @@ public final class RunningHash {
         return newest;
     }
 
-    /** Compares with the leader's; the answer is one of the entry's effects. */
+    /** Compares this router's hash with the leader's, and reports the result as an effect of the entry. */
     public synchronized void compare(long index, ByteString leader) {
         Optional<ByteString> own = at(index);
         own.ifPresent(chain -> compared.put(index, chain));

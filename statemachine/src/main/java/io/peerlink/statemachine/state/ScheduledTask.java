@@ -6,37 +6,36 @@ import io.peerlink.statemachine.store.Rows;
 /**
  * A task that a tick runs when it is due. Immutable.
  *
- * <p>Tasks are ordered by (type, time, name, number). A task without a name stands for the row that groups all tasks
- * which one entry scheduled for that time.
+ * <p>Tasks are ordered by (type, time, name, number). A task without a name represents the row that groups all tasks which one entry
+ * scheduled for that time.
  *
- * @param type what to do
+ * @param type the kind of task
  * @param timeMs the expiry time, or the start of a retention period
  * @param name the conversation or the peer; empty for a grouped row
  * @param number the first sequence of the message run, or the incarnation; for a grouped row, the entry's index
- * @param upTo the end of the remaining work of a task that runs in parts; 0 if it has not started. For an expiry: the
- *     latest expiry time to process now, 0 for {@code timeMs} alone, or {@link #EVER}
- * @param peer the reader; or the peer that left group {@code name}, in which case both numbers refer to its inbox; or,
- *     for a task that visits a whole conversation, the position of the last {@link Participants.Participant} visited;
- *     or empty
+ * @param upTo the end of the remaining work of a task that runs in parts; 0 if it has not started. For an expiry: the latest expiry time to
+ *     process now, 0 for {@code timeMs} alone, or {@link #EVER}
+ * @param peer the reader; or the peer that left group {@code name}, in which case both numbers refer to its inbox; or, for a task that
+ *     visits a whole conversation, the position of the last {@link Participants.Participant} visited; or empty
  */
 public record ScheduledTask(Type type, long timeMs, String name, long number, long upTo, String peer) {
-    /** {@code upTo} of an expiry that leads to the next one of the same run. */
+    /** The {@code upTo} value of an expiry task that schedules the next expiry of the same run. */
     public static final long EVER = Long.MAX_VALUE;
 
     private static final int TIME_AT = 1;
     private static final int NAME_AT = TIME_AT + Long.BYTES;
 
-    /** Permanent numbers: they are the first byte of the key. */
+    /** The task types. Their numbers are permanent, because they form the first byte of the key. */
     public enum Type {
-        /** Messages of a run with this expiry end for whoever lacks them. */
+        /** Expires a run's messages for the recipients that have not confirmed them. */
         EXPIRY(1),
-        /** A run is deleted once everybody has had it for long enough. */
+        /** Deletes a run that has been final for every recipient for the retention time. */
         RETENTION(2),
-        /** An incarnation that was not used for long is forgotten. */
+        /** Deletes an incarnation that has been idle for the retention time. */
         INCARNATION(3),
-        /** What else is owed to a peer of a group that it left ends. */
+        /** Ends the remaining pending group messages of a peer that left the group. */
         LEAVING(4),
-        /** Senders are told what else a peer has read. */
+        /** Sends the remaining read receipts of a read mark. */
         READING(5),
         /** The confirmed inbox rows of peer {@code name} with keys from {@code number} to {@code upTo} are deleted. */
         CONFIRMED_INBOX(6),
@@ -64,12 +63,12 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         this(type, timeMs, name, number, 0, "");
     }
 
-    /** What is left of it. */
+    /** Returns the follow-up task for the remaining range. */
     public ScheduledTask rest(long from, long to) {
         return new ScheduledTask(type, timeMs, name, from, to, peer);
     }
 
-    /** What is left of it for the participants behind this place. */
+    /** Returns the follow-up task for the participants after this position. */
     public ScheduledTask behind(String place, long to) {
         return new ScheduledTask(type, timeMs, name, number, to, place);
     }
@@ -82,12 +81,12 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         return name.isEmpty();
     }
 
-    /** Whether a key of the table is of such work. */
+    /** Returns true if a key of the DUE table belongs to a task of this type. */
     public static boolean isOf(Type type, byte[] key) {
         return key[0] == type.number;
     }
 
-    /** Whether the table has a task of this type. */
+    /** Returns true if a task of this type is scheduled. */
     public static boolean exists(Rows rows, Type type) {
         byte[] first = firstKey(type);
         return rows.ceiling(Tables.DUE, first, KeyCodec.endOf(first)) != null;
@@ -97,7 +96,7 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         return new byte[] {type.number};
     }
 
-    /** The key above all work of this type up to a time. */
+    /** Returns the exclusive upper bound of the keys of this type with a time up to {@code timeMs}. */
     static byte[] endKey(Type type, long timeMs) {
         return KeyCodec.append(firstKey(type), timeMs + 1);
     }

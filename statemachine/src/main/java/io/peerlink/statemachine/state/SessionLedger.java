@@ -12,19 +12,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one incarnation asked for and what came of it, while an entry is applied. Apply thread only. Invariant: stored
- * outcomes cover {@code lowestUnsettled..lastSequence} without gaps (and may begin earlier, inside a row).
+ * The request outcomes of one incarnation while an entry is applied. Apply thread only.
+ *
+ * <p>Invariant: the stored outcomes cover {@code lowestUnsettled..lastSequence} without gaps. The first row may start earlier.
  */
 public final class SessionLedger {
     /**
-     * How old a use may be before the next one is noted. Coarse, so that a busy session does not move its due row with every
-     * entry; far below the shortest retention that can be configured, a minute.
+     * The granularity of the last-use time. It is coarse so that a busy session does not reschedule its task with every entry, but well
+     * below the minimum retention time of one minute.
      */
     public static final long USE_STEP_MS = 10_000;
 
     /**
-     * How many outcomes the incarnation's row holds at most. Who has one request in flight at a time then costs this row and no
-     * other; with more, rows of their own cost less, as this one is written with every entry.
+     * The maximum number of outcomes stored inline in the incarnation's row. A client with one request in flight then needs no other row.
+     * Beyond this number, separate rows are cheaper, because every entry rewrites the incarnation's row.
      */
     private static final int NEWEST_MAX = 8;
 
@@ -38,7 +39,7 @@ public final class SessionLedger {
     private long usedAtMs;
     private int keyChanges;
 
-    /** The outcomes up to {@code lastSequence} or, while there are open ones, up to these. */
+    /** The inline outcomes. They end at {@code lastSequence}, or just before the open outcomes if there are any. */
     private OutcomeRecord newest;
 
     private OutcomeRecord.@Nullable Builder open;
@@ -76,7 +77,7 @@ public final class SessionLedger {
         return lowestUnsettled;
     }
 
-    /** How often the peer's key had changed when it was opened. */
+    /** Returns the peer's key change count at the time the session was opened. */
     public int keyChanges() {
         return keyChanges;
     }
@@ -88,14 +89,14 @@ public final class SessionLedger {
     /** An outcome recalled for a repeated request, with the checksum of the request that it answers. */
     public record Recalled(RequestResult result, int checksum) {}
 
-    /** Marks the session as used now, which postpones its being forgotten. */
+    /** Marks the session as used now, which postpones its deletion. */
     public void reopen(long clockMs, TaskQueue taskQueue) {
         taskQueue.delete(due());
         usedAtMs = clockMs;
         taskQueue.put(due());
     }
 
-    /** Like {@link #reopen}, unless the last use was noted a short while ago. */
+    /** Like {@link #reopen}, but does nothing within {@link #USE_STEP_MS} of the last recorded use. */
     public void use(long clockMs, TaskQueue taskQueue) {
         if (clockMs - usedAtMs >= USE_STEP_MS) {
             reopen(clockMs, taskQueue);
@@ -103,10 +104,10 @@ public final class SessionLedger {
     }
 
     /**
-     * Raises the lowest sequence that may be repeated, and forgets outcomes below it.
+     * Raises the lowest sequence that may be retried, and deletes the outcomes below it.
      *
-     * @param rowsMax at most so many rows of them; the rest waits for the next time
-     * @return how many rows went
+     * @param rowsMax the maximum number of rows to delete; a later call deletes the rest
+     * @return the number of rows deleted
      */
     public long settleBelow(long sequence, long rowsMax) {
         long wanted = Long.compareUnsigned(sequence, lastSequence + 1) > 0 ? lastSequence + 1 : sequence;
@@ -126,7 +127,7 @@ public final class SessionLedger {
         return deleted.rows();
     }
 
-    /** Records the outcome of requests with the next sequences, one checksum each; {@code result} is the first one's. */
+    /** Records the outcomes of the next sequences, one per checksum. {@code result} is the outcome of the first. */
     public void record(RequestResult result, List<Integer> checksums, long clockMs) {
         long first = lastSequence + 1;
         lastSequence += checksums.size();
@@ -195,7 +196,7 @@ public final class SessionLedger {
         }
     }
 
-    /** Of the outcomes that are kept in the incarnation's row; of the next request if there are none. */
+    /** Returns the sequence of the first inline outcome, or the next sequence if there is none. */
     private long newestFirst() {
         return lastSequence + 1 - newest.getChecksumsCount();
     }
@@ -231,10 +232,10 @@ public final class SessionLedger {
         transaction.put(Tables.OUTCOMES, KeyCodec.append(prefix, first), outcomes);
     }
 
-    /** So many rows, of the outcomes below a sequence. */
+    /** The number of rows deleted, and the sequence below which the deletion is complete. */
     private record Deleted(long rows, long below) {}
 
-    // Starts at the row that holds lowest and stops by counting, so that it never wades through rows deleted before.
+    // Deletes outcome rows. Starts at the row that holds {@code lowest} and stops by counting, so it never scans tombstones.
     private Deleted deleteRows(long lowest, long below, long rowsMax) {
         if (lowest >= below) {
             return new Deleted(0, below);

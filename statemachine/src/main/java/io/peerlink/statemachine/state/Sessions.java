@@ -35,7 +35,6 @@ public final class Sessions {
         return ledger;
     }
 
-    /** A new incarnation. */
     public SessionLedger create(String peer, long incarnation, long clockMs) {
         IncarnationRecord fresh = IncarnationRecord.newBuilder()
                 .setLowestUnsettled(1)
@@ -49,7 +48,7 @@ public final class Sessions {
         return ledger;
     }
 
-    /** Deletes the incarnation and its outcomes, if it is known, and gives how many rows of these there were. */
+    /** Deletes the incarnation and its outcomes, if it exists, and returns the number of outcome rows deleted. */
     public long forget(String peer, long incarnation) {
         SessionLedger ledger = find(peer, incarnation);
         if (ledger == null) {
@@ -60,7 +59,7 @@ public final class Sessions {
         return ledger.forget(taskQueue);
     }
 
-    /** Whether the peer has more than one incarnation, so that one session may confirm what another has yet to read. */
+    /** Returns true if the peer has several incarnations, so that one session may confirm entries that another has not read. */
     public boolean sharesInbox(String peer) {
         return sharedInboxes.isShared(peer, this::hasSeveralIncarnations);
     }

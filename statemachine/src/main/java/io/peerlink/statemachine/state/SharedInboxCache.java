@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 /**
  * Caches whether a peer has several incarnations, which saves a seek for each confirmation.
  *
- * <p>It outlives entries but holds only what the tables say, so a restart may begin without it. Apply thread only.
+ * <p>The cache outlives entries but is derived from the tables, so it can start empty after a restart. Apply thread only.
  */
 public final class SharedInboxCache {
     private static final int PEERS_MAX = 32_768;

@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** A row of messages with the places at which its spans end, so that any message is found in log n. Immutable. */
+/** A message row with the end offsets of its spans, so that a message is found by binary search. Immutable. */
 public final class StoredRun {
     private final MessageRun row;
-    /** Exclusive. */
+    /** The exclusive end offset of each span. */
     private final int[] ends;
 
     public StoredRun(MessageRun row) {
@@ -25,7 +25,7 @@ public final class StoredRun {
         }
     }
 
-    /** How many messages a row holds. */
+    /** Returns the number of messages in a row. */
     static int length(MessageRun row) {
         int length = 0;
         for (StoredSpan span : row.getSpansList()) {
@@ -34,12 +34,12 @@ public final class StoredRun {
         return length;
     }
 
-    /** How many messages it holds. */
+    /** Returns the number of messages. */
     public int length() {
         return ends.length == 0 ? 0 : ends[ends.length - 1];
     }
 
-    /** The size of the row. */
+    /** Returns the row's serialized size. */
     public int bytes() {
         return row.getSerializedSize();
     }
@@ -48,24 +48,23 @@ public final class StoredRun {
         return row.getSentAtMs();
     }
 
-    /** Of the log entry that brought it; {@code NONE} if that was not noted. */
+    /** Returns the position of the log entry that contained the messages, or {@code NONE} if it was not recorded. */
     public LogPosition position() {
         return row.getTerm() == 0 ? LogPosition.NONE : new LogPosition(row.getTerm(), row.getIndex());
     }
 
-    /** Of messages that are alike. */
     public int spans() {
         return ends.length;
     }
 
     /**
-     * Consecutive messages that are alike but for their bodies.
+     * Consecutive messages that differ only in their bodies.
      *
-     * @param place of the first, from 0
+     * @param offset the zero-based offset of the first message in the run
      */
     public record Alike(int place, int count, String sender, long expiresAtMs, boolean noReceipts) {}
 
-    /** All messages, in order. */
+    /** Returns all spans in order. */
     public List<Alike> alike() {
         List<Alike> all = new ArrayList<>(ends.length);
         for (int i = 0; i < ends.length; i++) {
@@ -81,7 +80,7 @@ public final class StoredRun {
         return all;
     }
 
-    /** Who sent the message at a place, from 0. */
+    /** Returns the sender of the message at a zero-based offset. */
     public String sender(int place) {
         return row.getSenders(row.getSpans(spanAt(place)).getSender());
     }
@@ -90,7 +89,7 @@ public final class StoredRun {
         return row.getSpans(spanAt(place)).getExpiresAtMs();
     }
 
-    /** The first time at which messages expire after this one. */
+    /** Returns the run's earliest expiry time after {@code timeMs}. */
     public OptionalLong expiryAfter(long timeMs) {
         return row.getSpansList().stream()
                 .mapToLong(StoredSpan::getExpiresAtMs)
@@ -110,7 +109,7 @@ public final class StoredRun {
         return row.getSpans(spanAt(place)).getMetadata();
     }
 
-    /** The bodies from a place on, of messages that are alike but for them: as far as that goes. At least one. */
+    /** Returns the bodies from an offset to the end of its span. The list is never empty. */
     public List<ByteString> bodiesFrom(int place) {
         int index = spanAt(place);
         List<ByteString> bodies = row.getSpans(index).getBodiesList();

@@ -32,7 +32,7 @@ import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Table;
 
-/** Every table with its value type; {@link ColumnFamily} draws the keys. */
+/** Every table with its value type. {@link ColumnFamily} documents the key layouts. */
 public final class Tables {
     public static final Table<AppliedRecord> APPLIED = new Table<>(ColumnFamily.APPLIED, AppliedRecord.parser());
     public static final Table<NameRecord> NAMES = new Table<>(ColumnFamily.NAMES, NameRecord.parser());

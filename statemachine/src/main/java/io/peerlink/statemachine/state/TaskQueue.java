@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Otherwise each message in an entry with many senders would cost two rows. Apply thread only.
  */
 public final class TaskQueue {
-    /** Within a row. */
+    /** The order of the tasks within a row. */
     private static final Comparator<DueRun> ORDER = Comparator.comparing(DueRun::getConversation)
             .thenComparingLong(DueRun::getFirstSequence)
             .thenComparing(DueRun::getPeer);
@@ -37,7 +37,7 @@ public final class TaskQueue {
         this.logIndex = logIndex;
     }
 
-    /** What one row may hold. */
+    /** The type and time that all tasks of a row share. */
     private record Slot(ScheduledTask.Type type, long timeMs) implements Comparable<Slot> {
         @Override
         public int compareTo(Slot other) {
@@ -46,7 +46,7 @@ public final class TaskQueue {
         }
     }
 
-    /** A row whose work is being done, piece by piece. */
+    /** A row whose tasks are being executed one by one. */
     private static final class OpenGroup {
         private final ScheduledTask key;
         private final DueRecord record;
@@ -75,7 +75,7 @@ public final class TaskQueue {
 
     public void put(ScheduledTask task) {
         if (task.type() == ScheduledTask.Type.INCARNATION) {
-            // Its key must be known to who moves it.
+            // An incarnation's task gets its own row, because rescheduling must be able to compute its key.
             putRow(task, DueRecord.getDefaultInstance());
         } else {
             gathered.computeIfAbsent(new Slot(task.type(), task.timeMs()), any -> new ArrayList<>())
@@ -101,7 +101,7 @@ public final class TaskQueue {
         }
     }
 
-    /** Work that is done, or no longer to be done: what {@link #next} gave, or of an incarnation. */
+    /** Removes a task, which must be the one that {@link #next} returned or an incarnation's task. */
     public void delete(ScheduledTask task) {
         if (open != null && !open.isDone() && open.first().equals(task)) {
             open.done++;
@@ -110,7 +110,7 @@ public final class TaskQueue {
         }
     }
 
-    /** The first work of this type with a time up to {@code timeMs}, or null. */
+    /** Returns the first task of this type with a time up to {@code timeMs}, or null. */
     public @Nullable ScheduledTask next(ScheduledTask.Type type, long timeMs) {
         if (open != null && open.key.type() == type && !open.isDone()) {
             return open.first();
@@ -134,7 +134,7 @@ public final class TaskQueue {
         return open.first();
     }
 
-    /** Makes rows of what was put, and of what is left of the row that work was taken from. */
+    /** Writes the newly scheduled tasks, and the remaining tasks of the row being executed. */
     void store() {
         closeGroup();
         gathered.forEach(this::store);
@@ -144,7 +144,7 @@ public final class TaskQueue {
 
     private void store(Slot slot, List<DueRun> runs) {
         ScheduledTask group = ScheduledTask.group(slot.type, slot.timeMs, logIndex);
-        // Only if a tick of this very entry wanted to see what came before it.
+        // The row can exist only if a tick in this same entry has already stored tasks.
         DueRecord before = hasStored ? transaction.get(Tables.DUE, group.key()) : null;
         if (before != null) {
             runs.addAll(before.getRunsList());

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 public final class UndeliveredRanges {
     private UndeliveredRanges() {}
 
-    /** One stored range. */
+    /** One stored range of ended messages. */
     public record Ending(Interval range, ReceiptKind kind, long atMs) {}
 
-    /** The ending that concerns this message, or null. */
+    /** Returns the ended range that contains this message, or null. */
     public static @Nullable Ending covering(Rows rows, String conversation, String peer, long sequence) {
         byte[] prefix = KeyCodec.prefix(conversation, peer);
         var row = rows.ceiling(Tables.ENDINGS, KeyCodec.append(prefix, sequence), KeyCodec.endOf(prefix));
@@ -32,7 +32,7 @@ public final class UndeliveredRanges {
         return ending(row.lastNumber(), row.value());
     }
 
-    /** Whether this message has ended, and the peer's cursor went past it: it was shown to him, or could have been. */
+    /** Returns true if this message has ended and the peer's cursor has passed it, so that the peer may have seen it. */
     public static boolean hasPassed(Rows rows, String conversation, String peer, long sequence) {
         byte[] prefix = KeyCodec.prefix(conversation, peer);
         var row = rows.ceiling(Tables.ENDINGS, KeyCodec.append(prefix, sequence), KeyCodec.endOf(prefix));
@@ -41,7 +41,7 @@ public final class UndeliveredRanges {
                 && row.value().getPassed();
     }
 
-    /** Endings that meet {@code first..last}, ascending, at most {@code endingsMax}. */
+    /** Returns at most {@code endingsMax} ended ranges that overlap {@code first..last}, in ascending order. */
     public static List<Ending> within(
             Rows rows, String conversation, String peer, long first, long last, int endingsMax) {
         List<Ending> endings = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class UndeliveredRanges {
         return List.copyOf(endings);
     }
 
-    /** What is left of {@code first..last} without the endings, ascending. */
+    /** Returns the parts of {@code first..last} that no ended range covers, in ascending order. */
     public static List<Interval> subtract(long first, long last, List<Ending> endings) {
         List<Interval> left = new ArrayList<>();
         long from = first;
@@ -114,7 +114,7 @@ public final class UndeliveredRanges {
         return row != null && row.hasFailure() ? row.getFailure() : null;
     }
 
-    /** Makes two of an ending, behind one of its messages, and returns the first. */
+    /** Splits an ended range after {@code sequence}, and returns the first part. */
     public static Ending divide(
             Transaction transaction, String conversation, String peer, Ending whole, long sequence) {
         Interval first = new Interval(whole.range().first(), sequence);
@@ -125,9 +125,9 @@ public final class UndeliveredRanges {
     }
 
     /**
-     * Notes that the peer's cursor has passed an ending; from then on it is needed only while the messages are stored.
+     * Records that the peer's cursor has passed an ended range. The range is then needed only while its messages are stored.
      *
-     * @param oldestSequence oldest message that is still stored
+     * @param oldestSequence the oldest stored message
      */
     public static void pass(
             Transaction transaction, String conversation, String peer, Ending ending, long oldestSequence) {
@@ -144,8 +144,8 @@ public final class UndeliveredRanges {
     }
 
     /**
-     * Forgets ranges, but not those that the peer's cursor has not passed: its inbox still points to the messages, and only
-     * the endings tell that they are not owed.
+     * Deletes the ranges of trimmed messages that the peer's cursor has passed. The others must stay: the inbox still points to their
+     * messages, and only these ranges show that the messages have ended.
      */
     public static void forget(Transaction transaction, String peer, PruneProgress progress) {
         progress.visit(transaction, Tables.ENDINGS, peer, Interval.OPEN, row -> {

@@ -1,4 +1,4 @@
-/** The stored state by subject: what rows there are, under which keys, and the rules for reading and changing them. */
+/** The stored state by subject: the rows, their keys, and the rules for reading and changing them. */
 @NullMarked
 package io.peerlink.statemachine.state;
 
