@@ -14,7 +14,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Invites;
 import io.peerlink.statemachine.state.SessionLedger;
 
-/** Who may act as whom: keys that change, and codes with which one may register. */
+/** Applies key rotations, peer locks, and the creation and revocation of invite codes. */
 final class AccessApplier {
     private final EntryState state;
 
@@ -22,7 +22,7 @@ final class AccessApplier {
         this.state = state;
     }
 
-    /** A compare-and-set; once done it may be repeated. */
+    /** Replaces a peer's key with a compare-and-set. Repeating a successful rotation succeeds too. */
     Outcome rotate(RotateKey command) {
         PeerRecord peer = state.peers().find(command.getPeer());
         if (peer == null) {
@@ -31,7 +31,7 @@ final class AccessApplier {
         if (!peer.getPublicKey().isEmpty() && peer.getPublicKey().equals(command.getNewPublicKey())) {
             return changed();
         }
-        // A locked peer has no key, which no key fits.
+        // A locked peer has an empty key, which must never match.
         if (peer.getPublicKey().isEmpty() || !peer.getPublicKey().equals(command.getOldPublicKey())) {
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
@@ -63,7 +63,7 @@ final class AccessApplier {
         return state.invites().remove(command.getInvite()) ? changed() : new Outcome.Refused(Rejection.INVITE_INVALID);
     }
 
-    /** The key goes at once, since it may be a thief's by now. */
+    /** Locks a peer. The key is removed immediately, because it may have been stolen. */
     Outcome lock(LockPeer command) {
         if (state.peers().find(command.getPeer()) == null) {
             return new Outcome.Refused(Rejection.UNKNOWN_NAME);

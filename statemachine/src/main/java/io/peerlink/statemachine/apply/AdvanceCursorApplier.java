@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Confirms a part of an inbox: its messages are delivered, their senders are told, the rows go. Of a long part only the beginning:
- * whoever asked goes on.
+ * Advances a peer's inbox cursor: marks the messages as delivered, sends receipts to their senders and releases the inbox rows. A long
+ * range is confirmed only in part, and the caller repeats the command for the rest.
  */
 final class AdvanceCursorApplier {
     private final EntryState state;
@@ -59,7 +59,7 @@ final class AdvanceCursorApplier {
                 state.transaction(),
                 upTo,
                 span -> {
-                    // Receipts need no receipt.
+                    // Confirming a receipt does not generate another receipt.
                     if (span.hasMessages()) {
                         passed.add(span.getMessages());
                     }
@@ -73,7 +73,7 @@ final class AdvanceCursorApplier {
         return new Outcome.CursorAdvanced(upTo);
     }
 
-    /** Up to where the inbox has nothing but receipts, and messages that have ended. */
+    /** Returns the sequence just before the first pending message, or {@code upTo} if only receipts and ended messages precede it. */
     private long beforeWhatIsOwed(OpenInbox inbox, long upTo) {
         AtomicLong end = new AtomicLong(upTo);
         InboxRows.walk(state.transaction(), inbox.peer(), inbox.confirmed() + 1, upTo, (at, span) -> {

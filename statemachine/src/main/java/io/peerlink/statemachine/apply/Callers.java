@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Callers {
     private Callers() {}
 
-    /** Whether a JWT has not expired, and its issuer owns the name, which is not locked. */
+    /** Returns true if the JWT has not expired, its issuer owns the name, and the name is not locked. */
     static boolean isValid(EntryState state, String name, JwtGrant jwt) {
         PeerRecord peer = state.peers().find(name);
         return peer != null

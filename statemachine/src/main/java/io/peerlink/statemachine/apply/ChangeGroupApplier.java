@@ -13,14 +13,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What owners and admins do to a group: invite, remove, ban, give roles, delete it. An admin has no power over admins and owners.
- * What is so already may be asked for again.
+ * Applies group administration: invite, remove, ban, change a role and delete the group. An admin cannot act on other admins or on owners.
+ * Requesting a state that already holds succeeds.
  */
 final class ChangeGroupApplier {
-    /** So many at least it takes to fill a peer's list of invitations. */
+    /** One inviter may fill at most a tenth of a peer's invitation list. */
     private static final int INVITERS = 10;
 
-    /** Memberships that deletions may end in one log entry, before further ones are refused. */
+    /** Once group deletions have ended this many memberships in one log entry, further deletions in that entry are rejected. */
     private static final long ENDED_MAX = 20_000;
 
     private final EntryState state;
@@ -97,12 +97,15 @@ final class ChangeGroupApplier {
         return null;
     }
 
-    /** Whether as many invitations wait for a peer as may, or as many by this inviter. Those to groups that are gone make room. */
+    /**
+     * Returns true if the peer has reached its invitation limit, in total or for this inviter. Invitations to deleted groups are removed
+     * first.
+     */
     private boolean hasNoRoom(PeerRecord invitee, String peer, String inviter, int max) {
         if (max == 0) {
             return false;
         }
-        // Else one could fill another's list.
+        // The per-inviter share stops one peer from filling another peer's list.
         int share = Math.max(1, Integer.divideUnsigned(max, INVITERS));
         int byInviter = state.peers().invitationsBy(peer, inviter).size();
         if (!reaches(invitee.getInvitations(), max) && byInviter < share) {
@@ -127,7 +130,7 @@ final class ChangeGroupApplier {
         boolean ban = request.getRemove().getBan();
         MemberRecord member = state.groups().member(group, peer);
         if (peer.equals(caller)) {
-            // Leaving is another request, with rules of its own.
+            // A member must use the leave request, which has different rules.
             return Rejection.NOT_YOURSELF;
         }
         if (member != null && !hasPowerOver(as, member)) {
@@ -204,7 +207,7 @@ final class ChangeGroupApplier {
         return null;
     }
 
-    /** Owners have power over all, others over those below them. */
+    /** Returns true if the actor is an owner or has a higher role than the other member. */
     private static boolean hasPowerOver(MemberRecord as, MemberRecord other) {
         return as.getRole() == Role.ROLE_OWNER || rank(as) > rank(other);
     }
@@ -223,7 +226,7 @@ final class ChangeGroupApplier {
         };
     }
 
-    /** 0 is no limit. */
+    /** Returns true if the count has reached the limit. A limit of 0 means unlimited. */
     private static boolean reaches(int count, int limit) {
         return limit != 0 && Integer.compareUnsigned(count, limit) >= 0;
     }

@@ -5,7 +5,7 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.SessionLedger;
 
-/** Forgets an incarnation; an unknown one is forgotten already. */
+/** Deletes an incarnation. Closing an unknown incarnation succeeds. */
 final class CloseSessionApplier {
     private final EntryState state;
 
@@ -16,7 +16,7 @@ final class CloseSessionApplier {
     Outcome apply(CloseSession command) {
         SessionLedger ledger = state.sessions().find(command.getPeer(), command.getIncarnation());
         if (ledger != null && state.looksLeft() == 0) {
-            // With its many outcomes; the next tick takes it for one that was not used for long.
+            // The scan budget is exhausted and the session may have many outcome rows. Mark it as idle so that the next tick deletes it.
             ledger.reopen(0, state.taskQueue());
         } else {
             state.looked(state.sessions().forget(command.getPeer(), command.getIncarnation()));

@@ -6,8 +6,8 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.state.EntryState;
 
 /**
- * Applies the commands of one log entry, each by its applier. Apply thread only; one per entry, because appliers remember
- * what they looked up in it.
+ * Dispatches the commands of one log entry to their appliers. Each entry needs a new instance, because appliers cache their lookups. Apply
+ * thread only.
  */
 public final class CommandApplier {
     private final RegisterPeerApplier registerPeer;
@@ -46,9 +46,7 @@ public final class CommandApplier {
         }
     }
 
-    /**
-     * @throws IllegalStateException if this version does not know the command: going on would make routers differ
-     */
+    /** @throws IllegalStateException if this version does not know the command, because skipping it would make the routers diverge */
     public Outcome apply(Command command) {
         return switch (command.getKindCase()) {
             case REGISTER_PEER -> registerPeer.apply(command.getRegisterPeer());

@@ -4,7 +4,7 @@ import io.peerlink.log.v1.CompareState;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.state.EntryState;
 
-/** Puts the leader's running hash beside this router's. Changes no table. */
+/** Compares the leader's running hash with this router's. Changes no table. */
 final class CompareStateApplier {
     private final EntryState state;
 

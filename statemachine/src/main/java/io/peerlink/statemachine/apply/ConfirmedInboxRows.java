@@ -15,7 +15,7 @@ import java.time.Duration;
  * them. Apply thread only.
  */
 final class ConfirmedInboxRows {
-    /** How long rows are kept at most. Part of the log format. */
+    /** The maximum time for which confirmed rows are kept. Part of the log format. */
     static final long RETENTION_MS_MAX = Duration.ofHours(24).toMillis();
 
     private final EntryState state;
@@ -31,7 +31,7 @@ final class ConfirmedInboxRows {
                 && (alwaysKept || state.sessions().sharesInbox(peer));
     }
 
-    /** Takes the row that starts at this inbox sequence. Rows come in ascending order. */
+    /** Deletes or retains the row that starts at this inbox sequence. Rows must be added in ascending order. */
     void add(long rowKey) {
         if (kept) {
             firstKey = firstKey == 0 ? rowKey : firstKey;

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds the conversations from before log format 13 to the conversation lists. The entry that raises the format does the
- * first portion, and ticks do the rest. A conversation that gets a message meanwhile lists itself. Apply thread only.
+ * Adds the conversations from before log format 13 to the conversation lists. The entry that raises the format migrates the first batch,
+ * and ticks migrate the rest. A conversation that gets a message in the meantime is listed by that send. Apply thread only.
  */
 final class ConversationListMigration {
     private static final int CONVERSATIONS_MAX = 200;
     private static final int ROWS_PER_CONVERSATION = 5;
-    /** Names are ASCII. */
+    /** Sorts after every name, because names are ASCII. */
     private static final byte[] END = {(byte) 0xff};
 
     private final EntryState state;
@@ -27,7 +27,7 @@ final class ConversationListMigration {
         this.state = state;
     }
 
-    /** Lists one portion, schedules the next one, and returns the cost in rows. */
+    /** Migrates one batch, schedules the next one, and returns the cost in rows. */
     long listAfter(String after) {
         List<String> portion = new ArrayList<>();
         state.transaction().scan(Tables.CONVERSATIONS, KeyCodec.after(KeyCodec.name(after)), END, row -> {
@@ -48,7 +48,7 @@ final class ConversationListMigration {
         return (long) ROWS_PER_CONVERSATION * portion.size();
     }
 
-    /** If the history is trimmed, the time of the last delivery is the closest that is left. */
+    /** Returns the time of the last message. If the history is trimmed, the time of the last delivery is the best estimate. */
     private long lastMessageAtMs(OpenConversation conversation) {
         Transaction rows = state.transaction();
         String id = conversation.conversation();

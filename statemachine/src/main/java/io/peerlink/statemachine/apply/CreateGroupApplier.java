@@ -8,7 +8,7 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 
-/** Takes a free name for a group or a queue; its creator owns it and is the first member. */
+/** Creates a group or a queue under an unused name. The creator becomes its owner and first member. */
 final class CreateGroupApplier {
     private final EntryState state;
 

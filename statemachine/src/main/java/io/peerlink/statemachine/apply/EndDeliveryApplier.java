@@ -73,7 +73,9 @@ final class EndDeliveryApplier {
         }
     }
 
-    /** Moves the cursor past the ended messages in front, or the replies would fill the inbox of a peer that never subscribes. */
+    /**
+     * Advances the cursor past leading messages that have ended. Otherwise replies would fill the inbox of a peer that never subscribes.
+     */
     private void passEnded(OpenInbox inbox) {
         AtomicLong upTo =
                 new AtomicLong(Math.min(inbox.head(), inbox.confirmed() + Outcome.CursorAdvanced.ENTRIES_SURE));

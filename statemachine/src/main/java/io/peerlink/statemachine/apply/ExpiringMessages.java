@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The messages of a run whose time to live is over, and those between them that go on waiting. Immutable. */
+/** The expired messages of one run, together with the unexpired messages between them. Immutable. */
 final class ExpiringMessages {
-    /** What takes as long to look at as a row to read. */
+    /** Scanning this many parts costs about as much as reading one row. */
     private static final int PARTS_PER_ROW = 50;
 
     private final String conversation;
     private final List<Part> parts;
 
     /**
-     * @param due names the run, and the time from which on its messages expire
-     * @param upToMs up to when they do
+     * @param due identifies the run and the earliest expiry time to process
+     * @param upToMs the latest expiry time to process
      */
     ExpiringMessages(ScheduledTask due, StoredRun run, long upToMs) {
         this.conversation = due.name();
@@ -61,16 +61,16 @@ final class ExpiringMessages {
     }
 
     /**
-     * What ends for one peer.
+     * The messages that expire for one peer.
      *
      * @param ranges ascending
-     * @param told the same by sender, so that a receipt's range never spans another message of the sender that goes on waiting
-     *     or that was sent without receipts
-     * @param rows what it takes
+     * @param receiptsBySender the receipt ranges per sender. A range never spans a message of that sender that is still pending or was sent without
+     *     receipts
+     * @param rows the cost in rows
      */
     record Ended(List<Interval> ranges, Map<String, Told> told, long rows) {}
 
-    /** The ranges of one sender, while they are gathered. */
+    /** Accumulates the receipt ranges of one sender. */
     static final class Told {
         private final List<Interval> ranges = new ArrayList<>();
         private boolean unbroken;
@@ -87,7 +87,7 @@ final class ExpiringMessages {
         }
     }
 
-    /** Of the messages that the peer lacks, if they have not ended before. */
+    /** Returns the messages in {@code unconfirmed} that expire for the peer, excluding those that have already ended. */
     Ended endedFor(String peer, Interval lacked, Rows rows) {
         List<Interval> ended = new ArrayList<>();
         Map<String, Told> told = new TreeMap<>();

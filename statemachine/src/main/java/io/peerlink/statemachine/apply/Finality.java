@@ -9,7 +9,10 @@ import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 
-/** Since when a run has been final for its recipients: what was for them was delivered, or ended. Apply thread only. */
+/**
+ * Computes when a run became final. A run is final for a recipient once all of its messages for that recipient are delivered or have ended.
+ * Apply thread only.
+ */
 final class Finality {
     private final Transaction transaction;
     private final ScheduledTask due;
@@ -17,26 +20,23 @@ final class Finality {
     private long sinceMs;
     private long looked;
 
-    /**
-     * @param due names the run
-     */
+    /** @param due identifies the run */
     Finality(Transaction transaction, ScheduledTask due, StoredRun run) {
         this.transaction = transaction;
         this.due = due;
         this.run = run;
     }
 
-    /** For those who were asked about; 0 if nothing was for them. */
+    /** Returns when the run became final for the recipients checked so far, or 0 if it has no messages for them. */
     long sinceMs() {
         return sinceMs;
     }
 
-    /** How many rows were looked at. */
     long looked() {
         return looked;
     }
 
-    /** Whether it is final for this recipient too, in the part of it that was for one. */
+    /** Returns true if the given part of the run is final for this recipient. */
     boolean isFinalFor(String peer, Interval part) {
         long delivered = Marks.DELIVERED.watermark(transaction, due.name(), peer);
         var endings =
@@ -55,7 +55,7 @@ final class Finality {
         return true;
     }
 
-    /** The last message in these ranges that was for the peer; 0: none. */
+    /** Returns the last sequence in these ranges that was addressed to the peer, or 0 if there is none. */
     private long lastOwed(String peer, List<Interval> ranges) {
         for (int i = ranges.size() - 1; i >= 0; i--) {
             Interval range = ranges.get(i);

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes a run once it has been final for every recipient (delivered or ended) for the retention time. A run that is not
- * that far is looked at again a retention time after it became final, or after now.
+ * Deletes a run once it has been final (delivered or ended) for every recipient for the retention time. Any other run is checked again one
+ * retention time after it became final or, if it is not final yet, one retention time from now.
  */
 final class HistoryTrimming {
     private final EntryState state;
@@ -31,9 +31,7 @@ final class HistoryTrimming {
         this.pruner = new WatermarkPruner(state, recipients, budget);
     }
 
-    /**
-     * @param retainedMs what became final at this time or earlier goes
-     */
+    /** @param retainedMs a run that became final at or before this time is deleted */
     void trim(ScheduledTask due, long retainedMs) {
         if (due.upTo() != 0) {
             pruner.resume(due);
@@ -102,7 +100,7 @@ final class HistoryTrimming {
         budget.charge(finality.looked());
         long finalAtMs = Math.max(Math.max(run.sentAtMs(), finality.sinceMs()), due.timeMs());
         if (isOwed) {
-            // Not before the next look, even with a retention of nothing.
+            // Schedule the next check for a later tick, even if the retention time is zero.
             finalAtMs = Math.max(state.clockMs(), retainedMs + 1);
         }
         return finalAtMs > retainedMs || participants.hasBehind(done)

@@ -13,10 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether an inbox accepts direct messages. Apply thread only.
  *
- * <p>Any sender can fill an inbox to half of its limit. Beyond that, messages are charged to their sender, which may hold
- * fewer of them than the inbox has room left. One sender therefore stops at three quarters, the next one takes half of
- * the rest, and a sender with no charged messages is refused only by a full inbox. An inbox that is less than half full
- * needs no rows for this.
+ * <p>Any sender can fill an inbox to half of its limit. Beyond that, messages are charged to their sender, whose charged messages must stay
+ * below the inbox's remaining capacity. One sender therefore stops at three quarters, the next one can use half of the rest, and a sender
+ * with no charged messages is rejected only by a full inbox. An inbox that is less than half full needs no accounting rows.
  */
 final class InboxAdmission {
     private final EntryState state;
@@ -32,17 +31,17 @@ final class InboxAdmission {
         this.request = request;
     }
 
-    /** Why the next message is refused, or null. */
+    /** Returns the reason for rejecting the next message, or null if it is accepted. */
     @Nullable Rejection refusal() {
         return refusal(0, 0, isCharged());
     }
 
-    /** Whether the next message counts towards the sender's share. */
+    /** Returns true if the next message counts towards the sender's share. */
     boolean isCharged() {
         return isCharged(0, 0);
     }
 
-    /** How many of these messages, from the first, get the same decision. At least one. */
+    /** Returns the number of leading messages that get the same admission decision, which is at least 1. */
     int alike(List<ByteString> bodies) {
         boolean charged = isCharged();
         if (refusal(0, 0, charged) != null) {

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/** One worker's lease in one queue: it takes jobs, settles them and times out. Apply thread only. */
+/** One worker's lease in one queue. Acquires jobs, settles them and handles the lease's timeout. Apply thread only. */
 final class JobLease {
     private static final int JOBS_MAX = 1_000;
     private static final long BYTES_MAX = 1024 * 1024;
-    /** The rows that a lease may read when the entry's budget is used up. */
+    /** A lease may always read this many rows, even if the entry's scan budget is exhausted. */
     private static final int ROWS_SURE = 10;
 
     /** After an outage, clients need up to 6 seconds to find the leader again, however short their leases are. */
@@ -30,7 +30,7 @@ final class JobLease {
 
     private static final long GRACE_MS_MAX = 60_000;
 
-    /** A cluster that stalls again and again must still end the leases of dead workers. */
+    /** Limits the grace periods per lease, so that the leases of dead workers end even if the cluster stalls repeatedly. */
     private static final int GRACES_MAX = 3;
 
     private final EntryState state;
@@ -47,7 +47,7 @@ final class JobLease {
         this.id = id;
     }
 
-    /** Takes jobs. If the lease exists, it extends the lease and returns the jobs that it still holds. */
+    /** Leases available jobs. If the lease already exists, extends it and returns the jobs that it still holds. */
     Outcome take(QueueCommand.Lease request, long incarnation) {
         int jobsMax = request.getJobsMax();
         LeaseRecord existing = queue.lease(worker, id);
@@ -76,7 +76,7 @@ final class JobLease {
                 jobs.size() == 1 && jobs.get(0).hasTimedOut());
     }
 
-    /** A worker may prefetch if it asks for several jobs, and for as long as its leases then follow each other. */
+    /** Records that the worker may be prefetching. This holds from a request for several jobs until the worker's last lease ends. */
     private void notePrefetch(LeaseRecord.Builder lease, int jobsMax, long incarnation) {
         LastLeaseRecord previous = queue.lastLease(worker, incarnation);
         if (previous == null && jobsMax <= 1) {
@@ -106,7 +106,7 @@ final class JobLease {
             if ((retry == null && row.state() != JobState.JOB_NEW) || lifecycle.applyDue(row)) {
                 continue;
             }
-            // One of these jobs may have crashed its worker, and must not take others with it again.
+            // A job that timed out may have crashed its worker. Lease it alone so that it cannot fail other jobs again.
             boolean alone = row.hasTimedOut();
             if (alone && !taken.isEmpty()) {
                 break;
@@ -245,8 +245,9 @@ final class JobLease {
     }
 
     /**
-     * A worker starts its jobs in the order in which it got them, but reports results late. It has therefore certainly started a job
-     * only if that is the last one left in its lease, and the last job of the previous lease is settled.
+     * Returns true if the worker may not have started the held jobs. A worker starts jobs in the order in which it received them, but
+     * reports results late. A job has therefore certainly started only if it is the last one left in its lease and the last job of the
+     * previous lease is settled.
      */
     private boolean mayBeUnstarted(LeaseRecord lease, List<JobRange> held) {
         if (!lease.hasPrefetch() || held.isEmpty()) {

@@ -28,7 +28,7 @@ import java.util.OptionalLong;
  */
 final class JobLifecycle {
     private static final int HISTORY_MAX = 10;
-    /** Bounds the runs of a job that crashes its workers, whatever they hold beside it. */
+    /** Limits the uncounted attempts, so that a job that crashes its workers fails eventually even if they prefetch. */
     private static final int UNCOUNTED_MAX = 10;
 
     private static final long BACKOFF_MS_MAX = 5 * 60_000;
@@ -84,7 +84,7 @@ final class JobLifecycle {
         fail(row, endAttempt(row, AttemptResult.ATTEMPT_REJECTED, reason), reason);
     }
 
-    /** Without a delay, the queue's backoff applies. */
+    /** Releases jobs for another attempt. If no delay is given, the queue's backoff applies. */
     void release(JobRange row, String reason, OptionalLong delayMs) {
         afterFailedAttempt(
                 row,
@@ -108,7 +108,7 @@ final class JobLifecycle {
         makeAvailable(row, withoutAttempt(row).addUncounted(attempt), 0);
     }
 
-    /** Takes back jobs that the worker did not start. */
+    /** Requeues jobs that the worker did not start, without counting the attempt. */
     void giveBack(JobRange row) {
         makeAvailable(row, withoutAttempt(row), 0);
     }
@@ -131,12 +131,12 @@ final class JobLifecycle {
         checkAt(expiresAtMs, row.interval());
     }
 
-    /** Keeps the time of the failure. The sender already has its receipt. */
+    /** Purges dead letters, preserving their failure time. The sender already has its receipt. */
     void purgeDead(JobRange row) {
         queue.update(row, row.run().toBuilder().setState(JobState.JOB_FAILED));
     }
 
-    /** Applies what time or the queue's deletion has made due, and returns whether the row changed. */
+    /** Applies any transition that is due because of elapsed time or the queue's deletion. Returns true if the row changed. */
     boolean applyDue(JobRange row) {
         JobState now = row.state();
         boolean waiting = now == JobState.JOB_NEW || now == JobState.JOB_RETRY || now == JobState.JOB_DELAYED;
@@ -170,7 +170,7 @@ final class JobLifecycle {
         }
     }
 
-    /** Ends the jobs instead if their queue or their time to live is gone. */
+    /** Requeues the jobs, or ends them if their queue was deleted or their time to live has passed. */
     private void makeAvailable(JobRange row, JobRun.Builder run, long delayMs) {
         if (queue.record().getDeleted()) {
             fail(row, run, QUEUE_DELETED);

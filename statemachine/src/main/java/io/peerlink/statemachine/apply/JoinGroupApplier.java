@@ -8,7 +8,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a peer a member from here on: it is no recipient of what was sent before. */
+/** Adds a peer to a group. The new member does not receive messages that were sent before it joined. */
 final class JoinGroupApplier {
     private final EntryState state;
 
@@ -32,7 +32,7 @@ final class JoinGroupApplier {
                     state.groups().countInvited(group, -1);
                 }
                 long last = state.messages().of(group).lastSequence();
-                // An invitation says that an admin wants it back like anybody.
+                // A former reader rejoins as a reader, unless an admin has invited it back.
                 boolean reads = state.groups().takeFormerReader(group, peer) && !invited;
                 state.groups().join(group, peer, last, reads ? Role.ROLE_READER : Role.ROLE_MEMBER);
                 yield new RequestResult.Done(group, state.clockMs());

@@ -8,8 +8,8 @@ import io.peerlink.statemachine.store.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row of messages that was read last: who marks one message read after the other would have the same row, which may be large, read for
- * each. Only good while nothing is deleted, so for one command. Apply thread only.
+ * Caches the most recently read message row. Without it, marking messages read one at a time would reread the same large row for each
+ * message. The cache is valid only while no row is deleted, so it is cleared for each command. Apply thread only.
  */
 final class LatestRow {
     private final Transaction transaction;
@@ -26,14 +26,14 @@ final class LatestRow {
         row = null;
     }
 
-    /** Messages, and KiB, in rows that were read since the last call. */
+    /** Returns and resets the cost of the rows read, counted as messages plus KiB. */
     long takeCost() {
         long taken = cost;
         cost = 0;
         return taken;
     }
 
-    /** As {@link Messages#walk}. */
+    /** Like {@link Messages#walk}, but uses the cached row if it covers the range. */
     void walk(String inConversation, Interval range, Messages.RowVisitor visitor) {
         MessageRun latest = row;
         if (latest != null

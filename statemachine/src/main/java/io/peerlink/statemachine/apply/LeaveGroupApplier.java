@@ -20,25 +20,25 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a membership, and what is still owed to the leaver of this group; or declines an invitation to it. */
+/** Ends a membership and marks the peer's pending messages from that group as LEFT, or declines an invitation. */
 final class LeaveGroupApplier {
-    /** Of inboxes, read at once: by one piece of a tick's work, or for all who leave with one log entry. */
+    /** The maximum number of inbox entries read by one tick task, or by all leave requests of one log entry together. */
     private static final int ENTRIES_MAX = 10_000;
 
-    /** Pieces of work that one tick does about a part of an inbox that it has read. */
+    /** The maximum number of tasks that one tick serves from cached inbox ranges without taking from its budget first. */
     private static final int TOGETHER_MAX = 1_000;
 
     private final EntryState state;
     private @Nullable InboxPart latest;
     private int together;
-    /** Inbox entries that may still be read for who leaves with this log entry. */
+    /** The remaining number of inbox entries that the leave requests of this log entry may read. */
     private long entriesLeft = ENTRIES_MAX;
 
     LeaveGroupApplier(EntryState state) {
         this.state = state;
     }
 
-    /** What a part of a peer's inbox has of each conversation. */
+    /** The messages in a range of a peer's inbox, grouped by conversation. */
     private record InboxPart(String peer, Interval entries, Map<String, List<MessageSpan>> messages) {
         private InboxPart(String peer, Interval entries) {
             this(peer, entries, new TreeMap<>());
@@ -74,7 +74,7 @@ final class LeaveGroupApplier {
         };
     }
 
-    /** Who was asked in and does not come. */
+    /** Removes a pending invitation. */
     void decline(String peer, String group) {
         if (state.peers().isInvited(peer, group)) {
             state.groups().countInvited(group, -1);
@@ -82,7 +82,7 @@ final class LeaveGroupApplier {
         state.peers().uninvite(peer, group);
     }
 
-    /** Also for who is removed. */
+    /** Ends a membership, whether the peer left or was removed. */
     void end(String group, String peer, MemberRecord member) {
         long last = state.messages().of(group).lastSequence();
         state.groups().leave(group, peer, member, last);
@@ -91,8 +91,7 @@ final class LeaveGroupApplier {
         }
         OpenInbox inbox = state.inboxes().of(peer);
         state.inboxes().seal(inbox);
-        // The inbox, which may be long, is read only where something can be found: who may join may come and go all the
-        // time.
+        // Scan the inbox only where it can hold messages from this group. It may be long, and a peer can join and leave repeatedly.
         long passed = Math.max(member.getAfterSequence(), Marks.DELIVERED.watermark(state.transaction(), group, peer));
         if (passed < last && state.nameKind(group) != NameKind.QUEUE) {
             long before = Math.max(inbox.confirmed(), member.getAfterInboxSequence());
@@ -102,12 +101,15 @@ final class LeaveGroupApplier {
         }
     }
 
-    /** Goes on where {@link #end} stopped. */
+    /** Continues the work that {@link #end} deferred. */
     void goOn(ScheduledTask due, RowBudget budget) {
         budget.charge(endOwed(due, ENTRIES_MAX));
     }
 
-    /** Whether the work before has read what this needs: who left many groups has his inbox read once for all of them. */
+    /**
+     * Returns true if the previous task has already read the inbox range that this task needs. A peer that left many groups then needs only
+     * one inbox read for all of them.
+     */
     boolean isAtHand(ScheduledTask due) {
         InboxPart known = latest;
         return known != null
@@ -120,17 +122,18 @@ final class LeaveGroupApplier {
         long first = Math.max(due.number(), state.inboxes().of(due.peer()).confirmed() + 1);
         long last = Math.min(due.upTo(), first + entriesMax - 1);
         if (last < due.upTo()) {
-            // Whatever they began with, the parts of all groups are soon the same.
+            // Align the range to a multiple of ENTRIES_MAX, so that the tasks of different groups converge on the same ranges.
             last = Math.min(last, ((first - 1) / ENTRIES_MAX + 1) * ENTRIES_MAX);
         }
         return new Interval(first, last);
     }
 
     /**
-     * Ends what is owed of the group in a part of the inbox; the rest is for ticks, and may be confirmed until then.
+     * Marks the group's pending messages in one inbox range as LEFT, and schedules a task for the rest. The peer can still confirm the
+     * remaining messages until that task runs.
      *
-     * @param entriesMax the most inbox entries to read now
-     * @return how many entries were looked at, or spans read with them: a row is read as a whole, however little of it counts
+     * @param entriesMax the maximum number of inbox entries to read now
+     * @return the number of entries scanned or of spans read, whichever is higher, because rows are always read whole
      */
     private long endOwed(ScheduledTask due, long entriesMax) {
         Interval entries = part(due, entriesMax);

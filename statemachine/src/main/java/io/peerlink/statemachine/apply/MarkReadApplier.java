@@ -15,9 +15,9 @@ import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Transaction;
 
-/** Moves a reader's read mark and tells the senders of what it passed. */
+/** Advances a peer's read mark and sends read receipts to the senders of the newly read messages. */
 final class MarkReadApplier {
-    /** Messages, and KiB, that one look at what was read may cost. */
+    /** The maximum cost of one scan of read messages, counted as messages plus KiB. */
     private static final int COST_MAX = 10_000;
 
     private final EntryState state;
@@ -28,7 +28,7 @@ final class MarkReadApplier {
         this.rows = new LatestRow(state.transaction());
     }
 
-    /** Another command begins. */
+    /** Clears the row cache at the start of a command. */
     void begin() {
         rows.forget();
     }
@@ -38,7 +38,7 @@ final class MarkReadApplier {
         String conversation = request.getConversation();
         boolean unused = Conversations.isDirect(conversation)
                 && state.messages().of(conversation).lastSequence() == 0;
-        // With a zero byte it would begin the keys of somebody else's marks.
+        // An id with a zero byte could form the key prefix of another peer's marks.
         if (unused || conversation.indexOf(0) >= 0 || !Entitlements.isPart(transaction, conversation, reader)) {
             return new RequestResult.Refused(Rejection.UNKNOWN_CONVERSATION);
         }
@@ -54,7 +54,7 @@ final class MarkReadApplier {
         long before = Marks.READ.watermark(transaction, conversation, reader);
         if (upTo > before) {
             long oldest = state.messages().sealed(conversation).firstSequence();
-            // Of what is gone nobody knows the senders any more, and to look for it takes long.
+            // Skip trimmed messages: their senders are no longer known, and scanning deleted rows is slow.
             long first = Math.max(before + 1, oldest);
             if (first <= upTo) {
                 long most = Math.max(1, Math.min(COST_MAX, state.looksLeft()));
@@ -69,7 +69,7 @@ final class MarkReadApplier {
         return new RequestResult.Done(conversation, state.clockMs());
     }
 
-    /** Whether the reader may name a message that was not delivered to it. */
+    /** Returns true if the reader's mark may refer to this message although it was not delivered to the reader. */
     private boolean mayName(String reader, String conversation, long sequence) {
         OpenConversation messages = state.messages().of(conversation);
         if (!state.entry().supports(Formats.APPLICATIONS)) {
@@ -81,7 +81,7 @@ final class MarkReadApplier {
         return membership != null && sequence > 0 && sequence <= Math.min(membership.last(), messages.lastSequence());
     }
 
-    /** Goes on where {@link #apply} stopped. */
+    /** Continues the work that {@link #apply} deferred. */
     void goOn(ScheduledTask due, RowBudget budget, long kept) {
         begin();
         long most = Math.min(COST_MAX, budget.above(kept));
@@ -95,7 +95,7 @@ final class MarkReadApplier {
      */
     private long tellSenders(ScheduledTask due, int costMax) {
         long[] cost = new long[1];
-        // A receipt per membership, so that no range spans messages from between two of them.
+        // Each membership gets its own receipts, so that no range covers messages sent while the reader was not a member.
         Interval passed = new Interval(due.number(), due.upTo());
         Entitlements.walk(state.transaction(), due.name(), due.peer(), passed, part -> {
             ReadMessages read = new ReadMessages(state, rows, due, part, costMax);

@@ -14,15 +14,15 @@ import io.peerlink.statemachine.store.KeyCodec;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Ends messages of one run that have waited longer than their time to live, for every recipient that still lacks them. */
+/** Expires the messages of one run whose time to live has passed, for every recipient that has not confirmed them. */
 final class MessageExpiry {
-    /** What takes as long to look through as a row to read. */
+    /** Scanning this many spans costs about as much as reading one row. */
     private static final int SPANS_PER_ROW = 50;
 
     private final EntryState state;
     private final RecipientPager recipients;
     private final RowBudget budget;
-    /** The run that the work before was about: it may be large, and much of the work in a row about it. */
+    /** The run of the previous task. It is cached because it may be large, and consecutive tasks often refer to the same run. */
     private @Nullable StoredRun latest;
 
     private byte[] latestKey = new byte[0];
@@ -36,7 +36,7 @@ final class MessageExpiry {
     void expire(ScheduledTask due) {
         StoredRun run = run(due);
         if (run == null) {
-            // Trimmed: everybody had it.
+            // The run was trimmed, so it was already final for every recipient.
             return;
         }
         long upToMs = Math.max(due.timeMs(), Math.min(due.upTo(), state.clockMs()));
@@ -83,7 +83,7 @@ final class MessageExpiry {
         return latest;
     }
 
-    /** Gives how many rows it took. */
+    /** Expires the messages for one recipient, and returns the cost in rows. */
     private long expire(ExpiringMessages messages, String conversation, String peer, Interval membership) {
         long delivered = Marks.DELIVERED.watermark(state.transaction(), conversation, peer);
         Interval lacked = membership.clip(delivered + 1, Interval.OPEN);

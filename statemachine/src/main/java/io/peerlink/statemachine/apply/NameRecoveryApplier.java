@@ -8,7 +8,7 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 
-/** Applies the operator commands that recover a name which the wrong party has taken. */
+/** Applies the operator commands that recover a name from the wrong owner. */
 final class NameRecoveryApplier {
     private static final int ROWS_MAX = 1_000;
 

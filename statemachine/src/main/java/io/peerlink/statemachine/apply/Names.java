@@ -1,10 +1,10 @@
 package io.peerlink.statemachine.apply;
 
-/** What the tables need of a name. Which names are legal is the edge's business and may change with versions. Stateless. */
+/** Checks the storage constraints on names. The edge enforces the full naming rules, which may change between versions. */
 final class Names {
     private Names() {}
 
-    /** Keys end names with a zero byte; conversation ids join them with {@code ~}. */
+    /** Returns true if the name is not empty and contains neither the key separator (a zero byte) nor the id separator {@code ~}. */
     static boolean isStorable(String name) {
         return !name.isEmpty() && name.indexOf(0) < 0 && name.indexOf('~') < 0;
     }

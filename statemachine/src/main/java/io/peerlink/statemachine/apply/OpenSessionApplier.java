@@ -10,7 +10,7 @@ import io.peerlink.statemachine.state.SessionLedger;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 
-/** Issues an incarnation, or finds the one to go on with. */
+/** Creates a new incarnation or resumes an existing one. */
 final class OpenSessionApplier {
     private final EntryState state;
 

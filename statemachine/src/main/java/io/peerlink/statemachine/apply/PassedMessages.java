@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of a part of one peer's inbox that were still owed to it, by conversation and sender, in key order so that
- * receipts come in the same order everywhere. Apply thread only.
+ * Collects the pending messages in a range of one peer's inbox, grouped by conversation and sender. The maps are sorted so that every
+ * router generates receipts in the same order. Apply thread only.
  */
 final class PassedMessages {
     private final EntryState state;
@@ -35,16 +35,17 @@ final class PassedMessages {
         this.peer = peer;
     }
 
-    /** What was left out of a conversation; {@code last} is the last message in this part of the inbox. */
+    /** The already ended ranges of a conversation. {@code last} is the conversation's last message in this inbox range. */
     private record Ended(List<UndeliveredRanges.Ending> endings, long last) {}
 
-    /** A part of the inbox: messages of one sender. */
+    /** Consecutive messages of one sender in the inbox. */
     private record Span(String sender, Interval range, boolean noReceipts) {}
 
     /**
-     * What one conversation has in it: merged ranges, and per sender from the lowest to the highest, for each membership apart: a
-     * receipt that spans two would speak of what was sent between them. Nor does a receipt span an
-     * ended message of its sender, who may have forgotten that it ended, or a message that was sent without receipts.
+     * The collected messages of one conversation: the merged ranges, and the receipt ranges per membership and sender.
+     *
+     * <p>A receipt never spans two memberships, because it would cover the messages sent between them. It also never spans an ended message
+     * of the same sender, who may no longer know that the message ended, or a message that was sent without receipts.
      */
     private final class Passed {
         private final String conversation;
@@ -83,7 +84,7 @@ final class PassedMessages {
             }
         }
 
-        /** Takes what is left of a span. */
+        /** Adds the parts of a span that have not ended. */
         private void add(Span span, List<Interval> left) {
             long next = span.range().first();
             for (Interval range : left) {
@@ -100,7 +101,10 @@ final class PassedMessages {
             }
         }
 
-        /** Ranges come in rising order, so that each membership is looked up once. */
+        /**
+         * Returns true if the membership that contains {@code before} ends before {@code after}. Ranges arrive in ascending order, so each
+         * membership is looked up once.
+         */
         private boolean isOfTwoMemberships(long before, long after) {
             if (Conversations.isDirect(conversation)) {
                 return false;
@@ -112,7 +116,7 @@ final class PassedMessages {
         }
     }
 
-    /** Adds a span of the inbox. Spans come in inbox order. */
+    /** Adds an inbox span. Spans must be added in inbox order. */
     void add(MessageSpan span) {
         long first = span.getFirstSequence();
         conversations
@@ -122,7 +126,7 @@ final class PassedMessages {
                         span.getSender(), new Interval(first, first + span.getCount() - 1), span.getNoReceipts()));
     }
 
-    /** Leaves out what has ended before. One look per conversation, however many rows its messages came in. */
+    /** Excludes messages that have already ended. Needs one lookup per conversation, regardless of the number of inbox rows. */
     void withoutEnded() {
         conversations.forEach((conversation, passed) -> {
             long first = passed.spans.get(0).range().first();
@@ -167,7 +171,7 @@ final class PassedMessages {
         }));
     }
 
-    /** Ends them without delivery. */
+    /** Ends the collected messages without delivering them. */
     void endAs(ReceiptKind kind) {
         conversations.forEach((conversation, passed) -> {
             for (Interval range : passed.ranges) {
@@ -177,7 +181,7 @@ final class PassedMessages {
         });
     }
 
-    /** One receipt per conversation, membership and sender, and more where messages between had ended. */
+    /** Appends one receipt per conversation, membership and sender. An ended message in between splits the receipt. */
     void tellSenders(ReceiptKind kind) {
         conversations.forEach((conversation, passed) ->
                 passed.senders.forEach(membership -> membership.forEach((sender, ranges) -> ranges.forEach(range ->

@@ -9,7 +9,7 @@ import io.peerlink.statemachine.state.Directory;
 import io.peerlink.statemachine.state.EntryState;
 import java.util.stream.Stream;
 
-/** Changes what other peers can learn about the caller: its directory entry and its presence. */
+/** Updates the caller's directory profile and the visibility of its presence. */
 final class ProfileApplier {
     private final EntryState state;
 

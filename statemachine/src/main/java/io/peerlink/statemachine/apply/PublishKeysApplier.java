@@ -4,7 +4,7 @@ import io.peerlink.log.v1.PublishKeys;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.state.EntryState;
 
-/** Keeps what a peer publishes for others to encrypt with, without looking into it. */
+/** Stores a peer's published encryption key and signature as opaque bytes. */
 final class PublishKeysApplier {
     private final EntryState state;
 

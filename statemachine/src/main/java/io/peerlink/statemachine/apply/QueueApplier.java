@@ -17,9 +17,9 @@ import io.peerlink.statemachine.state.OpenQueue;
 import io.peerlink.statemachine.state.ScheduledTask;
 import org.jspecify.annotations.Nullable;
 
-/** Checks who may use a queue, and executes its commands and timers. */
+/** Authorizes and executes queue commands, and runs the queues' timers. */
 final class QueueApplier {
-    /** The rows that one command changes among the dead letters, and that one task checks. */
+    /** The maximum number of rows that one dead-letter command changes, or that one task checks. */
     private static final int ROWS_MAX = 500;
     /** Far above the edge's limits, and low enough that no sum or backoff overflows. */
     private static final long DURATION_MS_MAX = 1L << 40;
@@ -78,7 +78,7 @@ final class QueueApplier {
         };
     }
 
-    /** Whether a message answers a job that another worker has run or will run, because the sender's lease timed out. */
+    /** Returns true if the message replies to a job whose lease the sender lost, so that another worker has run or will run it. */
     boolean isStaleReply(String sender, SendMessage message) {
         String queue = message.getReplyToConversation();
         long sequence = message.getReplyToSequence();
@@ -99,7 +99,7 @@ final class QueueApplier {
         };
     }
 
-    /** The leader has authenticated the operator, who can change dead letters but cannot work. */
+    /** Returns true for an operator's dead-letter command. The leader has authenticated the operator, who cannot lease jobs. */
     private static boolean isByOperator(QueueCommand command) {
         return command.hasChangeDead() && !command.getOperator().isEmpty();
     }

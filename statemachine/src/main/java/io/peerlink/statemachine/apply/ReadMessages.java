@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whose messages a peer has read in a part of a conversation, as far as one look goes: rows come with their bodies, which may
- * be many and large. Apply thread only.
+ * Finds the senders of the messages that a peer has read in a range of a conversation. The scan has a cost limit, because message rows
+ * include the bodies and may be large. Apply thread only.
  */
 final class ReadMessages {
     private final String conversation;
@@ -30,8 +30,8 @@ final class ReadMessages {
     private long last;
 
     /**
-     * @param due names conversation and reader
-     * @param costMax bound on messages and KiB together, and on endings; the row that reaches it is still taken
+     * @param due identifies the conversation and the reader
+     * @param costMax limits the messages plus KiB read, and the number of ended ranges. The row that reaches the limit is still processed
      */
     ReadMessages(EntryState state, LatestRow rows, ScheduledTask due, Interval part, int costMax) {
         this.conversation = due.name();
@@ -80,7 +80,7 @@ final class ReadMessages {
         }
     }
 
-    /** From the lowest to the highest of each sender; since log format 9 for each part between messages that had ended. */
+    /** Returns the receipt ranges per sender. An ended message splits a range. */
     Map<String, List<Interval>> senders() {
         return senders;
     }
@@ -89,7 +89,7 @@ final class ReadMessages {
         return cost;
     }
 
-    /** How far the look went. */
+    /** Returns the last sequence that the scan covered. */
     long last() {
         return last;
     }

@@ -11,12 +11,12 @@ import java.time.Duration;
 /**
  * Drops receipts that a peer has left unconfirmed for longer than the retention time.
  *
- * <p>An inbox has one cursor, so this class confirms on the peer's behalf, as a session that receives only receipts
- * would. It stops at the first message that is still owed; the receipts after that message wait until it is confirmed
- * or expires. Each peer has at most one task, which reschedules itself while the inbox is not empty.
+ * <p>An inbox has one cursor, so this class confirms on the peer's behalf, as a session that receives only receipts would. It stops at the
+ * first pending message; the receipts after that message remain until it is confirmed or expires. Each peer has at most one task, which
+ * reschedules itself while the inbox is not empty.
  */
 final class ReceiptExpiry {
-    /** The most inbox entries that one task passes. A confirmation always gets this far. */
+    /** The maximum number of inbox entries that one task confirms. A cursor command always advances at least this far. */
     private static final int ENTRIES_MAX = Outcome.CursorAdvanced.ENTRIES_SURE;
 
     private static final long BLOCKED_RETRY_MS_MAX = Duration.ofHours(1).toMillis();

@@ -14,17 +14,17 @@ import java.util.TreeMap;
  * tick, during which no peer joins or leaves. Apply thread only.
  */
 final class RecipientPager {
-    /** Memberships looked at at once. */
+    /** The maximum number of memberships per page. */
     private static final int MEMBERSHIPS_MAX = 300;
 
-    /** Rows that they may take; the membership that reaches it is finished. */
+    /** The row budget of one page. The membership that reaches it is still completed. */
     private static final int ROWS_MAX = 1_000;
 
     private final EntryState state;
     private final RowBudget budget;
     /**
-     * Small groups, since work about one mostly comes together: where many have left lately, RocksDB takes long to find that there
-     * is nobody else.
+     * Caches the participants of groups that fit on one page. Tasks for the same group tend to be adjacent, and the scan is slow if many
+     * members have left recently, because RocksDB must skip their tombstones.
      */
     private final Map<String, Participants> known = new TreeMap<>();
 
@@ -33,7 +33,7 @@ final class RecipientPager {
         this.budget = budget;
     }
 
-    /** Those who have not had their turn. */
+    /** Returns the next page of participants that the task has not visited. */
     Participants of(ScheduledTask task) {
 
         if (Conversations.isDirect(task.name())) {
@@ -51,7 +51,7 @@ final class RecipientPager {
         return found;
     }
 
-    /** Whether a portion that took so many rows ends. */
+    /** Returns true if a page that has cost this many rows must end. */
     boolean isPageFull(long rows) {
         return rows >= ROWS_MAX;
     }

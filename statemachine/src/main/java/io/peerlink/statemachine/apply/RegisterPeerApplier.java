@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Registering the same key, issuer or idempotency key again changes nothing.
  */
 final class RegisterPeerApplier {
-    /** Short, because the idempotency key yields the token for this long. */
+    /** The window is short because the idempotency key can retrieve the token during it. */
     private static final long REPEAT_WINDOW_MS = Duration.ofHours(1).toMillis();
 
     private final EntryState state;
@@ -86,10 +86,10 @@ final class RegisterPeerApplier {
             return new Outcome.Refused(Rejection.NAME_TAKEN);
         }
         if (!command.hasToken() && peer.getLockedKey().equals(command.getPublicKey())) {
-            // Who forgot to make another one would let the thief in again.
+            // The locked key may have been stolen, so registering it again would restore the thief's access.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
-        // Locked: only by the code that was made then.
+        // A locked name can be recovered only with the code that was created by the lock.
         if (!useUnlockCode(peer, command)) {
             return new Outcome.Refused(Rejection.INVITE_INVALID);
         }
@@ -97,7 +97,7 @@ final class RegisterPeerApplier {
         return registered(command, false);
     }
 
-    /** An issuer gets only its own names, even with an unlock code. */
+    /** Handles an issuer's registration of an existing name. The issuer must already own the name, even if it has an unlock code. */
     private Outcome againForIssuer(RegisterPeer command) {
         PeerRecord peer = state.peers().find(command.getName());
         if (peer == null || !peer.getIssuer().equals(command.getIssuer())) {

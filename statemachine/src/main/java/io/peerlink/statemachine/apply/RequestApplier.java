@@ -40,7 +40,7 @@ final class RequestApplier {
         markRead.begin();
     }
 
-    /** How many of a request's sequences, starting at index {@code from}, get one result. */
+    /** Returns the number of the request's sequences, starting at index {@code from}, that share one result. */
     int alike(String peer, Request request, int from) {
         return request.hasSendMessage()
                 ? sendMessage.alike(
@@ -66,7 +66,7 @@ final class RequestApplier {
             case SET_PROFILE -> sinceQueues(() -> new ProfileApplier(state).setProfile(peer, request.getSetProfile()));
             case HIDE_PRESENCE ->
                 sinceQueues(() -> new ProfileApplier(state).hidePresence(peer, request.getHidePresence()));
-            // A number from a later version still refuses; which words it had does not matter here.
+            // An unknown rejection number from a later version is still a rejection. The exact reason does not affect the state.
             case REFUSED ->
                 new RequestResult.Refused(
                         Rejection.of(request.getRefused().getRejection()).orElse(Rejection.BAD_REQUEST));
@@ -74,7 +74,7 @@ final class RequestApplier {
         };
     }
 
-    /** In an earlier format the request is unknown, as it is to an older router. */
+    /** Executes a request that needs log format 13. Before that format it is rejected as unknown, as an older router would do. */
     private RequestResult sinceQueues(Supplier<RequestResult> request) {
         return state.entry().hasQueuesAndChat() ? request.get() : new RequestResult.Refused(Rejection.BAD_REQUEST);
     }

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects results of consecutive requests; neighbours that differ only by rising sequences become one run. */
+/** Collects the results of consecutive requests. Adjacent results that differ only in their ascending sequences form one run. */
 final class RequestRuns {
     private final List<RequestRun> runs = new ArrayList<>();
     private @Nullable RequestResult first;
     private long firstSequence;
     private int count;
 
-    /** {@code results} of consecutive requests, of which {@code result} is the first. */
+    /** Adds the results of {@code results} consecutive requests, of which {@code result} is the first. */
     void add(long sequence, int results, RequestResult result) {
         if (first != null && continues(first, result)) {
             count += results;

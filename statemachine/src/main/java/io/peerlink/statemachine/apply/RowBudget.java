@@ -3,11 +3,11 @@ package io.peerlink.statemachine.apply;
 import com.google.protobuf.MessageLite;
 
 /**
- * How many rows a tick may still read or write. What a piece of work costs shows while it is done: pieces are so small that the
- * last one may go beyond. Apply thread only.
+ * The number of rows that a tick may still read or write. A task's cost is known only after it runs, so the last task may exceed the
+ * budget; tasks are small enough for that. Apply thread only.
  */
 final class RowBudget {
-    /** Of a large row, what takes as long to read as a small one. */
+    /** Reading this many bytes of a large row costs about as much as reading one small row. */
     private static final int BYTES_PER_ROW = 2 * 1_024;
 
     private long left;
@@ -17,12 +17,12 @@ final class RowBudget {
         this.left = rowsMax;
     }
 
-    /** Takes the row of a piece of work, unless nothing is left for it. */
+    /** Charges one row to start a task. Returns false if the budget is exhausted. */
     boolean take() {
         return takeAbove(0);
     }
 
-    /** As {@link #take}, but leaves so much to others. */
+    /** Like {@link #take}, but reserves {@code reserve} rows for other task types. */
     boolean takeAbove(long kept) {
         if (left <= kept) {
             overdrawn = true;
@@ -32,22 +32,22 @@ final class RowBudget {
         return true;
     }
 
-    /** What is left above that. */
+    /** Returns the remaining budget minus the reserve. */
     long above(long kept) {
         return left - kept;
     }
 
-    /** Charges what a piece of work turned out to cost; it is finished in any case. */
+    /** Charges a task's actual cost, which may overdraw the budget. */
     void charge(long rows) {
         left -= rows;
     }
 
-    /** Charges for a row that may be large. */
+    /** Charges for reading a row, in proportion to its size. */
     void chargeFor(MessageLite row) {
         charge(1 + row.getSerializedSize() / BYTES_PER_ROW);
     }
 
-    /** Whether work had to be left. */
+    /** Returns true if a task was deferred for lack of budget. */
     boolean isOverdrawn() {
         return overdrawn;
     }

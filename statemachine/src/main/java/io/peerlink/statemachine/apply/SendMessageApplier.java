@@ -23,20 +23,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Gives messages their places in the conversation and a pointer to them in every recipient's inbox. */
+/** Appends messages to their conversation, and adds a pointer to them to every recipient's inbox. */
 final class SendMessageApplier {
     /**
-     * Pointers to group messages that one entry may bring to inboxes. They are in memory until it is written, so a burst to two large
-     * groups in turns, which shares none, would end every router, and again at each start.
+     * The maximum number of inbox pointers that one entry may create for group messages. Pointers stay in memory until the entry is
+     * committed, and sends that alternate between two large groups cannot share them. Without this limit, such a burst would exhaust the
+     * heap of every router, and again on each replay.
      */
     private static final int POINTERS_MAX = 500_000;
 
     private static final Members NOBODY = new Members(List.of(), List.of());
 
     private final EntryState state;
-    // By sender, then by addressee: what a send needs, looked up once per entry.
+    // Routes by sender and then by recipient name. Each is resolved once per entry.
     private final Map<String, Map<String, Route>> routes = new TreeMap<>();
-    // By group, for all who send to it.
+    // Members by group, shared by all senders.
     private final Map<String, Members> members = new TreeMap<>();
     private @Nullable Route lastRoute;
     private long groupChanges;
@@ -47,7 +48,7 @@ final class SendMessageApplier {
         this.state = state;
     }
 
-    /** Where messages of one sender to one addressee go: to the queue, or to all of these inboxes but a group's sender's. */
+    /** The destination of one sender's messages to one name: a queue, or a list of inboxes. A group send skips the sender's inbox. */
     private record Route(
             String sender,
             String to,
@@ -59,17 +60,17 @@ final class SendMessageApplier {
         }
     }
 
-    /** A group's members, and their inboxes; good while the group gives this very list of names. */
+    /** A group's members and their inboxes. Valid while the group returns the same list instance. */
     private record Members(List<String> names, List<OpenInbox> inboxes) {}
 
-    /** {@code bodies}: those of the request's that are to be sent. The result is the first one's. */
+    /** Sends {@code bodies}, which are some or all of the request's bodies, and returns the result of the first. */
     RequestResult apply(String sender, SendMessage request, List<ByteString> bodies) {
         Route route = knownRoute(sender, request.getTo());
         if (route == null) {
             NameKind kind = state.nameKind(request.getTo());
             Rejection refusal = refusal(sender, request.getTo(), kind);
             if (refusal == null && kind == NameKind.GROUP) {
-                // Before its members' inboxes are looked up, which takes the longer the more they are.
+                // Check the limit before resolving the members' inboxes, which is expensive for a large group.
                 refusal = tooMany();
             }
             if (refusal != null) {
@@ -130,7 +131,7 @@ final class SendMessageApplier {
         return pointers >= POINTERS_MAX ? Rejection.FANOUT_LIMITED : null;
     }
 
-    /** One request may take a queue past its limits. */
+    /** Adds jobs to a queue. The limits are checked once per request, so one request can exceed them. */
     private RequestResult enqueue(Route route, OpenQueue queue, SendMessage request, List<ByteString> bodies) {
         if (InboxAdmission.reaches(queue.size(), request.getInboxMax())) {
             return new RequestResult.Refused(Rejection.QUEUE_FULL);
@@ -164,7 +165,7 @@ final class SendMessageApplier {
         }
     }
 
-    /** How many of these messages, from the first, the recipient's inbox treats alike. Each such part is applied on its own. */
+    /** Returns the number of leading messages that get the same admission decision. Each such part is applied separately. */
     int alike(String sender, SendMessage request, List<ByteString> bodies) {
         boolean limited = bodies.size() > 1
                 && (request.getInboxMax() != 0 || request.getInboxBytesMax() != 0)
@@ -185,7 +186,7 @@ final class SendMessageApplier {
 
     private @Nullable Rejection refusal(String sender, String to, NameKind kind) {
         return switch (kind) {
-            // Whom the addressee blocks sees what it would see if nobody were there.
+            // A blocked sender gets the same error as for an unknown name.
             case PEER -> state.peers().isBlocked(to, sender) ? Rejection.UNKNOWN_NAME : null;
             case GROUP, QUEUE -> {
                 MemberRecord member = state.groups().member(to, sender);
@@ -216,7 +217,7 @@ final class SendMessageApplier {
         return known == null ? null : known.get(to);
     }
 
-    // To compare thousands of names takes as long as to look up their inboxes.
+    // Returns the members' inboxes. Lists are compared by identity, because comparing thousands of names costs as much as the lookups.
     @SuppressWarnings("ReferenceEquality")
     private List<OpenInbox> inboxesOfMembers(String group) {
         List<String> names = state.groups().members(group);
@@ -228,12 +229,12 @@ final class SendMessageApplier {
         return known.inboxes();
     }
 
-    /** Both lists are sorted, and differ by few names if members came and went: the other inboxes are not looked up again. */
+    /** Resolves the inboxes, reusing those of the previous member list. Both lists are sorted and usually differ by a few names. */
     private List<OpenInbox> inboxes(List<String> names, Members before) {
         List<OpenInbox> inboxes = new ArrayList<>(names.size());
         int at = 0;
         for (String name : names) {
-            // Most are the same object, which equals finds at once.
+            // Test equals first: most names are the same instance, so it returns immediately.
             while (at < before.names().size()
                     && !before.names().get(at).equals(name)
                     && before.names().get(at).compareTo(name) < 0) {

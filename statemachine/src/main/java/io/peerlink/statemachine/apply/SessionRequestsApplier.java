@@ -11,14 +11,11 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.SessionLedger;
 import java.util.List;
 
-/**
- * Carries out the requests of one session in sequence order, each exactly once: a repeat gets the outcome that the first
- * try had.
- */
+/** Executes a session's requests in sequence order, each exactly once. A retry gets the outcome of the first attempt. */
 final class SessionRequestsApplier {
     /**
-     * Outcomes that a session may ask for again, whatever it says is settled: more than may be without one on a stream, by any
-     * router's configuration. Else one that never says so would keep them all until it is forgotten.
+     * The maximum number of outcomes kept per session. It exceeds any configurable limit on a stream's in-flight requests. Without it, a
+     * client that never advances its lowest unsettled sequence would retain every outcome until the session is deleted.
      */
     private static final long OUTCOMES_MAX = 100_000;
 
@@ -39,7 +36,7 @@ final class SessionRequestsApplier {
         }
         PeerRecord peer = state.peers().find(command.getPeer());
         if (peer == null || peer.getKeyChanges() != ledger.keyChanges()) {
-            // What was on its way when the key was taken away comes too late.
+            // Reject requests that were in flight when the key was rotated or locked.
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
         if (!command.getToken().isEmpty() && state.tokens().valid(command.getPeer(), command.getToken()) == null) {
@@ -62,12 +59,12 @@ final class SessionRequestsApplier {
         return new Outcome.Settled(runs.finish());
     }
 
-    /** Who settles as it goes has few rows; they always go. */
+    /** Deletes outcomes below a sequence. The guaranteed minimum is enough for a client that settles its requests promptly. */
     private void settle(SessionLedger ledger, long below) {
         state.looked(ledger.settleBelow(below, Math.max(ROWS_SURE, state.looksLeft())));
     }
 
-    /** A request with several sequences may be a repeat at first and new from one of them on. */
+    /** Executes or replays a request. If it covers several sequences, the first ones may be retries and the rest new. */
     private void settle(
             SessionLedger ledger, long firstSequence, Request request, List<Integer> checksums, RequestRuns runs) {
         for (int i = 0; i < checksums.size(); ) {
@@ -88,7 +85,7 @@ final class SessionRequestsApplier {
         }
     }
 
-    /** Of a sequence that is not the next one. */
+    /** Returns the stored outcome of a retried sequence, or a rejection if the sequence is out of range or conflicts. */
     private static RequestResult answer(SessionLedger ledger, long sequence, int checksum) {
         if (Long.compareUnsigned(sequence, ledger.lastSequence() + 1) > 0) {
             return new RequestResult.Refused(Rejection.SEQUENCE_GAP);
@@ -102,7 +99,7 @@ final class SessionRequestsApplier {
                 : new RequestResult.Refused(Rejection.SEQUENCE_CONFLICT);
     }
 
-    /** A request without checksums takes one sequence. */
+    /** Returns one checksum per sequence. A request without checksums uses one sequence. */
     private static List<Integer> checksums(Request request) {
         List<Integer> checksums = request.getChecksumsCount() == 0 ? List.of(0) : request.getChecksumsList();
         if (request.hasSendMessage() && Math.max(1, request.getSendMessage().getBodiesCount()) != checksums.size()) {

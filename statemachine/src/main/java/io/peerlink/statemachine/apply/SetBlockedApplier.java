@@ -7,8 +7,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 
 /**
- * Puts a peer on the caller's block list, or takes it off; what is so already may be asked for again. A blocked peer's
- * invitations go.
+ * Adds a name to the caller's block list or removes it. Both are idempotent. Blocking a peer also deletes its invitations to the caller.
  */
 final class SetBlockedApplier {
     private final EntryState state;
@@ -23,7 +22,7 @@ final class SetBlockedApplier {
         if (caller == null) {
             return new RequestResult.Refused(Rejection.NOT_REGISTERED);
         }
-        // Nobody who is blocked can be told from nobody who is there, so names that are free may be blocked too.
+        // Unregistered names can be blocked too. A rejection would reveal whether a name is unknown or its peer blocks the caller.
         if (other.equals(peer)) {
             return new RequestResult.Refused(Rejection.NOT_YOURSELF);
         }
@@ -37,7 +36,7 @@ final class SetBlockedApplier {
             return new RequestResult.Refused(Rejection.TOO_MANY_BLOCKED);
         }
         if (fresh) {
-            // Else one could fill another's list for good.
+            // Otherwise the blocked peer's invitations would occupy the caller's invitation list permanently.
             for (String group : state.peers().invitationsBy(peer, other)) {
                 state.peers().uninvite(peer, group);
                 state.groups().countInvited(group, -1);

@@ -8,7 +8,7 @@ import io.peerlink.statemachine.state.ScheduledTask;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Does what has become due, up to the tick's bound on rows; the rest is left for the next tick. */
+/** Runs the tasks that are due, up to the tick's row budget. The next tick runs the rest. */
 final class TickApplier {
     private final EntryState state;
     private final LeaveGroupApplier leaving;
@@ -24,13 +24,13 @@ final class TickApplier {
         state.messages().seal();
         long rowsMax = Math.max(1, Integer.toUnsignedLong(command.getRowsMax()));
         RowBudget budget = new RowBudget(rowsMax);
-        // Who sends much that expires soon, or reads much, must not keep old messages from being deleted.
+        // Reserve a quarter of the budget, so that heavy expiry or read traffic cannot starve history trimming.
         long kept = rowsMax / 4;
         RecipientPager recipients = new RecipientPager(state, budget);
         MessageExpiry expiry = new MessageExpiry(state, recipients, budget);
         HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
         if (state.entry().hasQueuesAndChat()) {
-            // Workers wait for these, so they come first, with a part of the budget.
+            // Queue tasks run first because workers wait for them, but they may use only part of the budget.
             QueueApplier queues = new QueueApplier(state);
             boolean knowsOutages = state.entry().supports(Formats.APPLICATIONS) && command.getProposedAtMs() > 0;
             long nowMs = knowsOutages ? Math.min(command.getProposedAtMs(), state.clockMs()) : state.clockMs();
@@ -88,7 +88,7 @@ final class TickApplier {
         }
         long rememberedMs = state.clockMs() - Math.max(0, command.getIncarnationRetentionMs());
         work(ScheduledTask.Type.INCARNATION, rememberedMs, due -> budget.take(), due -> forget(due, budget));
-        // Last: whoever leaves again and again must not keep the rest from being done.
+        // Leave tasks run last, so that a peer that leaves repeatedly cannot starve the other tasks.
         work(
                 ScheduledTask.Type.LEAVING,
                 state.clockMs(),

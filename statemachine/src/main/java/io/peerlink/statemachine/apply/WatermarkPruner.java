@@ -21,10 +21,10 @@ import io.peerlink.statemachine.store.Transaction;
  * visits the participants page by page and schedules a follow-up task for the rest. Apply thread only.
  */
 final class WatermarkPruner {
-    /** Of one peer in one table, that go at once. */
+    /** The maximum number of rows deleted per peer and table in one pass. */
     private static final int PEER_ROWS_MAX = 300;
 
-    /** What it takes to find that there is nothing to forget of a peer. */
+    /** The cost in rows of checking a peer that has nothing to prune. */
     private static final int ROWS_PER_PEER = 5;
 
     private final EntryState state;
@@ -38,11 +38,12 @@ final class WatermarkPruner {
     }
 
     /**
-     * Begins after a run was deleted, if none before it is left: what lies above an older one may be the time of its delivery.
+     * Starts pruning after a run was deleted, but only if no older run is still stored. A mark above an older run may hold that run's
+     * delivery time.
      *
-     * @param run the work that deleted it
-     * @param last its last message
-     * @param retainedMs up to when work is due
+     * @param run the task that deleted the run
+     * @param last the run's last sequence
+     * @param retainedMs the cutoff time of due retention tasks
      */
     void begin(ScheduledTask run, long last, long retainedMs) {
         OpenConversation conversation = state.messages().of(run.name());
@@ -56,15 +57,15 @@ final class WatermarkPruner {
         if (!inProgress && Conversations.isDirect(run.name())) {
             resume(work);
         } else if (!inProgress) {
-            // Behind the other runs that go now, so that one round over all members is for all of these.
+            // Queue the task after the other runs that this tick deletes, so that one pass over the members covers all of them.
             state.taskQueue().put(work);
         }
     }
 
-    /** Does a part of a round over everybody. */
+    /** Prunes the next page of participants. */
     void resume(ScheduledTask task) {
         OpenConversation conversation = state.messages().of(task.name());
-        // Where somebody's share is used up, the round ends there for all behind him too.
+        // If one peer reached the row limit, the pass stops at that sequence for all later peers too.
         long upTo = task.peer().isEmpty() ? conversation.firstSequence() - 1 : task.upTo();
         Interval deleted = new Interval(conversation.forgottenBelow(), upTo);
         PruneProgress progress = new PruneProgress(task.name(), deleted, PEER_ROWS_MAX);
@@ -101,7 +102,7 @@ final class WatermarkPruner {
         }
     }
 
-    /** The oldest message that is stored from {@code first} on, or the next that will be. */
+    /** Returns the oldest stored sequence at or after {@code first}, or the next sequence to be assigned if there is none. */
     private long oldest(OpenConversation conversation, long first) {
         long next = conversation.lastSequence() + 1;
         if (first >= next) {

@@ -1,4 +1,7 @@
-/** One applier per command and per request kind: decides from the state, then changes it. */
+/**
+ * Dispatches commands, requests and scheduled tasks to the appliers in the subpackages. An applier validates its input against the state
+ * and then changes the state.
+ */
 @NullMarked
 package io.peerlink.statemachine.apply;
 
