@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads who is in which group, who may come, and who may not. Stateless. */
+/** Reads memberships, invitations, block lists and invite codes. */
 final class AccessReader {
     private AccessReader() {}
 
-    /** Second names of rows whose first is {@code name}. */
+    /** Returns the second name of each key whose first name is {@code name}. */
     static List<String> namesBehind(Rows rows, Table<Empty> table, String name, String after, int max) {
         List<String> names = new ArrayList<>();
         byte[] prefix = KeyCodec.prefix(name);
@@ -54,7 +54,7 @@ final class AccessReader {
         return name != null && (name.getKind() == NameKind.GROUP || name.getKind() == NameKind.QUEUE);
     }
 
-    /** Those to groups that are gone are not told. */
+    /** Returns the peer's invitations, omitting those to deleted groups. */
     static List<InvitationView> invitations(Rows rows, String peer, String afterGroup, int max) {
         List<InvitationView> invitations = new ArrayList<>();
         byte[] prefix = KeyCodec.prefix(peer);

@@ -5,9 +5,9 @@ import io.peerlink.statemachine.StateView.Backlog;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.ReadSnapshot;
 
-/** Adds up what the cursors say is not confirmed. Belongs to one call. */
+/** Sums the unconfirmed inbox entries of all peers from their cursors. An instance serves one call. */
 final class BacklogReader {
-    /** Names are ASCII. */
+    /** Sorts after every name, because names are ASCII. */
     private static final byte[] BEHIND_ALL_NAMES = {(byte) 0xff};
 
     private final int peersMax;

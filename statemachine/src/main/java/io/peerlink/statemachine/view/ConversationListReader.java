@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Reads one page of a peer's conversation list. Direct conversations are stored in order. Groups are sorted on each call,
- * which takes three reads for each of the peer's groups. Belongs to one call.
+ * Reads one page of a peer's conversation list. Direct conversations are stored in order. Groups are sorted on each call, which takes three
+ * reads for each of the peer's groups. An instance serves one call.
  */
 final class ConversationListReader {
     /** The page ends after it has read this many bytes of messages to count the unread ones. */

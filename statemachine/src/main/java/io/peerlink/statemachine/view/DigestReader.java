@@ -11,7 +11,7 @@ import io.peerlink.statemachine.store.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 
-/** Hashes rows: table number, length of key, key, length of value, value; all in order. Stateless. */
+/** Hashes all rows in order. Each row contributes its table number, key length, key, value length and value. */
 final class DigestReader {
     private DigestReader() {}
 
@@ -43,7 +43,7 @@ final class DigestReader {
         sha256.update(value);
     }
 
-    /** A peer's row counts its sessions too. */
+    /** Removes the incarnation counter from a peer's row, because the content hash excludes sessions. */
     private static byte[] withoutSessions(byte[] peer) {
         return Tables.PEERS.decode(peer).toBuilder()
                 .clearLastIncarnation()

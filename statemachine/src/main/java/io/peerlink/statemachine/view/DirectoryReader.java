@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reads one page of a directory search. Belongs to one call. */
+/** Reads one page of a directory search. An instance serves one call. */
 final class DirectoryReader {
     private static final int SCANNED_MAX = 5_000;
     private static final long BYTES_MAX = 1024 * 1024;
-    /** Names are ASCII. */
+    /** Sorts after every name, because names are ASCII. */
     private static final byte[] END = {(byte) 0xff};
 
     private final Rows rows;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tells which messages of a peer's inbox have ended, reading endings in portions per conversation. Must be asked in rising
- * order per conversation, as an inbox lists them. Belongs to one call.
+ * Determines which messages in a peer's inbox have ended, reading the ended ranges in batches. Calls for one conversation must be in
+ * ascending sequence order, as in the inbox. An instance serves one query.
  */
 final class EndedMessages {
     private static final int PORTION = 256;
@@ -24,10 +24,10 @@ final class EndedMessages {
         this.peer = peer;
     }
 
-    /** Endings of one conversation: complete from the first to the last sequence of the interval. */
+    /** All ended ranges of one conversation within the covered interval. */
     private record Known(Interval covered, List<UndeliveredRanges.Ending> endings) {}
 
-    /** The parts of {@code first..last} that are still owed, ascending. */
+    /** Returns the parts of {@code first..last} that have not ended, in ascending order. */
     List<Interval> owed(String conversation, long first, long last) {
         List<Interval> owed = new ArrayList<>();
         long from = first;

@@ -15,14 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads one page of a conversation backwards, inside the viewer's memberships only: who sent a message was a member at its
- * place too. Belongs to one call.
+ * Reads one page of a conversation backwards. It reads only within the viewer's memberships, which also cover the viewer's own messages. An
+ * instance serves one call.
  */
 final class HistoryReader {
-    /**
-     * That one page goes through. Whoever joins and leaves a group all day, with nothing sent in between, would else keep the queries of all
-     * others waiting.
-     */
+    /** The maximum number of memberships scanned for one page. Without it, a peer with many empty memberships could stall other queries. */
     private static final int MEMBERSHIPS_MAX = 10_000;
 
     private final ReadSnapshot rows;
@@ -42,7 +39,7 @@ final class HistoryReader {
             return Optional.empty();
         }
         long last = record == null ? 0 : record.getLastSequence();
-        // Behind the oldest, what was deleted would be passed over one by one.
+        // Stop at the oldest stored message. A seek below it would iterate over the tombstones of trimmed rows.
         long oldest = record == null ? 1 : Math.max(1, record.getFirstSequence());
         if (beforeSequence > 0) {
             last = Math.min(last, beforeSequence - 1);
@@ -60,7 +57,7 @@ final class HistoryReader {
         return Optional.of(page.finish());
     }
 
-    /** Gives the place from which to go on: no message lies between it and the interval. */
+    /** Adds the interval's messages to the page, and returns the sequence at which to continue. No message is skipped in between. */
     private long collect(Interval interval, Page page) {
         long sequence = interval.last();
         while (sequence >= interval.first()) {
@@ -79,7 +76,7 @@ final class HistoryReader {
         return sequence;
     }
 
-    /** Takes messages, newest first, until one is too many: that one tells that there is more. */
+    /** Collects messages, newest first. The first message that does not fit sets {@code more}. */
     private static final class Page {
         private final int messagesMax;
         private final List<MessagesView> newestFirst = new ArrayList<>();
@@ -92,7 +89,7 @@ final class HistoryReader {
 
         private boolean add(MessagesView message) {
             bodyBytes += message.bodyBytes() + message.metadata().size();
-            // However large a message is, a page must get past it.
+            // The first message is always included, so that paging makes progress even if the message is too large.
             boolean tooLarge = bodyBytes > StateView.HISTORY_BODY_BYTES_MAX && !newestFirst.isEmpty();
             more = tooLarge || newestFirst.size() >= messagesMax;
             if (!more) {
@@ -101,7 +98,7 @@ final class HistoryReader {
             return !more;
         }
 
-        /** What is older may be asked for from the oldest of these messages on. */
+        /** Ends the page before it is full. The caller can request older messages starting from the oldest one on the page. */
         private void endEarly() {
             more = !newestFirst.isEmpty();
         }

@@ -17,9 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads one page of an inbox. Belongs to one call. */
+/** Reads one page of an inbox. An instance serves one call. */
 final class InboxReader {
-    /** Bound on what a call passes over without giving it out, so that a long dead stretch cannot hold a thread. */
+    /** The maximum number of entries that one call skips, so that a long run of ended or filtered entries cannot occupy a thread. */
     private static final int SKIPPED_MAX = 10_000;
 
     private final Rows rows;
@@ -42,9 +42,9 @@ final class InboxReader {
     }
 
     /**
-     * Where a page starts.
+     * The start of a page.
      *
-     * @param skipsConfirmed whether the confirmed cursor counts if it is above {@code afterSequence}
+     * @param skipsConfirmed whether to start after the confirmed cursor if it is above {@code afterSequence}
      */
     record Start(long afterSequence, boolean skipsConfirmed) {
         long after(CursorRecord cursor) {
@@ -52,7 +52,7 @@ final class InboxReader {
         }
     }
 
-    /** Whether one entry brought all that the inbox has behind a sequence, by what it changed. */
+    /** Returns true if one log entry's changes contain the whole inbox from the start position to the head. */
     static boolean isAllIn(Rows changed, String peer, Start start) {
         var cursor = changed.get(Tables.CURSORS, KeyCodec.name(peer));
         if (cursor == null) {
@@ -60,7 +60,7 @@ final class InboxReader {
         }
         long next = start.after(cursor) + 1;
         byte[] prefix = KeyCodec.prefix(peer);
-        // An entry's rows of an inbox follow one another, up to its head.
+        // The inbox rows of one log entry are contiguous and end at the head.
         return next > cursor.getHead() || changed.floorKey(Tables.INBOX, prefix, KeyCodec.append(prefix, next)) != null;
     }
 
@@ -128,12 +128,12 @@ final class InboxReader {
     private void addMessages(long firstInbox, MessageSpan span, int deliveriesMax, long bytesMax) {
         long first = span.getFirstSequence();
         long last = first + span.getCount() - 1;
-        // Looking no further than the page can reach keeps a call's cost to its page.
+        // Clip the range to the entries that this page can reach, which bounds the cost of the call.
         last = Math.min(last, first + deliveriesMax + SKIPPED_MAX);
         long next = first;
         for (Interval owed : ended.owed(span.getConversation(), first, last)) {
             skipped += owed.first() - next;
-            // Also if the page ends here: else the next one would begin with the same gap.
+            // Advance past the skipped messages even if the page ends here, or the next page would skip them again.
             upTo = firstInbox + (owed.first() - first) - 1;
             next = owed.last() + 1;
             for (long sequence = owed.first(); sequence <= owed.last(); ) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 final class JobStatusReader {
     private JobStatusReader() {}
 
-    /** The job as the one recipient of its message. */
+    /** Returns the job's state as the status of its message's single recipient. */
     static RecipientView recipient(String queue, JobRange row) {
         String peer = row.recipient(queue);
         long atMs = row.run().getAtMs();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds messages, row by row. Belongs to one call. */
+/** Finds messages by sequence, and caches the last row read. An instance serves one call. */
 final class MessageReader {
     private final Rows rows;
     private final RunCache cache;
@@ -22,7 +22,7 @@ final class MessageReader {
         this.cache = cache;
     }
 
-    /** A row and where it begins. */
+    /** A message row and its first sequence. */
     record Found(String conversation, long first, StoredRun run) {
         long lastSequence() {
             return first + run.length() - 1;
@@ -36,16 +36,16 @@ final class MessageReader {
             return run.sender(place(sequence));
         }
 
-        /** The message. */
+        /** Returns the single message with this sequence. */
         MessagesView view(long sequence) {
             return view(sequence, 1, Long.MAX_VALUE);
         }
 
         /**
-         * The message and those behind it that are alike but for their bodies.
+         * Returns this message and the following messages of the same span.
          *
-         * @param messagesMax at most this many, &gt; 0
-         * @param bytesMax ends with the message that reaches this many body bytes
+         * @param messagesMax the maximum number of messages; positive
+         * @param bytesMax the result ends with the message that reaches this many body bytes
          */
         MessagesView view(long sequence, long messagesMax, long bytesMax) {
             int place = place(sequence);
@@ -76,7 +76,7 @@ final class MessageReader {
         }
     }
 
-    /** The row with the greatest first sequence up to {@code sequence}; it may end before it. */
+    /** Returns the last row that starts at or before {@code sequence}, or null. The row may end before that sequence. */
     @Nullable Found floor(String conversation, long sequence) {
         Found known = last;
         if (known != null && known.conversation().equals(conversation) && known.holds(sequence)) {
@@ -116,7 +116,7 @@ final class MessageReader {
         return Optional.of(sequences);
     }
 
-    /** The row that holds the message, or null if there is no such message (any more). */
+    /** Returns the row that holds the message, or null if the message does not exist or was trimmed. */
     @Nullable Found find(String conversation, long sequence) {
         Found found = floor(conversation, sequence);
         return found != null && found.holds(sequence) ? found : null;

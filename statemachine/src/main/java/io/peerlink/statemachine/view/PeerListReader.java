@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads one page of the registered peers. Belongs to one call. */
+/** Reads one page of the registered peers. An instance serves one call. */
 final class PeerListReader {
     private static final int SCANNED_PEERS_MAX = 10_000;
     private static final int ENTRIES_PER_PEER_MAX = 1_000;
@@ -21,7 +21,7 @@ final class PeerListReader {
     /** Bounds the inbox entries that one page examines for peers that the filter then omits. */
     private static final int OMITTED_ENTRIES_MAX = 100_000;
 
-    /** Names are ASCII. */
+    /** Sorts after every name, because names are ASCII. */
     private static final byte[] END = {(byte) 0xff};
 
     private final ReadSnapshot rows;

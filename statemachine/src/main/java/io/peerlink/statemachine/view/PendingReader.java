@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Counts what is still owed to a peer. Belongs to one call. */
+/** Counts a peer's pending messages. An instance serves one call. */
 final class PendingReader {
     private final ReadSnapshot rows;
     private final EndedMessages ended;

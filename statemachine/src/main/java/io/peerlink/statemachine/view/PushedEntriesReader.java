@@ -11,7 +11,7 @@ import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers questions about inbox entries that a client already holds. Belongs to one call. */
+/** Answers queries about inbox entries that a client has already received. An instance serves one call. */
 final class PushedEntriesReader {
     private final Rows rows;
     private final MessageReader messages;

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the reply to one message. Belongs to one call. */
+/** Finds the reply to one message. An instance serves one call. */
 final class ReplyReader {
     /** How many repliers are considered for a message to a group. */
     private static final int REPLIERS_MAX = 1_000;

@@ -7,17 +7,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decoded message rows that will be read again, within moments: a pump reads a large row page by page, and the pumps of a group's
- * members read the same row. The next collection of the young takes them, and whoever reads on decodes the row once more. Were they
- * held, they would grow old, and only a collection of the whole heap, a tenth of a second, would be rid of them. Rows never change
- * once written, so nothing here is ever stale. Any thread.
+ * Caches decoded message rows that are about to be read again: a pump reads a large row page by page, and the pumps of a group's members
+ * read the same row.
+ *
+ * <p>The references are weak, so the next young collection frees the rows and a later reader decodes them again. With strong references the
+ * rows would be promoted, and only a full collection (about 100 ms) would free them. Rows are immutable, so the cache is never stale.
+ * Thread-safe.
  */
 final class RunCache {
     private static final int ROWS_MAX = 1_024;
 
     private final Map<Key, WeakReference<StoredRun>> runs = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Where a run begins. */
+    /** Identifies a run by its first sequence. */
     record Key(String conversation, long first) {}
 
     synchronized @Nullable StoredRun get(Key key) {

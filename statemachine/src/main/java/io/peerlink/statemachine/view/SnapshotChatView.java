@@ -15,7 +15,7 @@ import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
 import java.util.Optional;
 
-/** Reads conversation lists, replies and the directory, each call from a snapshot of its own. Any thread. */
+/** Reads conversation lists, replies and the directory. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotChatView implements ChatView {
     private final RocksStore store;
     private final RunCache runs;
@@ -59,7 +59,7 @@ final class SnapshotChatView implements ChatView {
         }
     }
 
-    /** Both facts change the PEERS row, which is written at once, so this does not have to write the buffered rows. */
+    /** Hiding presence and blocking both change the PEERS row, which is flushed immediately, so this read needs no flush. */
     @Override
     public boolean showsPresence(String peer, String viewer) {
         try (ReadSnapshot rows = store.writtenSnapshot()) {

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reads queues, each call from a snapshot of its own. Any thread. */
+/** Reads queues. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotQueueView implements QueueView {
-    /** How many rows of expired jobs the search for the oldest new job passes. */
+    /** The maximum number of rows of expired jobs that the search for the oldest new job skips. */
     private static final int SKIPPED_MAX = 100;
-    /** Names are ASCII. */
+    /** Sorts after every name, because names are ASCII. */
     private static final byte[] END = {(byte) 0xff};
 
     private final RocksStore store;

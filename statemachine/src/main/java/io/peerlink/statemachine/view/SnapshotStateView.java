@@ -34,21 +34,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Answers each question from a RocksDB snapshot of its own, or from what the last entry changed. Any thread. */
+/** Serves each query from its own RocksDB snapshot, or from the last entry's changes. Thread-safe. */
 public final class SnapshotStateView implements StateView {
     private final RocksStore store;
     private final RunningHash hashes;
     private final RunCache runs = new RunCache();
     private volatile Applied applied;
-    /** What the last entry changed. Who is online reads its inbox from here: that costs a fraction of asking the tables. */
+    /** The last entry's changes. Connected peers usually read their inbox from here, which is much cheaper than reading RocksDB. */
     private volatile @Nullable Rows newest;
 
-    /** What the last applied entry left. */
+    /** The position, clock, epoch and format after the last applied entry. */
     public record Applied(LogPosition position, long clockMs, long epoch, int clusterFormat) {}
 
-    /**
-     * @param hashes told the stored state's hash
-     */
+    /** @param hashes is initialized with the stored running hash */
     public SnapshotStateView(RocksStore store, RunningHash hashes) {
         this.store = store;
         this.hashes = hashes;
@@ -70,7 +68,7 @@ public final class SnapshotStateView implements StateView {
     /**
      * Called by the apply thread when an entry is committed.
      *
-     * @param changed what it changed
+     * @param changed the rows that the entry changed
      */
     public void advance(Applied entry, Rows changed) {
         newest = changed;
@@ -127,7 +125,7 @@ public final class SnapshotStateView implements StateView {
         return newestWithInbox(peer, start).map(page).orElseGet(() -> ask(page::apply));
     }
 
-    /** The last entry's changes, if they hold all of the inbox from the start on. */
+    /** Returns the last entry's changes if they contain the whole inbox from the start position on. */
     private Optional<Rows> newestWithInbox(String peer, InboxReader.Start start) {
         return Optional.ofNullable(newest).filter(changed -> InboxReader.isAllIn(changed, peer, start));
     }
@@ -270,7 +268,7 @@ public final class SnapshotStateView implements StateView {
         return ask(DigestReader::digest);
     }
 
-    /** For those who must not wait while RocksDB stalls its writers: attaching sessions, and the metrics that tell of it. */
+    /** Reads without flushing, for callers that must not block during a RocksDB write stall: session attachment and metrics. */
     private <T> T askWritten(Function<ReadSnapshot, T> question) {
         try (ReadSnapshot rows = store.writtenSnapshot()) {
             return question.apply(rows);

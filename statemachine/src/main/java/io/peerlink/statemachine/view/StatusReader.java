@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what became of one message for each of its recipients. Belongs to one call. */
+/** Reads the state of one message for each of its recipients. An instance serves one call. */
 final class StatusReader {
     private static final int PORTION = 256;
 
@@ -40,7 +40,7 @@ final class StatusReader {
     /** @param viewer null for an operator, who sees every message */
     Optional<MessageStatus> read(@Nullable String viewer, boolean lackingOnly, String afterPeer, int recipientsMax) {
         var record = rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation));
-        // What was deleted is passed over one by one, so nobody looks for it.
+        // Do not seek for a trimmed message, because the seek would iterate over tombstones.
         boolean isGone = sequence <= 0 || record == null || sequence < record.getFirstSequence();
         var found = isGone ? null : messages.find(conversation, sequence);
         if (found == null) {

@@ -8,12 +8,12 @@ import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.Rows;
 
 /**
- * Counts a peer's unread messages in one conversation, with bounded work. The last sender's streak is counted from the
- * conversation's record, and only the messages before it are read. Belongs to one call.
+ * Counts a peer's unread messages in one conversation, with bounded work. The last sender's streak is counted from the conversation's
+ * record, and only the messages before it are read. An instance serves one call.
  */
 final class UnreadCounter {
     private static final int ENDINGS_MAX = 200;
-    /** The cost of reading a row, beside its bytes. */
+    /** The fixed cost of reading a row, in addition to its size. */
     private static final int ROW_BYTES = 4 * 1024;
     /** About 250 small rows. */
     private static final long COST_MAX = 1024 * 1024;
@@ -41,7 +41,7 @@ final class UnreadCounter {
         return isMinimum;
     }
 
-    /** In bytes read. */
+    /** Returns the cost in bytes read. */
     long cost() {
         return cost;
     }

@@ -1,4 +1,4 @@
-/** Answers to questions about the applied state, each from one RocksDB snapshot. */
+/** Queries on the applied state. Each query reads one RocksDB snapshot. */
 @NullMarked
 package io.peerlink.statemachine.view;
 
