@@ -3,10 +3,11 @@ package io.peerlink.statemachine;
 import java.util.List;
 
 /**
- * What applying one log entry gave.
+ * The result of applying one log entry.
  *
  * @param outcomes one per command, in order
- * @param effects of inboxes, at most one of each kind per peer, in peer order (the tables hold them already); then those of queues and replies, and comparisons
+ * @param effects first the inbox effects, in peer order and at most one of each kind per peer; then the effects of queues, replies and hash
+ *     comparisons. The tables already reflect them
  */
 public record ApplyResult(List<Outcome> outcomes, List<Effect> effects) {
     public ApplyResult {

@@ -27,7 +27,7 @@ public interface ChatView {
      */
     ProfilePage search(String viewer, String prefix, String tag, ByteString after, int profilesMax);
 
-    /** Whether the peer exists, does not hide its presence and does not block the viewer. */
+    /** Returns true if the peer exists, does not hide its presence and does not block the viewer. */
     boolean showsPresence(String peer, String viewer);
 
     /** The last direct conversation and the last group of a page. Direct conversations and groups are ordered separately. */

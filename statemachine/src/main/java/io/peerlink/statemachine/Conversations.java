@@ -11,17 +11,17 @@ public final class Conversations {
 
     private Conversations() {}
 
-    /** The id of the conversation of two peers; both may be the same. */
+    /** Returns the id of the direct conversation between two peers, which may be the same peer. */
     public static String direct(String peer, String other) {
         return peer.compareTo(other) <= 0 ? peer + JOINER + other : other + JOINER + peer;
     }
 
-    /** Whether the id is a pair's. */
+    /** Returns true if the id names a direct conversation. */
     public static boolean isDirect(String conversation) {
         return conversation.indexOf(JOINER) >= 0;
     }
 
-    /** Both names of a pair's conversation, in ascending order; the same name twice in a conversation with oneself. */
+    /** Returns both peers of a direct conversation in ascending order. A conversation with oneself yields the same name twice. */
     public static List<String> sides(String conversation) {
         int joiner = conversation.indexOf(JOINER);
         if (joiner < 0) {
@@ -30,7 +30,7 @@ public final class Conversations {
         return List.of(conversation.substring(0, joiner), conversation.substring(joiner + 1));
     }
 
-    /** The other side of a pair's conversation, or empty if {@code peer} is not part of it (or it is a group's). */
+    /** Returns the other peer of a direct conversation, or empty if {@code peer} is not a participant or the id names a group. */
     public static Optional<String> otherSide(String conversation, String peer) {
         int joiner = conversation.indexOf(JOINER);
         if (joiner < 0) {

@@ -3,19 +3,19 @@ package io.peerlink.statemachine;
 import com.google.protobuf.ByteString;
 import java.util.Optional;
 
-/** What others than the proposer should hear after an apply. Immutable. */
+/** A state change that components other than the proposer must be notified of after an entry is applied. Immutable. */
 public sealed interface Effect {
     /**
-     * The peer's inbox grew.
+     * Entries were appended to the peer's inbox.
      *
-     * @param head newest inbox sequence now
+     * @param head the highest inbox sequence after the append
      */
     record InboxAppended(String peer, long head) implements Effect {}
 
     /**
-     * The peer confirmed more of its inbox.
+     * The peer's cursor advanced.
      *
-     * @param cursor confirmed inbox sequence now
+     * @param cursor the new highest confirmed inbox sequence
      */
     record CursorMoved(String peer, long cursor) implements Effect {}
 
@@ -29,11 +29,11 @@ public sealed interface Effect {
     record RequestsAnswered(String conversation, long first, long last) implements Effect {}
 
     /**
-     * The leader's running hash after an earlier entry arrived for comparison. The only effect that differs between routers.
+     * The log delivered the leader's running hash of an earlier entry for comparison. This is the only effect that differs between routers.
      *
-     * @param index the entry it is of
+     * @param index the log index that both hashes refer to
      * @param leader the leader's hash
-     * @param own this router's; empty when it is too long ago, or before the checkpoint that it started from
+     * @param own this router's hash; empty if it is no longer cached or precedes the checkpoint that the router started from
      */
     record StateCompared(long index, ByteString leader, Optional<ByteString> own) implements Effect {}
 }

@@ -19,7 +19,7 @@ public final class Formats {
     /** Adds work queues, rejected messages, the reply index, conversation lists, inbox shares and profiles. */
     public static final int QUEUES_AND_CHAT = 13;
 
-    /** Adds what applications need behind a login provider and with failing workers. */
+    /** Adds JWT subject binding, name recovery, idempotency keys in sessions, and lease handling for outages and prefetching workers. */
     public static final int APPLICATIONS = 14;
 
     /** The highest log format that this version reads and writes. */
@@ -62,7 +62,7 @@ public final class Formats {
         return clusterFormat >= SESSION_DELIVERY ? SESSION_DELIVERY_TABLES : BASELINE_TABLES;
     }
 
-    /** Whether this version opens tables of this format. */
+    /** Returns true if this version can open tables of this format. */
     public static boolean readsTables(int tableFormat) {
         return tableFormat >= BASELINE_TABLES && tableFormat <= tables(NEWEST);
     }

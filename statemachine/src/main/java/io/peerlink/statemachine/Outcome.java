@@ -3,7 +3,7 @@ package io.peerlink.statemachine;
 import com.google.protobuf.ByteString;
 import java.util.List;
 
-/** What became of one command, told to whoever proposed it. Immutable. */
+/** The result of one command, which is returned to its proposer. Immutable. */
 public sealed interface Outcome {
     /**
      * @param created false when the name was registered with the same key before
@@ -11,14 +11,14 @@ public sealed interface Outcome {
     record Registered(boolean created) implements Outcome {}
 
     /**
-     * @param incarnation issued, or the resumed one
-     * @param lastSequence highest client sequence that has an outcome; 0 for a new incarnation
-     * @param cursor the peer's confirmed inbox sequence
-     * @param head the peer's newest inbox sequence
+     * @param incarnation the new or resumed incarnation
+     * @param lastSequence the highest client sequence that has an outcome; 0 for a new incarnation
+     * @param cursor the peer's highest confirmed inbox sequence
+     * @param head the peer's highest inbox sequence
      */
     record SessionOpened(long incarnation, long lastSequence, long cursor, long head, long epoch) implements Outcome {}
 
-    /** The incarnation is forgotten (also when it was unknown). */
+    /** The incarnation was deleted or did not exist. */
     record SessionClosed() implements Outcome {}
 
     /**
@@ -29,7 +29,7 @@ public sealed interface Outcome {
             runs = List.copyOf(runs);
         }
 
-        /** Only those of requests after this client sequence. */
+        /** Returns only the runs that start after this client sequence. */
         public Settled after(long sequence) {
             return new Settled(
                     runs.stream().filter(run -> run.firstSequence() > sequence).toList());
@@ -37,7 +37,8 @@ public sealed interface Outcome {
     }
 
     /**
-     * @param cursor the peer's confirmed inbox sequence now; not lower than before. If it is below what was asked for, ask again.
+     * @param cursor the peer's highest confirmed inbox sequence, which never decreases. If it is below the requested sequence, the caller
+     *     must repeat the command.
      */
     record CursorAdvanced(long cursor) implements Outcome {
         /**
@@ -46,20 +47,18 @@ public sealed interface Outcome {
          */
         public static final int ENTRIES_MAX = 10_000;
 
-        /** So many it confirms whatever others confirm in the same log entry. */
+        /** A command may always confirm this many entries, even if other commands have exhausted the log entry's scan budget. */
         public static final int ENTRIES_SURE = 200;
     }
 
-    /**
-     * @param workLeft true when the bound on rows stopped the tick before everything due was done
-     */
+    /** @param workLeft true if the tick reached its row limit before it finished all due tasks */
     record Ticked(boolean workLeft) implements Outcome {}
 
-    /** A hash was compared; what came of it is an effect on each router, as each has its own. */
+    /** The hashes were compared. The result differs per router, so it is reported as an {@link Effect.StateCompared}. */
     record Compared() implements Outcome {}
 
     /**
-     * What changes who may act as whom was carried out: a key, an invite.
+     * A credential changed, such as a key, a token or an invite code.
      *
      * @param atMs cluster time
      */
@@ -120,21 +119,21 @@ public sealed interface Outcome {
      */
     record RequestRun(long firstSequence, int count, RequestResult result) {}
 
-    /** The result of a request; in a run of several, the sequences in it belong to the first and rise by one. */
+    /** The result of a request. In a run, the message sequence is that of the first request and increases by one for each later request. */
     sealed interface RequestResult {
         /**
          * Accepted messages.
          *
          * @param conversation conversation id
-         * @param firstMessageSequence sequence in the conversation of the first message of the run
+         * @param firstMessageSequence the conversation sequence of the run's first message
          * @param sentAtMs cluster time
-         * @param recipients how many recipients each of them has
+         * @param recipients the number of recipients of each message
          */
         record Sent(String conversation, long firstMessageSequence, long sentAtMs, int recipients)
                 implements RequestResult {}
 
         /**
-         * Any other request that was carried out. Runs of these have count 1.
+         * A successful request other than a send. A run of this result always has count 1.
          *
          * @param subject the group, or the conversation of a read mark
          */

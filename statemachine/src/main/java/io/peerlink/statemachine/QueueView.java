@@ -42,7 +42,7 @@ public interface QueueView {
     record Totals(long sent, long confirmed, long failed, long expired) {}
 
     /**
-     * @param earlierAttempts those before the job was last retried as a dead letter
+     * @param earlierAttempts the number of attempts before the job was last retried as a dead letter
      * @param history the newest attempts, oldest first
      * @param untilMs when a delayed job becomes available or a lease ends; otherwise 0
      */
@@ -58,7 +58,7 @@ public interface QueueView {
         EXPIRED
     }
 
-    /** @param retriedAtMs when the dead letter that this attempt left was retried; otherwise 0 */
+    /** @param retriedAtMs if this attempt made the job a dead letter, the time at which it was retried; otherwise 0 */
     record Attempt(String worker, long startedAtMs, long endedAtMs, Result result, String reason, long retriedAtMs) {}
 
     enum Result {

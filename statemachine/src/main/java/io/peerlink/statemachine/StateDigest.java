@@ -3,12 +3,12 @@ package io.peerlink.statemachine;
 import com.google.protobuf.ByteString;
 
 /**
- * Hashes of the tables, SHA-256, 32 bytes each.
+ * SHA-256 hashes of the tables.
  *
- * @param position the last applied entry they include
- * @param all over every row, to compare routers and replays
- * @param content over the rows that tell who there is and what was sent, delivered and read. Not over what the router keeps for
- *     itself: the log's position, sessions and the answers that they may ask for again. So a refused request leaves it as it
- *     was, and a restored cluster has the backup's until somebody does something
+ * @param position the last applied entry that the hashes include
+ * @param all covers every row; used to compare routers and replays
+ * @param content covers only user-visible data: peers, groups, messages and delivery state. It excludes the log position, sessions and
+ *     stored outcomes. A rejected request therefore leaves it unchanged, and a restored cluster has the same hash as its backup until the
+ *     first change
  */
 public record StateDigest(LogPosition position, ByteString all, ByteString content) {}

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine over one RocksDB database. {@link #apply} and {@link #checkpoint} belong to one thread (Ratis' apply
- * thread); {@link #view()} may be used from any. Not open twice on the same directory.
+ * The state machine, backed by one RocksDB database. Only the Ratis apply thread may call {@link #apply} and {@link #checkpoint}; any
+ * thread may use {@link #view()}. Only one instance may be open per directory.
  *
- * <p>Any exception out of {@link #apply} means that this router can no longer follow the log (disk fault, unknown command,
- * broken invariant): the caller must stop the process. Refusals are never exceptions.
+ * <p>An exception from {@link #apply} means that this router can no longer follow the log because of a disk fault, an unknown command or a
+ * broken invariant. The caller must then stop the process. Rejections are outcomes, never exceptions.
  */
 public final class StateMachine implements AutoCloseable {
     private final RocksStore store;
@@ -39,10 +39,10 @@ public final class StateMachine implements AutoCloseable {
     }
 
     /**
-     * Drops what is in {@code liveDirectory}, fills it from the checkpoint and opens it.
+     * Clears {@code liveDirectory}, restores the checkpoint into it and opens the database.
      *
-     * @param liveDirectory database directory; created if missing; everything in it is deleted first
-     * @param checkpoint where to start from, verified by the caller; null for an empty state
+     * @param liveDirectory the database directory; created if missing
+     * @param checkpoint the initial state, which the caller has verified; null for an empty state
      */
     public static StateMachine open(Path liveDirectory, @Nullable Checkpoint checkpoint) {
         CheckpointFiles.recreate(liveDirectory);
@@ -58,22 +58,22 @@ public final class StateMachine implements AutoCloseable {
         }
     }
 
-    /** Goes on from what is in an open database, which it takes over. */
+    /** Creates a state machine on an open database, and takes ownership of the database. */
     public static StateMachine over(RocksStore store) {
         checkFormat(store);
         return new StateMachine(store);
     }
 
-    /** Applies one entry whose outcomes nobody waits for. */
+    /** Applies one entry without an outcome callback. */
     public ApplyResult apply(LogPosition position, Batch batch) {
         return apply(position, batch, outcomes -> {});
     }
 
     /**
-     * Applies one entry: all commands in order. From then on {@link #view()} sees it, as a whole.
+     * Applies the commands of one entry in order. The changes become visible to {@link #view()} atomically.
      *
-     * @param position must be above that of the entry before
-     * @param decided is told the outcomes as soon as they are certain, which is before the tables have them
+     * @param position must be greater than that of the previous entry
+     * @param decided receives the outcomes as soon as they are final, which is usually before the tables are updated
      */
     public ApplyResult apply(LogPosition position, Batch batch, Consumer<List<Outcome>> decided) {
         Formats.requireReadable(batch.getFormat(), position);
@@ -101,7 +101,7 @@ public final class StateMachine implements AutoCloseable {
             decided.accept(List.copyOf(outcomes));
         }
         List<Effect> effects = state.commit();
-        // Keys and the backlog are read from what is written. And a disk's fault shows by the next tick.
+        // Peer keys and the backlog are read from flushed data only. Flushing on every tick also exposes a disk fault promptly.
         if (ticked || tokensChanged || transaction.hasChanged(Tables.PEERS)) {
             store.flush();
         }
@@ -112,7 +112,7 @@ public final class StateMachine implements AutoCloseable {
         return new ApplyResult(outcomes, effects);
     }
 
-    /** What the tables take. Any thread. */
+    /** Returns the database's disk and memory usage. Thread-safe. */
     public StoreUsage storeUse() {
         return store.use();
     }
@@ -122,17 +122,17 @@ public final class StateMachine implements AutoCloseable {
         return store.compactDeletedRows(freeBytes);
     }
 
-    /** Reads. The same object for the life of the state machine. */
+    /** Returns the read interface, which is the same instance for the lifetime of the state machine. */
     public StateView view() {
         return view;
     }
 
     /**
-     * Makes a checkpoint of the state now: hard links of the tables plus a manifest with sizes and checksums, built under a
-     * temporary name, fsynced, then renamed.
+     * Creates a checkpoint of the current state: hard links to the table files, and a manifest with their sizes and checksums. The
+     * directory is built under a temporary name, fsynced and then renamed.
      *
-     * @param parent directory that gets {@code <term>_<index>}
-     * @param position position to name it by; not below the applied one (entries without commands may follow it)
+     * @param parent the directory in which {@code <term>_<index>} is created
+     * @param position names the checkpoint; may exceed the applied position, because entries without commands may follow it
      */
     public Checkpoint checkpoint(Path parent, LogPosition position) {
         LogPosition applied = view.applied();
@@ -143,11 +143,11 @@ public final class StateMachine implements AutoCloseable {
     }
 
     /**
-     * Makes a checkpoint while entries are applied, complete but for its place: {@link Checkpoint#moveTo} gives it that. It
-     * holds what was applied when this was called, and perhaps some of what came since. One thread at a time, any.
+     * Creates a checkpoint in a staging directory while entries continue to be applied. {@link Checkpoint#moveTo} publishes it. The
+     * checkpoint includes every entry applied before the call, and possibly later ones. Calls must not overlap.
      *
-     * @param parent where finished ones lie; only read
-     * @param place its directory for the time being, on the same file system; what is there is deleted
+     * @param parent the directory of published checkpoints; only read
+     * @param staging the staging directory, on the same file system; existing content is deleted
      */
     public Checkpoint prepareCheckpoint(Path parent, Path place) {
         return checkpoints.prepare(parent, place);

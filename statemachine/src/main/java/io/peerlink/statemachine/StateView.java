@@ -6,12 +6,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Read access to the applied state. Every method may be called from any thread, concurrently with apply; each answer is one
- * consistent snapshot taken at the call. Names and conversation ids given must be canonical. Methods may read disk: never
- * call them on an event loop.
+ * Read access to the applied state. Any thread may call any method concurrently with apply, and each call reads one consistent snapshot.
+ * Names and conversation ids must be canonical. Methods may read from disk, so never call them on an event loop.
  */
 public interface StateView {
-    /** Bound on the body bytes of a history page: 1,000 messages of the largest size would not fit into any answer. */
+    /** The limit on the body bytes of a history page. Without it, 1,000 maximum-size messages would exceed the response size limit. */
     int HISTORY_BODY_BYTES_MAX = 1024 * 1024;
 
     /** The last applied entry. */
@@ -21,8 +20,8 @@ public interface StateView {
     long clockMs();
 
     /**
-     * Names the history that the state belongs to, by a time: another one when the cluster was founded anew, or restored from a backup. 0:
-     * founded before there were epochs.
+     * Returns the epoch, a timestamp that identifies the cluster's history. It changes when the cluster is re-created or restored from a
+     * backup. It is 0 for a cluster created before epochs were introduced.
      */
     long epoch();
 
@@ -33,12 +32,12 @@ public interface StateView {
     Optional<InboxState> inboxState(String peer);
 
     /**
-     * A page of a peer's inbox, in order, without what ended (left, expired).
+     * Returns a page of a peer's inbox in order, omitting messages that have ended (LEFT or EXPIRED).
      *
-     * @param afterSequence inbox sequence to start behind; the confirmed cursor counts if it is higher
+     * @param afterSequence the page starts after this inbox sequence or after the confirmed cursor, whichever is higher
      * @param filter which entries to include
-     * @param deliveriesMax at most this many messages and receipts together, &gt; 0
-     * @param bytesMax stops after the message that reaches this many body bytes
+     * @param deliveriesMax the limit on messages plus receipts; positive
+     * @param bytesMax the page ends with the message that reaches this many body bytes
      */
     InboxPage readInbox(String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax);
 
@@ -56,19 +55,19 @@ public interface StateView {
     List<InboxRange> endedInInbox(String peer, long first, long last);
 
     /**
-     * Whether the inbox proves that an entry which a client received belongs to another history: the sequence does not exist, or its entry
-     * has another time. An entry that is no longer stored proves nothing.
+     * Returns true if an entry that a client received must come from another cluster history, because its sequence does not exist or has a
+     * different timestamp. Returns false if the entry is no longer stored.
      *
-     * @param atMs when the message was sent, or the time of the receipt; 0 if unknown
+     * @param atMs the timestamp of the message or receipt; 0 if unknown
      */
     boolean contradictsInboxEntry(String peer, long inboxSequence, long atMs);
 
     /**
-     * States of a message per recipient, by recipient name.
+     * Returns the state of a message for each recipient, ordered by recipient name.
      *
-     * @param viewer sees it only as its sender, as one of its recipients, or as a member of its queue
-     * @param lackingOnly only recipients in state SENT
-     * @param afterPeer only recipients whose name is greater; empty for all
+     * @param viewer must be the sender, a recipient, or a member of the message's queue
+     * @param lackingOnly include only recipients in state SENT
+     * @param afterPeer include only recipients whose name is greater; empty for all
      * @return empty if there is no such message or the viewer may not see it
      */
     Optional<MessageStatus> status(
@@ -87,20 +86,20 @@ public interface StateView {
     PeerPage peers(PeerFilter filter, String afterPeer, int peersMax);
 
     /**
-     * Messages that {@code peer} has not confirmed and that are still owed.
+     * Returns the messages that {@code peer} has not confirmed and that have not ended.
      *
-     * @param sender only those of this sender; empty for all
-     * @param oldestMax how many ids to return
-     * @param entriesMax bound on inbox entries looked at
+     * @param sender count only this sender's messages; empty for all
+     * @param oldestMax the maximum number of ids to return
+     * @param entriesMax the maximum number of inbox entries to scan
      */
     PendingPage pending(String peer, Optional<String> sender, int oldestMax, int entriesMax);
 
     /**
-     * Messages of a conversation that the viewer sent or was a recipient of, ascending, the newest ones below
-     * {@code beforeSequence} (0: no bound). A page ends early, at its old end, before its bodies exceed
-     * {@link #HISTORY_BODY_BYTES_MAX}, but never before its first message; {@code more} tells.
+     * Returns the newest messages below {@code beforeSequence} (0 for no bound) that the viewer sent or was a recipient of, in ascending
+     * order. The page omits older messages and sets {@code more} if the bodies would exceed {@link #HISTORY_BODY_BYTES_MAX}, but it always
+     * includes at least one message.
      *
-     * @param messagesMax at most this many messages, &gt; 0
+     * @param messagesMax the maximum number of messages; positive
      * @return empty if there is no such conversation or the viewer never took part
      */
     Optional<HistoryPage> history(String viewer, String conversation, long beforeSequence, int messagesMax);
@@ -114,32 +113,35 @@ public interface StateView {
     /** Groups that the peer was invited to and has not joined, by name; some may have been deleted since. */
     List<InvitationView> invitationsOf(String peer, String afterGroup, int groupsMax);
 
-    /** Whom the peer blocks, by name. */
+    /** Returns the names that the peer blocks, in order. */
     List<String> blockedBy(String peer, String afterName, int namesMax);
 
-    /** Whether the peer blocks the other. */
+    /** Returns true if {@code peer} blocks {@code other}. */
     boolean isBlocked(String peer, String other);
 
     /**
-     * Codes that let their holders register, in the order of their hashes; expired ones may be among them.
+     * Returns the registration invite codes in hash order, possibly including expired ones.
      *
-     * @param afterHash empty: from the first
+     * @param afterHash the page starts after this hash; empty for the first page
      */
     List<InviteView> invites(ByteString afterHash, int invitesMax);
 
     /** Members by name, or empty if the group does not exist. */
     Optional<List<MemberView>> members(String group, String afterPeer, int membersMax);
 
-    /** Whether the peer is a member of the group now. */
+    /** Returns true if the peer is currently a member of the group. */
     boolean isMember(String group, String peer);
 
     /** A peer's public keys, or empty if there is no such peer. */
     Optional<PeerKeysView> peerKeys(String peer);
 
-    /** The peer's token with this SHA-256 hash, even if it has expired. Reflects every change whose outcome is known. */
+    /** Returns the peer's token with this SHA-256 hash, even if it has expired. Reflects every change whose outcome has been returned. */
     Optional<TokenView> token(String peer, ByteString hash);
 
-    /** Whose JWTs can act as the peer; empty if there is no such peer. Reflects every lock whose outcome is known. */
+    /**
+     * Returns the issuer and subject whose JWTs can act as the peer, or empty if there is no such peer. Reflects every lock whose outcome
+     * has been returned.
+     */
     Optional<JwtOwner> jwtOwner(String peer);
 
     /**
@@ -151,23 +153,21 @@ public interface StateView {
     /** The peer's tokens, including expired ones, in the order of their hashes. */
     List<TokenView> tokens(String peer);
 
-    /** The running hash after an entry, if it is among the last few thousand or was compared lately. */
+    /** Returns the running hash after an entry, if the entry is one of the last 2,048 or was recently compared. */
     Optional<ByteString> runningHash(long index);
 
     /**
-     * What waits for all peers together, as of the last tick or later. Reads a row per peer.
+     * Returns the total backlog of all peers, as of the last tick or later. Reads one row per peer.
      *
-     * @param peersMax looks at no more
+     * @param peersMax the maximum number of peers to scan
      */
     Backlog backlog(int peersMax);
 
-    /** Reads work queues. */
     QueueView queues();
 
-    /** Reads conversation lists, replies and the directory. */
     ChatView chat();
 
-    /** Reads everything. */
+    /** Hashes the whole state, which reads every row. */
     StateDigest digest();
 
     enum InboxFilter {
@@ -175,26 +175,24 @@ public interface StateView {
         RECEIPTS
     }
 
-    /**
-     * @param waitingBytes of the bodies between the two
-     */
+    /** @param waitingBytes the body bytes of the messages between the cursor and the head */
     record InboxState(long cursor, long head, long waitingBytes) {}
 
     /**
-     * @param entries messages and receipts in inboxes that are not confirmed
-     * @param peers how many peers these wait for
-     * @param complete false if there were more peers than were looked at
+     * @param entries the number of unconfirmed messages and receipts
+     * @param peers the number of peers with unconfirmed entries
+     * @param complete false if the scan stopped before the last peer
      */
     record Backlog(long entries, long peers, boolean complete) {}
 
     /**
      * @param entries in inbox order
-     * @param upToSequence every entry up to here is in {@code entries} (of this or an earlier page), confirmed, ended or
-     *     filtered out; equals the head when nothing is left
-     * @param more whether there are entries behind upToSequence
+     * @param upToSequence every entry up to this sequence is on this or an earlier page, or is confirmed, ended or filtered out; equals the
+     *     head on the last page
+     * @param more whether entries follow {@code upToSequence}
      */
     record InboxPage(List<InboxEntry> entries, long upToSequence, boolean more) {
-        /** How many messages and receipts it brings. */
+        /** Returns the number of messages and receipts on the page. */
         public int deliveries() {
             int deliveries = 0;
             for (InboxEntry entry : entries) {
@@ -203,7 +201,7 @@ public interface StateView {
             return deliveries;
         }
 
-        /** The size of its message bodies. */
+        /** Returns the total size of the page's message bodies. */
         public long bodyBytes() {
             long bytes = 0;
             for (InboxEntry entry : entries) {
@@ -227,12 +225,12 @@ public interface StateView {
     /** Consecutive inbox sequences, both ends included. */
     record InboxRange(long first, long last) {}
 
-    /** What stands in an inbox from one sequence on. */
+    /** A message run, a receipt or a gap in an inbox. */
     sealed interface InboxEntry {
-        /** Inbox sequence of the first. */
+        /** Returns the first inbox sequence that this entry covers. */
         long inboxSequence();
 
-        /** How many deliveries it counts as. */
+        /** Returns the number of deliveries that this entry counts as. */
         int length();
 
         record MessagesEntry(long inboxSequence, MessagesView messages) implements InboxEntry {
@@ -259,11 +257,11 @@ public interface StateView {
     }
 
     /**
-     * Messages that follow one another in a conversation and are alike but for their bodies.
+     * Consecutive messages of a conversation that differ only in their bodies.
      *
      * @param conversation conversation id
-     * @param firstSequence place of the first in the conversation, from 1
-     * @param bodies of each message, at least one
+     * @param firstSequence the conversation sequence of the first message, from 1
+     * @param bodies one per message; never empty
      * @param metadata a serialized {@code MessageMetadata} that the messages share; empty if they have none
      */
     record MessagesView(
@@ -287,7 +285,7 @@ public interface StateView {
             this(conversation, firstSequence, sender, sentAtMs, expiresAtMs, contentType, bodies, ByteString.EMPTY);
         }
 
-        /** The bodies together. */
+        /** Returns the total size of the bodies. */
         public long bodyBytes() {
             long bytes = 0;
             for (ByteString body : bodies) {
@@ -333,7 +331,7 @@ public interface StateView {
 
     /**
      * @param atMs when the state was reached
-     * @param deliveredAtMs when the peer confirmed it; 0: it did not
+     * @param deliveredAtMs when the peer confirmed the message; 0 if it has not
      */
     record RecipientView(
             String peer, RecipientState state, long atMs, long deliveredAtMs, Optional<FailureView> failure) {
@@ -343,9 +341,7 @@ public interface StateView {
         }
     }
 
-    /**
-     * @param position of the log entry that brought it; {@code NONE} if that was not noted
-     */
+    /** @param position the log entry that contained the message; {@code NONE} if it was not recorded */
     record MessageStatus(
             String sender,
             LogPosition position,
@@ -380,7 +376,7 @@ public interface StateView {
             long backlog,
             boolean backlogCapped) {}
 
-    /** What owns a peer's name. */
+    /** The kind of credential that owns a peer's name. */
     enum Credential {
         KEY,
         TOKEN,
@@ -393,15 +389,15 @@ public interface StateView {
      */
     record HistoryPage(List<MessagesView> messages, boolean more) {}
 
-    /** What a member may do, from the least to the most. */
+    /** A member's role, in ascending order of privilege. */
     enum GroupRole {
-        /** Only receives. */
+        /** Can only receive. */
         READER,
-        /** Sends and receives. */
+        /** Can send and receive. */
         MEMBER,
-        /** Invites, removes, bans, and makes members readers and back. */
+        /** Can also invite, remove and ban peers, and switch members between READER and MEMBER. */
         ADMIN,
-        /** Everything. */
+        /** Has all permissions. */
         OWNER
     }
 
@@ -421,9 +417,9 @@ public interface StateView {
     record InvitationView(String group, String by, long atMs) {}
 
     /**
-     * @param hash SHA-256 of the code
-     * @param name the only name it is for; empty: any that is free
-     * @param unlocks whether it is for a name that was locked
+     * @param hash the SHA-256 of the code
+     * @param name the only name that the code can register; empty for any unused name
+     * @param unlocks whether the code recovers a locked name
      */
     record InviteView(
             ByteString hash, String name, long createdAtMs, long expiresAtMs, String operator, boolean unlocks) {}

@@ -1,8 +1,9 @@
 /**
- * The replicated state machine: commands in, outcomes and effects out, everything in RocksDB. Pure: the same commands give
- * the same tables on every router, so there is no clock, randomness, thread or environment in here; time comes in with the
- * batch. {@link io.peerlink.statemachine.StateMachine} is the way in for writes,
- * {@link io.peerlink.statemachine.StateView} for reads.
+ * The replicated state machine. It applies commands to tables in RocksDB and returns outcomes and effects.
+ *
+ * <p>The same commands must produce the same tables on every router, so this code uses no clock, randomness, threads or environment
+ * variables. Each batch carries the time. {@link io.peerlink.statemachine.StateMachine} is the entry point for writes, and {@link
+ * io.peerlink.statemachine.StateView} for reads.
  */
 @NullMarked
 package io.peerlink.statemachine;
