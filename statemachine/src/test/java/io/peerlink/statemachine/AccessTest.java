@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may do what: registration, keys, groups, blocks. */
+/** Tests access control: registration, keys, group roles and block lists. */
 final class AccessTest {
 
     @TempDir
@@ -356,7 +356,7 @@ final class AccessTest {
         done("carol", invite("other", "dave"));
     }
 
-    /** Alice's, with Bob and Carol. */
+    /** Creates a group that alice owns, with bob and carol as members. */
     private void team() {
         done("alice", createGroup("team"));
         done("bob", joinGroup("team"));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What waits in all inboxes together. */
+/** Tests the total backlog of all inboxes. */
 final class BacklogTest {
     private static final int ALL = 100;
 

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** Short ways to write commands in tests. Stateless. */
+/** Builds commands and requests for tests. */
 final class Commands {
     private Commands() {}
 
@@ -82,7 +82,7 @@ final class Commands {
                 .build();
     }
 
-    /** As a session does that is given receipts only. */
+    /** Advances the cursor as a receipts-only session does. */
     static Command advanceReceipts(String peer, long inboxSequence) {
         return Command.newBuilder()
                 .setAdvanceCursor(AdvanceCursor.newBuilder()
@@ -111,10 +111,10 @@ final class Commands {
     }
 
     /**
-     * The same, unless too much waits in the recipient's inbox.
+     * Adds inbox limits to a send.
      *
-     * @param inboxMax entries; 0: any number
-     * @param inboxBytesMax bytes of bodies; 0: any number
+     * @param inboxMax the message limit; 0 for none
+     * @param inboxBytesMax the byte limit; 0 for none
      */
     static Request limited(Request send, long inboxMax, long inboxBytesMax) {
         Request.Builder limited = send.toBuilder();
@@ -122,7 +122,7 @@ final class Commands {
         return limited.build();
     }
 
-    /** One request for all of them, if they are sends that are alike but for their bodies. */
+    /** Merges sends that differ only in their bodies into one request. Returns empty for any other requests. */
     static Optional<Request> joined(List<Request> requests) {
         Request.Builder joined = requests.get(0).toBuilder();
         SendMessage common = withoutBodies(requests.get(0));
@@ -143,7 +143,7 @@ final class Commands {
         return request.getSendMessage().toBuilder().clearBodies().build();
     }
 
-    /** The requests of one sequence each that it stands for. */
+    /** Splits a request into one request per sequence. */
     static List<Request> single(Request request) {
         if (request.getChecksumsCount() <= 1) {
             return List.of(request);
@@ -192,11 +192,7 @@ final class Commands {
         return invite(group, peer, 0);
     }
 
-    /**
-     * As {@link #invite(String, String)}.
-     *
-     * @param waitingMax invitations that may wait for the peer
-     */
+    /** Like {@link #invite(String, String)}, with a limit on the invitee's pending invitations. */
     static Request invite(String group, String peer, int waitingMax) {
         return changeGroup(
                 change(group, peer).setInvite(ChangeGroup.Invite.newBuilder().setInvitationsMax(waitingMax)));
@@ -227,7 +223,7 @@ final class Commands {
                 .setSetBlocked(SetBlocked.newBuilder().setPeer(peer).setBlocked(blocked)));
     }
 
-    /** As 32 bytes that stand for the hash of a code. */
+    /** Returns 32 bytes that stand in for the hash of a code. */
     static ByteString hash(String code) {
         return ByteString.copyFromUtf8((code + ".".repeat(32)).substring(0, 32));
     }
@@ -268,7 +264,7 @@ final class Commands {
                 .build();
     }
 
-    /** Asked for by incarnation 1. */
+    /** Builds a key rotation that incarnation 1 requests. */
     static Command rotate(String peer, ByteString oldKey, ByteString newKey) {
         return Command.newBuilder()
                 .setRotateKey(RotateKey.newBuilder()
@@ -306,7 +302,7 @@ final class Commands {
                 .build();
     }
 
-    /** The command into which another leader resolved the public request of {@code first}. */
+    /** Returns {@code other} with the checksums of {@code first}, as if another leader had mapped the same client request differently. */
     static Request resolvedAgain(Request first, Request other) {
         return other.toBuilder()
                 .clearChecksums()
@@ -314,7 +310,7 @@ final class Commands {
                 .build();
     }
 
-    /** As if the public request had the same encoding. */
+    /** Adds a checksum of the log request, which stands in for that of the client's request. */
     private static Request checked(Request.Builder request) {
         CRC32C checksum = new CRC32C();
         checksum.update(request.build().toByteArray());

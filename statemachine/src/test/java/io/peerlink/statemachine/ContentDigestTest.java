@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What changes the digest of the content, and what only that of everything. */
+/** Tests which changes affect the content digest, and which affect only the full digest. */
 final class ContentDigestTest {
     @TempDir
     Path directory;
@@ -43,7 +43,7 @@ final class ContentDigestTest {
 
     @Test
     void aRefusalLeavesTheContentAsItWas() {
-        // Long after the session's last use, which is then noted anew.
+        // Advance the clock far enough for the request to update the session's last-use time.
         scenario.timeMs += 60_000;
         assertThat(scenario.askOne("mallory", send("closed", "let me in", TTL_MS)))
                 .isInstanceOf(RequestResult.Refused.class);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of messages: inboxes, receipts, groups, expiry, retention. */
+/** Tests message delivery: inboxes, receipts, groups, expiry and retention. */
 final class DeliveryTest {
     @TempDir
     Path directory;
@@ -55,7 +55,7 @@ final class DeliveryTest {
         assertThat(answer).isEqualTo(new RequestResult.Sent("alice~bob", 2, scenario.timeMs, 1));
     }
 
-    /** Else those of a peer that only sends would wait for ever. */
+    /** Otherwise a peer that only sends could never confirm its receipts. */
     @Test
     void confirmsReceiptsAloneUpToTheFirstMessageThatIsOwed() {
         scenario.ask("alice", send("bob", "a", TTL_MS));
@@ -372,7 +372,7 @@ final class DeliveryTest {
         assertThat(scenario.one(tick(RETENTION_MS, RETENTION_MS, 2))).isEqualTo(new Outcome.Ticked(true));
         assertThat(scenario.bodies("bob")).isNotEmpty();
         while (scenario.one(tick(RETENTION_MS, RETENTION_MS, 2)).equals(new Outcome.Ticked(true))) {
-            // Again until nothing is left.
+            // Tick until no work is left.
         }
         assertThat(scenario.bodies("bob")).isEmpty();
     }
@@ -383,7 +383,7 @@ final class DeliveryTest {
         scenario.ask("carol", joinGroup("team"));
     }
 
-    /** Some seconds of the routers' only apply thread otherwise: 12 million rows. */
+    /** Scanning the inbox on each leave would read 12 million rows and block the apply thread for seconds. */
     @Test
     void whoComesAndGoesInAGroupCostsNothingHoweverMuchWaits() {
         scenario.ask("alice", createGroup("team"));

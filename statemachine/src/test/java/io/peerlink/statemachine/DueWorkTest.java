@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one entry leaves to be done at one time is one row: ticks that may look at a few rows only take from it bit by bit. */
+/** The tasks that one entry schedules for the same time share a row. Ticks with a small budget must consume it incrementally. */
 final class DueWorkTest {
     private static final long TTL = 100;
     private static final long LONG = Long.MAX_VALUE / 8;
@@ -30,7 +30,7 @@ final class DueWorkTest {
             LogPosition sent = sendToAll(scenario.machine);
             long now = scenario.view().clockMs() + TTL;
 
-            // Each piece costs eight: its own row, the message, and what is read and written of two peers.
+            // Each task costs eight rows: its own, the message's, and the reads and writes for two peers.
             List<Set<String>> told = new ArrayList<>();
             LogPosition position = next(sent);
             scenario.machine.apply(position, batch(now, tick(LONG, LONG, 11)));
@@ -72,7 +72,7 @@ final class DueWorkTest {
         }
     }
 
-    /** Who has a receipt of expiry in the inbox of a. */
+    /** Returns the peers for which a's inbox has an expiry receipt. */
     private static Set<String> told(StateMachine machine) {
         Set<String> peers = new TreeSet<>();
         machine.view()

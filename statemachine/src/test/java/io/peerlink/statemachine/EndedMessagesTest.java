@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is told of messages that expired, and of those around them. */
+/** Tests the receipts for expired messages and their neighbours. */
 final class EndedMessagesTest {
     @TempDir
     Path directory;
@@ -31,7 +31,7 @@ final class EndedMessagesTest {
         scenario.close();
     }
 
-    /** Who was offline when it expired would take it for delivered, and read. */
+    /** A sender that missed the EXPIRED receipt would otherwise treat the message as delivered and read. */
     @Test
     void noReceiptSpansWhatExpired() {
         scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", 100), send("bob", "c", TTL_MS));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bob may only read in Alice's group, which everybody may join. */
+/** Tests that a reader cannot regain the right to send by rejoining. Bob is a reader in alice's public group. */
 final class FormerReaderTest {
     @TempDir
     Path directory;

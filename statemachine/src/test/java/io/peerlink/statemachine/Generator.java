@@ -14,20 +14,19 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 
-/** Random batches that make sense often enough: it looks at the model to aim, and misses on purpose. */
+/** Generates random batches. It consults the model so that most commands are valid, and makes some invalid on purpose. */
 final class Generator {
     private static final int PEERS = 5;
     private static final int GROUPS = 4;
-    /** The last two let one inviter have one and two. */
+    /** Invitation limits. The last two give each inviter a share of one and of two invitations. */
     private static final List<Integer> WAITING_MAX = List.of(0, 0, 2, 19, 20);
 
     private long ttlMs = 1_000;
     private final Random random;
     private final Model model;
-    // In half of the lives longer than the step in which use is noted, so that busy incarnations outlive it.
+    // The incarnation retention. For half of the seeds it exceeds USE_STEP_MS, so that busy incarnations survive.
     private final long incarnationsMs;
-    // In a third of the lives all bodies are equally long: only then is it known to the byte what waits in an inbox
-    // that was confirmed in part.
+    // For a third of the seeds, all bodies have the same length. Only then is the byte count of a partly confirmed inbox exact.
     private final boolean sameLength;
     private long inboxMax;
     private long inboxBytesMax;
@@ -77,11 +76,11 @@ final class Generator {
         }
     }
 
-    /** Small bounded ticks before a complete one must come to the same as the complete one alone. */
+    /** Adds a few small ticks and an unbounded one. The result must equal that of the unbounded tick alone. */
     private void addTicks(Batch.Builder batch) {
         long historyMs = random.nextInt(6) * 500L;
         long incarnationMs = incarnationsMs + random.nextInt(3_000);
-        // With a retention of nothing they come to it a tick later: they look at what expires now before it has.
+        // Skip the small ticks with zero retention: they would check a run before it expires, and delay its trimming by a tick.
         for (int i = historyMs == 0 ? 0 : random.nextInt(4); i > 0; i--) {
             batch.addCommands(Commands.tick(historyMs, incarnationMs, 1 + random.nextInt(8)));
         }
@@ -123,7 +122,7 @@ final class Generator {
         return Commands.requests(peer, incarnation, first, Math.max(0, lowest), grouped(requests));
     }
 
-    /** Some neighbours as one, where they are alike; a repeat may be grouped differently. */
+    /** Randomly merges adjacent compatible sends. A retry may therefore be grouped differently from the first attempt. */
     private List<Request> grouped(List<Request> requests) {
         List<Request> grouped = new ArrayList<>();
         for (Request request : requests) {
@@ -164,7 +163,7 @@ final class Generator {
         return Request.getDefaultInstance();
     }
 
-    /** Mostly like the one before, so that neighbours become one request. */
+    /** Returns a send that usually has the same limits as the previous one, so that adjacent sends can be merged. */
     private Request send(String to) {
         if (random.nextInt(6) == 0) {
             inboxMax = random.nextInt(3) == 0 ? 1 + random.nextInt(60) : 0;
@@ -194,7 +193,7 @@ final class Generator {
         };
     }
 
-    /** Keys that change, and codes: known again by their few names. */
+    /** Returns a key or invite command. There are only four codes, so later commands often refer to an existing one. */
     private Command access(String peer) {
         String code = "code" + random.nextInt(4);
         long ttlMs = random.nextInt(3_000);
@@ -251,7 +250,7 @@ final class Generator {
         return "p" + random.nextInt(PEERS);
     }
 
-    /** Half of the time such a group, if there is one. */
+    /** Returns a group that matches the predicate half of the time, if one exists, and otherwise a random group. */
     private String group(Predicate<Model.Group> wanted) {
         List<String> found = model.groups.entrySet().stream()
                 .filter(group -> wanted.test(group.getValue()))

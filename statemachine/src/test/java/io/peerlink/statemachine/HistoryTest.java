@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pages of a conversation: how much one holds, and that together they hold everything once. */
+/** Tests the size limits of history pages, and that paging returns every message once. */
 final class HistoryTest {
     private static final int QUARTER = StateView.HISTORY_BODY_BYTES_MAX / 4;
 
@@ -38,7 +38,7 @@ final class HistoryTest {
 
     @Test
     void cutsTheOldestOfAPageThatWouldBeTooLarge() {
-        // Two entries, so two rows: the cut falls into the older one.
+        // Two entries create two rows. The page boundary falls inside the older row.
         scenario.ask("alice", body(QUARTER), body(QUARTER), body(QUARTER));
         scenario.ask("alice", body(QUARTER), body(QUARTER), body(QUARTER));
 

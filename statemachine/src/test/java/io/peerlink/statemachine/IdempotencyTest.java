@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sends with an idempotency key. */
+/** Tests sends with an idempotency key. */
 final class IdempotencyTest {
     private final Scenario scenario;
 

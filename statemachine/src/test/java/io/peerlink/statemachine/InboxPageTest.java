@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An inbox page by page. */
+/** Tests paging through an inbox. */
 final class InboxPageTest {
     @TempDir
     Path directory;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Invitations to groups that wait for a peer. */
+/** Tests the limits on a peer's pending group invitations. */
 final class InvitationTest {
     private static final int TEN_EACH = 100;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which outcomes are there for those who ask again, and where: a few in the incarnation's row, the rest in rows of their own. */
+/** Tests the outcomes kept for retries. The newest are stored in the incarnation's row, and the others in separate rows. */
 final class KeptOutcomesTest {
     @TempDir
     Path directory;
@@ -58,7 +58,7 @@ final class KeptOutcomesTest {
         assertThat(scenario.view().inboxState("bob").orElseThrow().head()).isEqualTo(105_000);
     }
 
-    /** However many one entry brings, and whatever of them is settled when: each is answered as it was the first time. */
+    /** Every retry gets its first result, regardless of the number of requests per entry and of when they are settled. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 8, 9, 20})
     void repeatsAreAnsweredAlikeWhereverTheirOutcomesStand(int step) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a lease's timeout costs: for prefetched jobs, after an outage, and for a late reply.  */
+/** Tests lease timeouts for prefetched jobs, after an outage, and with a late reply. */
 final class LeaseTimeoutTest {
     private static final long TTL_MS = 10_000_000;
     private static final long LEASE_MS = 6_000;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Limits that the leader wrote into a request. */
+/** Tests the limits that the leader writes into requests. */
 final class LimitsTest {
     @TempDir
     Path directory;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Much has come for bob while he was away: no entry may deal with all of it at once. */
+/** Tests that a large backlog is processed in bounded steps, so that no single entry handles all of it. */
 final class LongAbsenceTest {
     private static final int TOGETHER = 1_000;
     private static final long LONG = 1_000_000;
@@ -61,7 +61,7 @@ final class LongAbsenceTest {
         scenario.peers("x");
         scenario.ask("alice", createGroup("team"));
         scenario.ask("bob", joinGroup("team"));
-        // The last two bytes of this number are the name x and its end.
+        // The last two bytes of this sequence encode the name "x" and its terminator.
         int sequence = 'x' << Byte.SIZE;
         scenario.ask(
                 "alice", Collections.nCopies(sequence, send("team", "", LONG)).toArray(Request[]::new));
@@ -132,7 +132,7 @@ final class LongAbsenceTest {
                         "LEFT bob other 1..1");
     }
 
-    /** It takes three ticks to read, and for each group by itself it would take 300. */
+    /** Reading the inbox takes three ticks. Reading it once per group would take 300. */
     @Test
     void ticksReadTheInboxOfWhoLeftManyGroupsOnceForAll() {
         String[] groups =
@@ -202,7 +202,7 @@ final class LongAbsenceTest {
         assertThat(scenario.receipts("alice")).containsExactly("READ bob alice~bob 1..10000");
         assertThat(scenario.state("alice", "alice~bob", 25_000, "bob")).isEqualTo(RecipientState.READ);
 
-        // Each as far as a tick's rows go, and the row that reaches them.
+        // Each tick reads messages up to its budget, and finishes the row that reaches it.
         for (int i = 0; i < 15; i++) {
             scenario.tick();
         }
@@ -212,7 +212,7 @@ final class LongAbsenceTest {
                 .endsWith("READ bob alice~bob 24001..25000");
     }
 
-    /** From alice, whose next request has this sequence. */
+    /** Sends 25,000 messages from alice, starting at this request sequence. */
     private void send25Thousand(String to, int sequence) {
         Request alike = Commands.joined(Collections.nCopies(TOGETHER, send(to, "news", LONG)))
                 .orElseThrow();

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bob joins a group, sends and leaves, again and again: a question about one place must not read all that he was. */
+/** Bob repeatedly joins a group, sends and leaves. A query about one sequence must not read all of his memberships. */
 final class ManyMembershipsTest {
     private static final int ROUNDS = 200;
     private static final long TTL = 1_000_000;
     private static final int MEMBERSHIPS_OF_A_PAGE = 10_000;
     private static final int MEMBERSHIPS_OF_AN_ENTRY = 500;
-    /** For one question. */
+    /** The maximum number of rows that one query may read. */
     private static final int ROWS_MAX = 6;
 
     @TempDir
@@ -39,7 +39,7 @@ final class ManyMembershipsTest {
 
     private Scenario scenario;
 
-    /** In round n he is there for message 3n + 1, his own, and 3n + 2; 3n + 3 is sent without him. */
+    /** In round n, bob is a member for his own message 3n + 1 and for message 3n + 2, but not for message 3n + 3. */
     @BeforeEach
     void comeAndGo() {
         scenario = new Scenario(directory).peers("alice", "bob", "carol");
@@ -105,7 +105,7 @@ final class ManyMembershipsTest {
         assertThat(scenario.receipts("alice")).containsExactly("DELIVERED bob team 601..601", "READ bob team 601..601");
     }
 
-    /** As somebody may do who wants the queries of others to wait. */
+    /** An attacker could create many empty memberships to stall other peers' queries. */
     @Test
     void aPageOfHistoryEndsAmongMembershipsWithoutAMessage() {
         for (int i = 0; i <= MEMBERSHIPS_OF_A_PAGE; i += MEMBERSHIPS_OF_AN_ENTRY) {

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the state machine should do, said a second time and without tables: every message keeps the state of every
- * recipient in memory. Slow and simple on purpose. Outcomes have one run per request.
+ * A reference model of the state machine, without tables. Every message keeps the state of every recipient in memory. It is deliberately
+ * simple and slow. Its outcomes have one run per request.
  */
 final class Model {
     final Map<String, Peer> peers = new TreeMap<>();
@@ -47,7 +47,7 @@ final class Model {
         long confirmed;
         PublishKeys published = PublishKeys.getDefaultInstance();
         final TreeSet<String> blocked = new TreeSet<>();
-        /** Group to who invited. */
+        /** Maps each group to the inviter. */
         final Map<String, String> invitations = new TreeMap<>();
 
         ByteString unlock = ByteString.EMPTY;
@@ -81,10 +81,10 @@ final class Model {
 
     record Settled(Request request, RequestResult result) {}
 
-    /** A group: members with the time they joined. */
+    /** A group, with each member's join time. */
     static final class Group {
         final Map<String, Long> members = new TreeMap<>();
-        /** Who left, with the last message before. */
+        /** Maps each former member to the last sequence before it left. */
         final Map<String, Long> former = new TreeMap<>();
 
         final Map<String, Integer> joins = new TreeMap<>();
@@ -109,7 +109,7 @@ final class Model {
         ModelMessage.@Nullable Run openRun;
     }
 
-    /** Peers for whom a message ended in the entry being applied. */
+    /** The peers that had a message end in the current entry. */
     final Set<String> withEnded = new TreeSet<>();
 
     ApplyResult apply(Batch batch) {

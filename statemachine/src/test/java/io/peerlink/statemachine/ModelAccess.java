@@ -10,10 +10,10 @@ import io.peerlink.log.v1.RotateKey;
 import io.peerlink.log.v1.SetBlocked;
 import java.util.TreeMap;
 
-/** The part of the model that says who may act as whom. */
+/** The model of registration, keys, invite codes and block lists. */
 final class ModelAccess {
     private final Model model;
-    /** By hash, in the order of these; the generator's are short words. */
+    /** The codes by hash, in sorted order. The generator's hashes are short ASCII strings. */
     final TreeMap<String, Code> codes = new TreeMap<>();
 
     record Code(String name, long expiresAtMs, boolean unlocks) {}
@@ -98,7 +98,7 @@ final class ModelAccess {
         return new Outcome.AccessChanged(model.clockMs);
     }
 
-    /** Expired ones that lie behind a new one go. */
+    /** Adds a code, and deletes the expired codes that sort after it. */
     private void add(ByteString hash, Code code) {
         codes.tailMap(hash.toStringUtf8()).values().removeIf(old -> old.expiresAtMs() <= model.clockMs);
         codes.put(hash.toStringUtf8(), code);

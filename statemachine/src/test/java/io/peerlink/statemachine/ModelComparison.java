@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Asks the state machine everything that can be asked, in small pages, and compares with the model. */
+/** Runs every query against the state machine, with small pages, and compares the results with the model. */
 final class ModelComparison {
     private static final int PAGE = 7;
 
@@ -61,7 +61,7 @@ final class ModelComparison {
         model.conversations.values().forEach(conversation -> conversation.messages.forEach(this::compareStatus));
     }
 
-    /** Exact where nothing of the oldest row was confirmed; the others of a row count as if all were equally long. */
+    /** The count is exact only if no span is partly confirmed, because a span's bytes are divided evenly among its messages. */
     private static void compareWaitingBytes(Model.Peer peer, long bytes) {
         if (peer.confirmed == peer.inbox.size() || peer.confirmed == 0) {
             assertThat(bytes)
@@ -302,7 +302,7 @@ final class ModelComparison {
         }
     }
 
-    /** The model knows no log; the position is compared by a test of its own. */
+    /** The model has no log positions. A separate test checks them. */
     private static LogPosition position(Optional<MessageStatus> found) {
         return found.orElseThrow().position();
     }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The part of the model that says who is in a group, as what. Results are a subject or a rejection. */
+/** The model of group memberships and roles. Each operation returns its subject or a rejection. */
 final class ModelGroups {
-    /** From the least to the most. */
+    /** The roles in ascending order of privilege. */
     static final List<Role> RANKS = List.of(Role.ROLE_READER, Role.ROLE_MEMBER, Role.ROLE_ADMIN, Role.ROLE_OWNER);
 
     private final Model model;

@@ -18,11 +18,11 @@ final class ModelMessage {
     final SendMessage request;
     final Run run;
     final Map<String, Recipient> recipients = new TreeMap<>();
-    // Members at its place, the sender included.
+    // The members at the time of sending, including the sender.
     final TreeSet<String> viewers = new TreeSet<>();
     boolean trimmed;
 
-    /** The next message of the run. */
+    /** Creates the next message of the run. */
     ModelMessage(Run run, String sender, long sentAtMs, SendMessage request) {
         this.conversation = run.conversation;
         this.sequence = run.firstSequence + run.messages.size();
@@ -33,14 +33,14 @@ final class ModelMessage {
         this.run = run;
     }
 
-    /** Messages that one entry brought to one conversation. */
+    /** The messages that one entry appended to one conversation. */
     static final class Run {
         final String conversation;
         final long firstSequence;
         final List<ModelMessage> messages = new ArrayList<>();
         long retentionDueMs;
         long expiredUpToMs;
-        /** Which left it to be expired. */
+        /** The entry that scheduled the run's expiry task. */
         long expiryEntry;
 
         Run(String conversation, long firstSequence, long entry, long retentionDueMs) {
@@ -51,12 +51,12 @@ final class ModelMessage {
         }
     }
 
-    /** How far one recipient is with one message. */
+    /** The state of one message for one recipient. */
     static final class Recipient {
         final int membership;
         RecipientState state = RecipientState.SENT;
         long atMs;
-        // Of delivery or ending; a read mark does not move it.
+        // When the message was delivered or ended. A read mark does not change it.
         long finalAtMs;
 
         Recipient(int membership, long atMs) {
@@ -68,7 +68,7 @@ final class ModelMessage {
             return state == RecipientState.EXPIRED || state == RecipientState.LEFT;
         }
 
-        /** 0: it was not. */
+        /** Returns 0 if the message was not delivered. */
         long deliveredAtMs() {
             return state == RecipientState.DELIVERED || state == RecipientState.READ ? finalAtMs : 0;
         }

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the model's senders are told. */
+/** Generates the model's receipts. */
 final class ModelReceipts {
     private final Model model;
 
@@ -16,7 +16,7 @@ final class ModelReceipts {
         this.model = model;
     }
 
-    /** One receipt per sender, from its first to its last message of the list, but none that spans what ended otherwise. */
+    /** Appends one receipt per sender for the listed messages. A message that has ended in between splits the receipt. */
     void tell(RecipientState state, String peer, Collection<ModelMessage> messages) {
         Map<String, Deque<ReceiptView>> receipts = new TreeMap<>();
         for (ModelMessage message : messages) {
@@ -29,7 +29,7 @@ final class ModelReceipts {
                 told.forEach(receipt -> model.peer(sender).inbox.add(new Model.Entry(null, receipt))));
     }
 
-    /** Whose messages have ended is not looked up for what was read. */
+    /** Returns true if a message between the receipt and {@code next} has ended. For READ receipts, any sender's message counts. */
     private boolean hasEndedBetween(ReceiptView told, ModelMessage next) {
         return model
                 .conversation(next.conversation)

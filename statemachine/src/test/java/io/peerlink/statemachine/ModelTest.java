@@ -22,10 +22,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Random lives of a cluster against the model, then the same log replayed. {@code -Dpeerlink.seed=N} lives one of them
- * again.
- */
+/** Runs random command sequences against the model, and then replays the same log. {@code -Dpeerlink.seed=N} repeats one sequence. */
 final class ModelTest {
     private static final long LIVES = 40;
     private static final int BATCHES = 300;
@@ -66,8 +63,8 @@ final class ModelTest {
                 if (i == checkpointAt) {
                     checkpoint = machine.checkpoint(home.resolve("checkpoints"), position(i));
                 }
-                // The machine's own view reads what the last entry brought from memory.
-                // In every other life seldom, as asking the tables writes what is held back.
+                // The state machine's own view reads the last entry's changes from memory. For odd seeds, compare less often, because
+                // reading the tables flushes the write buffer.
                 if (seed % 2 == 0 || i % BATCHES_HELD_BACK == 0) {
                     assertThat(pages(machine.view(), result.effects())).isEqualTo(pages(tables, result.effects()));
                 }
@@ -101,7 +98,7 @@ final class ModelTest {
         return pages;
     }
 
-    /** As on a follower: nobody reads meanwhile, so rows are held back for long. */
+    /** Replays the log like a follower. There are no reads, so rows stay in the write buffer for many entries. */
     private static StateDigest replay(Path live, @Nullable Checkpoint checkpoint, List<Batch> log, int from) {
         try (StateMachine machine = StateMachine.open(live, checkpoint)) {
             for (int i = from; i < log.size(); i++) {
@@ -115,7 +112,7 @@ final class ModelTest {
         return new LogPosition(1 + index / 50, index);
     }
 
-    /** One run per request, and bounded ticks (which the model does not know) without their answer. */
+    /** Normalizes a result to one run per request, and ignores the outcomes of bounded ticks, which the model lacks. */
     private static ApplyResult unrolled(ApplyResult result, Batch batch) {
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < result.outcomes().size(); i++) {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The model's tick, without a bound on rows. */
+/** The model's tick, which has no row budget. */
 final class ModelTick {
     private final Model model;
 
@@ -30,7 +30,7 @@ final class ModelTick {
         return new Outcome.Ticked(false);
     }
 
-    /** By the first expiry, then the entry that left the work, conversation and place: the order in which senders hear of it. */
+    /** Expires runs in the order of their receipts: by expiry time, scheduling entry, conversation and sequence. */
     private void expire() {
         Map<Long, List<ModelMessage.Run>> due = new TreeMap<>();
         for (ModelMessage.Run run : runs()) {
@@ -114,7 +114,7 @@ final class ModelTick {
         model.conversations.forEach(this::forgetFormer);
     }
 
-    /** Those that are stored, by conversation and place. */
+    /** Returns the untrimmed runs, ordered by conversation and sequence. */
     private List<ModelMessage.Run> runs() {
         Set<ModelMessage.Run> runs = new LinkedHashSet<>();
         model.conversations
@@ -125,7 +125,7 @@ final class ModelTick {
         return new ArrayList<>(runs);
     }
 
-    /** When the oldest messages go, so does that somebody was a member who left before the others came. */
+    /** Deletes the past memberships that ended before the oldest stored message. */
     private void forgetFormer(String id, Model.Conversation conversation) {
         long oldest = conversation.messages.stream()
                 .filter(message -> !message.trimmed)

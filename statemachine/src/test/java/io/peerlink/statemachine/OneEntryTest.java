@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What many bring together into one log entry, each within its own bounds. */
+/** Tests the limits that all commands of one log entry share. */
 final class OneEntryTest {
     private static final int LONG = 10_000;
 
@@ -40,7 +40,7 @@ final class OneEntryTest {
         scenario.close();
     }
 
-    /** Each has so many messages waiting. */
+    /** Creates peers that each have 10,000 pending messages. */
     private List<String> readers(int readers) {
         List<String> names = IntStream.range(0, readers).mapToObj(i -> "r" + i).toList();
         names.forEach(name -> {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What one queue should do, with an object for each job and no rows, ranges or timers. */
+/** A reference model of one queue, with an object for each job and no rows, ranges or timers. */
 final class QueueModel {
     static final int MAX_ATTEMPTS = 3;
     static final int UNCOUNTED_MAX = 10;
@@ -43,7 +43,7 @@ final class QueueModel {
         final long sequence;
         final long ttlMs;
         final List<Attempt> history = new ArrayList<>();
-        /** What its sender must receive, as "STATE peer reason". */
+        /** The receipts that the job's sender must get, as "STATE peer reason". */
         final List<String> receipts = new ArrayList<>();
 
         /** The leases that timed out without counting, and the history's length at that time. */
@@ -123,7 +123,7 @@ final class QueueModel {
         return leaseEndsMs.replace(lease, clockMs + LEASE_MS) != null;
     }
 
-    /** Returns whether the result counts, or did before. */
+    /** Returns true if the result is accepted or repeats an accepted one. */
     boolean settle(Lease lease, Job job, QueueCommand.Result result) {
         Result outcome = switch (result.getAction()) {
             case CONFIRM -> Result.CONFIRMED;

@@ -34,9 +34,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs random command sequences on a queue against {@link QueueModel}. Workers disappear, settle after their leases have ended, and
- * repeat their requests. The state machine restarts from checkpoints, as a new leader would have it, and must end with the
- * same tables as one that never restarted. {@code -Dpeerlink.seed=N} repeats one sequence.
+ * Runs random command sequences on a queue against {@link QueueModel}. Workers disappear, settle after their leases have ended, and repeat
+ * their requests. The state machine restarts from checkpoints, and must end with the same tables as one that never restarted. {@code
+ * -Dpeerlink.seed=N} repeats one sequence.
  */
 final class QueueModelTest {
     private static final long SEEDS = 20;
@@ -65,7 +65,7 @@ final class QueueModelTest {
         private final Path home;
         private final QueueModel model = new QueueModel(QUEUE);
         private final List<Batch> log = new ArrayList<>();
-        /** Every lease that was asked for, with the first job that it got. */
+        /** Every lease that was granted, with its first job. */
         private final Map<Lease, Long> leases = new LinkedHashMap<>();
 
         private StateMachine machine;

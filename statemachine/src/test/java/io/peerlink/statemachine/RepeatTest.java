@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests that come again long after, and sequences that nobody counts up to. */
+/** Tests late retries, and extreme sequence numbers and timestamps. */
 final class RepeatTest {
     private static final int OTHERS = 1_025;
 
@@ -115,7 +115,7 @@ final class RepeatTest {
                 .isEqualTo(new Outcome.Refused(Rejection.UNKNOWN_INCARNATION));
     }
 
-    /** A leader whose clock stands in 1970, in 2038 or at the end of time is believed, never followed back. */
+    /** The cluster clock follows any leader clock forwards, even an implausible one, but never backwards. */
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1L << 31, (1L << 31) * 1_000, Long.MAX_VALUE / 4})
     void isDatedByAClockThatNeverGoesBack(long timeMs) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hash that routers compare: the same for the same life, another one for ever after any difference. */
+/** Tests the running hash: it is equal for equal histories, and differs permanently after any divergence. */
 final class RunningHashTest {
     @TempDir
     Path directory;

@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A state machine with a clock and peers that number their requests, for directed tests. Closes the state machine. */
+/** A state machine for scripted tests, with a manual clock and a request sequence for each peer. It must be closed. */
 final class Scenario implements AutoCloseable {
     static final long TTL_MS = 1_000;
     static final long RETENTION_MS = 10_000;
@@ -33,7 +33,7 @@ final class Scenario implements AutoCloseable {
     final StateMachine machine;
     private final Path directory;
     long timeMs = 100;
-    /** Of the entries from now on. */
+    /** The log format of subsequent entries. */
     int format = Formats.NEWEST;
 
     private long index;
@@ -48,7 +48,7 @@ final class Scenario implements AutoCloseable {
         return machine.view();
     }
 
-    /** Applies one entry a millisecond later. */
+    /** Advances the clock by one millisecond, and applies one entry. */
     ApplyResult apply(Command... commands) {
         timeMs++;
         return machine.apply(
@@ -73,7 +73,7 @@ final class Scenario implements AutoCloseable {
         return this;
     }
 
-    /** A command with the peer's next requests. */
+    /** Returns a command with the peer's next requests. */
     Command next(String peer, Request... requests) {
         long first = nextSequence.getOrDefault(peer, 1L);
         nextSequence.put(
@@ -85,7 +85,7 @@ final class Scenario implements AutoCloseable {
         return Commands.requests(peer, 1, first, 0, List.of(requests));
     }
 
-    /** Results, one per request, of the peer's next requests in an entry of their own. */
+    /** Applies the peer's next requests in one entry, and returns one result per request. */
     List<RequestResult> ask(String peer, Request... requests) {
         return results(one(next(peer, requests)));
     }
@@ -115,12 +115,12 @@ final class Scenario implements AutoCloseable {
         return new RequestResult.Refused(rejection);
     }
 
-    /** The peer confirms everything. */
+    /** Confirms the peer's whole inbox. */
     void confirmAll(String peer) {
         apply(Commands.advance(peer, view().inboxState(peer).orElseThrow().head()));
     }
 
-    /** How many rows each table has. */
+    /** Returns the number of rows in each table. */
     Map<ColumnFamily, Integer> rows() {
         return stored(snapshot -> {
             Map<ColumnFamily, Integer> rows = new EnumMap<>(ColumnFamily.class);
@@ -135,7 +135,7 @@ final class Scenario implements AutoCloseable {
         });
     }
 
-    /** Asks the tables themselves. */
+    /** Runs a query on the raw tables, using a copy restored from a checkpoint. */
     <T> T stored(Function<ReadSnapshot, T> question) {
         Checkpoint checkpoint = machine.checkpoint(directory.resolve("checkpoints"), view().applied());
         Path copy = directory.resolve("copy");
@@ -160,7 +160,7 @@ final class Scenario implements AutoCloseable {
         return view().readInbox(peer, 0, InboxFilter.ALL, 1_000, 1_000_000).entries();
     }
 
-    /** The same, a message each. */
+    /** Splits message runs into one entry per message. */
     static List<InboxEntry> single(List<InboxEntry> entries) {
         return entries.stream().flatMap(Scenario::single).toList();
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Names, incarnations and the numbering of requests. */
+/** Tests registration, incarnations and request sequences. */
 final class SessionTest {
     @TempDir
     Path directory;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a session reads behind the cursor that another session of its peer has moved. */
+/** Tests what a session can read after another session of the same peer has advanced the cursor. */
 final class SharedInboxTest {
     private static final long LONG_MS = Duration.ofDays(7).toMillis();
 
@@ -113,7 +113,7 @@ final class SharedInboxTest {
         scenario.apply(Commands.open("bob", Commands.key("bob"), 0));
     }
 
-    /** Sends each in an entry of its own, and confirms all at once. */
+    /** Sends each body in its own entry, and then confirms them all. */
     private void deliver(String... bodies) {
         for (String body : bodies) {
             scenario.ask("alice", send("bob", body, LONG_MS));
@@ -126,7 +126,7 @@ final class SharedInboxTest {
         scenario.apply(Commands.tick(LONG_MS, LONG_MS, 1_000));
     }
 
-    /** Pages of one delivery must give the same as one large page, but for gaps that they split. */
+    /** Reads the inbox, and checks that single-delivery pages return the same messages as one large page. */
     private List<String> readAfter(long inboxSequence) {
         List<String> whole = readAfter(inboxSequence, 100);
         assertThat(readAfter(inboxSequence, 1))

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A tick holds up the entries behind it, so it does little, however much is due. Those here may do one piece of work each. */
+/** Tests that a tick does bounded work, because it delays all later entries. The ticks here have the budget for one task each. */
 final class ShortTickTest {
     private static final int MANY = 5_000;
     private static final int MEMBERS = 700;
-    /** That one piece of work is about. */
+    /** The number of members that one task handles. */
     private static final int PORTION = 300;
 
     private static final long TTL = 1_000;
@@ -80,7 +80,7 @@ final class ShortTickTest {
         assertThat(state("m000")).isEqualTo(RecipientState.EXPIRED);
         assertThat(state("m002")).isEqualTo(RecipientState.LEFT);
         assertThat(state("m699")).isEqualTo(RecipientState.SENT);
-        // Between two pieces: one who had his turn, and one who had not.
+        // Between two ticks, one member that was already visited leaves, and so does one that was not.
         scenario.ask("m000", leaveGroup("team"));
         scenario.ask("m699", leaveGroup("team"));
 
@@ -190,7 +190,7 @@ final class ShortTickTest {
         assertThat(scenario.rows()).containsEntry(ColumnFamily.OUTCOMES, 0).containsEntry(ColumnFamily.INCARNATIONS, 0);
     }
 
-    /** Members m000 to m699, and alice. */
+    /** Creates a group with alice and the members m000 to m699. */
     private void fillTeam() {
         scenario.ask("alice", createGroup("team"));
         names().forEach(name -> {
@@ -213,7 +213,7 @@ final class ShortTickTest {
                 .state();
     }
 
-    /** Says how many ticks it took. */
+    /** Ticks until no work is left, and returns the number of ticks. */
     private int tickToTheEnd() {
         int ticks = 1;
         while (tickLittle()) {
@@ -222,7 +222,7 @@ final class ShortTickTest {
         return ticks;
     }
 
-    /** Says whether work is left. */
+    /** Runs one task, and returns true if work is left. */
     private boolean tickLittle() {
         Outcome ticked = scenario.one(Commands.tick(Scenario.RETENTION_MS, Long.MAX_VALUE / 2, 1));
         return ((Outcome.Ticked) ticked).workLeft();

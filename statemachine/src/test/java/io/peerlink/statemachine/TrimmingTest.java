@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What must not grow for ever: rows left after everything was delivered or ended, confirmed, and is old. */
+/** Tests that no table keeps growing once all messages are delivered or ended, confirmed, and past the retention time. */
 final class TrimmingTest {
     private static final int ROUNDS = 30;
     private static final int ACKS = 2_000;
@@ -39,7 +39,7 @@ final class TrimmingTest {
 
             assertThat(rows).containsEntry(ColumnFamily.MESSAGES, 0);
             assertThat(rows).containsEntry(ColumnFamily.INBOX, 0);
-            // The watermarks: of alice and bob in team, of bob in the pair.
+            // Only the watermarks remain: alice's and bob's in the group, and bob's in the direct conversation.
             assertThat(rows.get(ColumnFamily.DELIVERED_MARKS)).isLessThanOrEqualTo(3);
             assertThat(rows.get(ColumnFamily.READ_MARKS)).isLessThanOrEqualTo(3);
             assertThat(rows).containsEntry(ColumnFamily.ENDINGS, 0);
@@ -49,7 +49,7 @@ final class TrimmingTest {
         }
     }
 
-    /** Then a tick that deletes what lies behind it would hold up, or end, every router. */
+    /** An old pending message retains all later marks. Deleting them in one tick would stall or crash every router. */
     @Test
     void whatAMessageOfWeeksAgoKeptGoesInPortions() {
         try (Scenario scenario = new Scenario(directory).peers("bob", "bot")) {
@@ -94,7 +94,7 @@ final class TrimmingTest {
         return ((Outcome.Ticked) ticked).workLeft();
     }
 
-    /** Delivered, read, expired before and after trimming, confirmed before and after trimming. */
+    /** Runs one round, in which messages are delivered and read, or expire and are confirmed before or after trimming. */
     private static void live(Scenario scenario, int round) {
         scenario.ask("alice", send("bob", "a", 100), send("team", "b", 100));
         if (round % 3 == 0) {

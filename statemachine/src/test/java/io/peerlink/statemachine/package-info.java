@@ -1,4 +1,4 @@
-/** Tests of the state machine: directed ones by subject, and random ones against a model. */
+/** Tests of the state machine: scripted tests by subject, and randomized tests against a model. */
 @NullMarked
 package io.peerlink.statemachine;
 

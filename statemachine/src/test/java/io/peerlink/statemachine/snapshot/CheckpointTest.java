@@ -95,7 +95,7 @@ final class CheckpointTest {
         Checkpoint.list(parent).forEach(Checkpoint::verify);
     }
 
-    /** Whatever is applied meanwhile, each holds the state as of one entry, and says of which. */
+    /** Each checkpoint must hold the state as of exactly one entry and report that position, despite concurrent applies. */
     @Test
     void isPreparedWhileEntriesAreApplied() throws Exception {
         Files.createDirectories(parent);
@@ -154,7 +154,7 @@ final class CheckpointTest {
 
         Checkpoint next = machine.prepareCheckpoint(parent, directory.resolve("next"));
 
-        // Who reads the tables finds other checksums.
+        // The wrong checksums were copied from the newest manifest, which shows that the files were not read again.
         assertThatThrownBy(next::verify).hasMessageContaining(".sst").hasMessageContaining("wrong checksum");
     }
 
@@ -270,7 +270,7 @@ final class CheckpointTest {
                 .hasMessageContaining("of another checkpoint");
     }
 
-    /** A copy, not linked to the original, that may be damaged. */
+    /** Returns a copy without hard links, which a test can corrupt safely. */
     private Checkpoint copy() throws IOException {
         Checkpoint original = Checkpoint.list(parent).get(0);
         Path target = directory.resolve("copy").resolve(original.directory().getFileName());

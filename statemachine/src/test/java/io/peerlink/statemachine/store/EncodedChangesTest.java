@@ -18,13 +18,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 final class EncodedChangesTest {
-    /** What tells a length takes another byte from 128 and from 16,384 on. */
+    /** These sizes cover the boundaries of the varint length prefix, at 128 and 16,384. */
     private static final int[] SIZES = {0, 1, 100, 127, 128, 16_383, 16_384, 3_000_000};
 
     @TempDir
     private Path directory;
 
-    /** A RocksDB that serialises otherwise must not be given what it reads as something else. */
+    /** Detects a RocksDB version with a different WriteBatch format, which would misread the hand-built batches. */
     @Test
     void theBatchIsWhatRocksDbWouldMakeOfTheSameRows() throws RocksDBException {
         RocksDB.loadLibrary();

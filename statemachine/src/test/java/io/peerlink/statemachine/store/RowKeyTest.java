@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RowKeyTest {
     private static final int KEYS = 1 << 12;
 
-    /** Keys of messages: a name whose length moves the number through the eight bytes that are hashed at a time. */
+    /** Uses message keys. Varying the name length shifts the number across the eight-byte words of the hash function. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 30})
     void keysThatDifferInTheirLastNumberSpreadOverAHashTable(int nameLength) {
@@ -34,7 +34,7 @@ final class RowKeyTest {
         assertThat(places).hasSizeGreaterThan(KEYS / 2);
     }
 
-    /** As {@link HashMap} finds it with so many places. */
+    /** Returns the key's bucket in a {@link HashMap} with {@code KEYS} buckets. */
     private static int place(byte[] key) {
         int hash = new RowKey(key).hashCode();
         return (hash ^ (hash >>> 16)) & (KEYS - 1);

@@ -17,7 +17,7 @@ import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** A read passes no rows that were deleted outside of what it asks for. By RocksDB's own count, not by a clock. */
+/** Tests that a read skips no tombstones outside its key range. It uses RocksDB's counters instead of timing. */
 final class StoredRangeTest {
     private static final Table<Empty> TABLE = new Table<>(ColumnFamily.OUTCOMES, Empty.parser());
     private static final Table<Empty> SEAL = new Table<>(ColumnFamily.APPLIED, Empty.parser());
@@ -30,7 +30,7 @@ final class StoredRangeTest {
     Path directory;
 
     private RocksStore store;
-    /** Counts belong to the thread; any database tells them. */
+    /** The perf counters are per thread, so any open database can report them. */
     private RocksDB counting;
 
     @BeforeEach
@@ -87,7 +87,7 @@ final class StoredRangeTest {
         assertReadsOnce(ColumnFamily.ENDINGS, (rows, table) -> rows.scanFrom(table, BOB, 1, row -> true));
     }
 
-    /** A deleted row in its way shows each time that it asks RocksDB. */
+    /** Checks that only the first read reaches RocksDB. A tombstone in the range makes each such read visible in the counter. */
     private void assertReadsOnce(ColumnFamily family, BiConsumer<Rows, Table<Empty>> read) {
         Table<Empty> table = new Table<>(family, Empty.parser());
         commit(transaction -> transaction.delete(table, KeyCodec.append(BOB, 5)));

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random changes and reads against a sorted map: what is pending and what is stored must look like one table. */
+/** Compares random changes and reads with a sorted map. Pending and stored rows must appear as one table. */
 final class TransactionTest {
-    /** Its rows stay in the cache between entries. */
+    /** A table whose rows are cached between entries. */
     private static final Table<ConversationRecord> TABLE =
             new Table<>(ColumnFamily.CONVERSATIONS, ConversationRecord.parser());
-    /** Its rows do not. */
+    /** A table whose rows are not cached. */
     private static final Table<ConversationRecord> UNCACHED =
             new Table<>(ColumnFamily.MESSAGES, ConversationRecord.parser());
 
-    /** Where its rows end is remembered. */
+    /** A table whose last keys are cached. */
     private static final Table<ConversationRecord> NUMBERED =
             new Table<>(ColumnFamily.ENDINGS, ConversationRecord.parser());
 
@@ -35,7 +35,7 @@ final class TransactionTest {
             new Table<>(ColumnFamily.APPLIED, ConversationRecord.parser());
     private static final byte[] PREFIX = KeyCodec.prefix("k");
     private static final int KEYS = 40;
-    /** Some rows are too large for the cache. */
+    /** Makes a row too large for the cache. */
     private static final String LARGE = "x".repeat(600);
 
     @TempDir
@@ -50,7 +50,7 @@ final class TransactionTest {
     void readsPendingAndStoredRowsAsOne(Table<ConversationRecord> table) {
         Random random = new Random(1);
         TreeMap<Long, Long> expected = new TreeMap<>();
-        // Opened anew, so that it starts with an empty cache over what is stored.
+        // Reopen the store repeatedly, so that it also runs with an empty cache.
         for (int life = 0; life < 20; life++) {
             try (RocksStore store = RocksStore.open(directory)) {
                 live(store, table, expected, random);
@@ -74,7 +74,7 @@ final class TransactionTest {
                     transaction.put(table, key(key), record(value));
                 }
                 compare(transaction, table, expected, random);
-                // Has what was held back written under the transaction's iterators.
+                // Taking a snapshot flushes the write buffer in the middle of the transaction.
                 if (random.nextInt(100) == 0) {
                     compareSnapshot(store, table, committed, random);
                 }
@@ -154,7 +154,7 @@ final class TransactionTest {
         });
         assertThat(scanned).isEqualTo(expected.tailMap(lowest));
 
-        // Near the end, where it matters what is remembered.
+        // Scan near the last key, where the cached bound matters.
         long first = (long) KEYS - random.nextInt(6);
         List<Long> numbers = new ArrayList<>();
         rows.scanFrom(table, PREFIX, first, row -> numbers.add(row.lastNumber()));

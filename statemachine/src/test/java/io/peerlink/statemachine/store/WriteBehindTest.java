@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class WriteBehindTest {
-    /** Not among those that are cached. */
+    /** A table whose rows are not cached. */
     private static final Table<Int64Value> TABLE = new Table<>(ColumnFamily.MESSAGES, Int64Value.parser());
 
     private static final Table<Int64Value> SEAL = new Table<>(ColumnFamily.APPLIED, Int64Value.parser());
@@ -35,7 +35,7 @@ final class WriteBehindTest {
         tables.values().stream().flatMap(Arrays::stream).map(Change::value).forEach(written::add);
     });
 
-    /** An entry that sets one row, and counts as a quarter of what may be held back. */
+    /** Applies an entry that sets one row and counts as a quarter of the write buffer. */
     private void apply(long value, Runnable meanwhile) {
         Changes overlay = Objects.requireNonNullElseGet(behind.takeOverlay(), Changes::new);
         overlay.put(TABLE.family(), new Change(new RowKey(KEY), Int64Value.of(value)));
