@@ -1,9 +1,8 @@
 package io.peerlink.client.session;
 
 /**
- * How long a search waits before it looks again: an eighth of the time it has searched already, at least 10 ms, at most
- * 500 ms, one fifth up or down by chance. So it finds a new leader late by no more than a seventh of the outage, and a long
- * outage is not made worse by its clients.
+ * Computes the delay between the rounds of a leader search: an eighth of the elapsed search time, from 10 to 500 ms, with 20% jitter. A new
+ * leader is thus found late by at most about a seventh of the outage, and clients add little load to a long outage.
  */
 final class Backoff {
     private static final long MIN_NANOS = 10_000_000;
@@ -11,9 +10,7 @@ final class Backoff {
 
     private Backoff() {}
 
-    /**
-     * @param chance from 0 to 1
-     */
+    /** @param chance a random number from 0 to 1 */
     static long delayNanos(long searchedNanos, double chance) {
         long delay = Math.min(MAX_NANOS, Math.max(MIN_NANOS, searchedNanos / 8));
         return (long) (delay * (0.8 + 0.4 * chance));

@@ -3,7 +3,7 @@ package io.peerlink.client.session;
 import io.peerlink.protocol.v1.Challenge;
 import org.jspecify.annotations.Nullable;
 
-/** A router that a {@link LeaderSearch} has asked, and what became of that. Session thread only. */
+/** A router that a {@link LeaderSearch} has contacted, and the state of its handshake. Session thread only. */
 final class Candidate {
     final Connection connection;
     final long openedNanos;
@@ -17,7 +17,7 @@ final class Candidate {
         this.openedNanos = openedNanos;
     }
 
-    /** Whether it has challenged, not knowing whether it will lead. */
+    /** Returns true if the router sent a challenge without knowing yet whether it will become the leader. */
     boolean isUndecided() {
         return challenge != null && challenge.getUndecided();
     }

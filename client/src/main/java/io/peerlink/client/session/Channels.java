@@ -14,20 +14,19 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLException;
 
-/** How channels to routers are made. Thread-safe. */
+/** Creates gRPC channels to routers. Thread-safe. */
 public final class Channels {
     private static final int FLOW_CONTROL_WINDOW_BYTES = 1 << 20;
     private static final int INITIAL_WINDOW_BYTES = 64 << 10;
     private static final int INBOUND_BYTES_MAX = 8 << 20;
-    /** gRPC's least, and more than the least that routers permit. */
+    /** The keepalive interval. It is gRPC's minimum, and above the minimum that routers permit. */
     private static final long SILENCE_SECONDS = 10;
 
-    /** For an address; empty: plain text. */
+    /** Returns the TLS context for an address, or empty for plaintext. */
     private final Function<String, Optional<SslContext>> ssl;
 
     private final TlsProbe.Throttle probeThrottle = new TlsProbe.Throttle();
 
-    /** Channels to routers that are trusted so. */
     public Channels(RouterTrust trust) {
         this.ssl = contexts(trust);
     }
@@ -44,7 +43,7 @@ public final class Channels {
         return address -> Optional.empty();
     }
 
-    /** The JDK's TLS, as at the routers. */
+    /** Builds a context with the JDK's TLS provider, which the routers use too. */
     private static SslContext context(UnaryOperator<SslContextBuilder> trusting) {
         try {
             return trusting.apply(GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK))
@@ -54,14 +53,14 @@ public final class Channels {
         }
     }
 
-    /** As {@link #open(String, EventLoop)}, on any loop. */
+    /** Like {@link #open(String, EventLoop)}, on the next shared event loop. */
     public ManagedChannel open(String address) {
         return open(address, NetworkLoops.next());
     }
 
     /**
-     * A new channel that connects on first use. Its callbacks run on {@code loop} and must not block: measured, this
-     * costs a fifth of the CPU of gRPC's default executor.
+     * Opens a channel that connects on first use. Its callbacks run on {@code loop} and must not block. This takes a fifth of the CPU time
+     * of gRPC's default executor.
      *
      * @param address host:port
      */
@@ -73,8 +72,8 @@ public final class Channels {
     }
 
     /**
-     * A new channel on gRPC's own threads, for calls that may take long: a router that falls silent is noticed by pings, and the
-     * call ends with UNAVAILABLE.
+     * Opens a channel on gRPC's own threads for long-running calls. Keepalive pings detect an unresponsive router, and the call then fails
+     * with UNAVAILABLE.
      */
     public ManagedChannel openWatched(String address) {
         // The window grows with the link's speed. A fixed one would queue minutes of data in front of the router's

@@ -6,16 +6,16 @@ import io.peerlink.protocol.v1.Attached;
 import java.util.Optional;
 
 /**
- * Checks that each attach continues the history of the cluster that this client has seen.
+ * Checks that each attach continues the cluster history that this client has seen.
  *
- * <p>A restore from a backup changes the epoch. A return to a copy of the data directory does not, but it lowers numbers that otherwise only
- * rise. Session thread only.
+ * <p>A restore from a backup changes the epoch. A rollback to a copy of the data directory does not, but it lowers counters that otherwise
+ * only increase. Session thread only.
  */
 final class ClusterHistory {
     private Attached last = Attached.getDefaultInstance();
 
     /**
-     * What the session has learned since its last attach.
+     * The session's progress since its last attach.
      *
      * @param settledSequence the highest request sequence with an outcome
      * @param inboxSequence the newest inbox entry received
@@ -34,7 +34,7 @@ final class ClusterHistory {
                 false);
     }
 
-    /** Why the client must end, if it must. */
+    /** Returns the fatal error if the response contradicts the known history. */
     Optional<PeerLinkException> contradiction(Attached now, Progress progress) {
         if (last.getEpoch() != 0 && now.getEpoch() != 0 && now.getEpoch() != last.getEpoch()) {
             return Optional.of(

@@ -18,26 +18,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One session stream on a channel of its own, behind which may be a connection that other sessions use too ({@link SharedChannels}).
+ * One session stream on its own channel. The underlying connection may be shared with other sessions ({@link SharedChannels}).
  *
- * <p>Threads: methods and events on the session thread; frames come in on the network thread, which notes the time and hands
- * them over. Bound: {@value #FRAMES_AHEAD} frames handed over and not yet processed; then flow control stops the router.
+ * <p>Methods and events run on the session thread. Frames arrive on the network thread, which timestamps them and hands them over. At most
+ * {@value #FRAMES_AHEAD} frames wait to be processed; flow control then pauses the router.
  */
 final class Connection {
     private static final Logger LOGGER = LoggerFactory.getLogger(Connection.class);
     private static final int FRAMES_AHEAD = 32;
-    /** After so long without a frame, whoever else wants this router had better try a fresh connection. */
+    /** After this long without a frame, closing the stream also retires the shared connection, so that other sessions open a new one. */
     private static final long SILENT_NANOS = 250_000_000;
 
-    /** What a connection tells its owner, on the session thread; nothing after {@link #close} but the end, if a frame failed. */
+    /**
+     * Connection events, delivered on the session thread. None follows {@link #close}, except {@code onEnd} if processing a frame failed.
+     */
     interface Events {
-        /** A frame came in. */
         void onFrame(Connection connection, RouterFrame frame);
 
-        /** The stream takes frames again. */
+        /** Called when the stream can accept frames again. */
         void onReady(Connection connection);
 
-        /** The stream ended. The last event. */
+        /** Called when the stream has ended. This is the last event. */
         void onEnd(Connection connection, PeerLinkException why);
     }
 
@@ -68,13 +69,13 @@ final class Connection {
         noteHeard();
     }
 
-    /** Opens the stream and says {@code hello}. */
+    /** Opens the stream and sends {@code hello}. */
     void open(ClientFrame hello) {
         ClientCalls.asyncBidiStreamingCall(call, stream);
         send(hello);
     }
 
-    /** From now on {@code owner} hears the events. */
+    /** Sends all further events to {@code owner}. */
     void handTo(Events owner) {
         events = owner;
     }
@@ -83,12 +84,12 @@ final class Connection {
         return address;
     }
 
-    /** The certificate that the router showed; only after a frame came in. */
+    /** Returns the fingerprint of the router's certificate. Valid only after a frame has arrived. */
     Fingerprint certificate() {
         return Fingerprint.shownIn(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
     }
 
-    /** For unary calls beside the stream; they end with it. */
+    /** Returns the channel for unary calls. They are cancelled when the stream is closed. */
     ManagedChannel channel() {
         return channel;
     }
@@ -98,22 +99,22 @@ final class Connection {
         heardMillis = platform.wallClock().millis();
     }
 
-    /** When the last frame came in, in the platform's nanoseconds. */
+    /** Returns when the last frame arrived, on the platform's monotonic clock. */
     long heardNanos() {
         return heardNanos;
     }
 
-    /** When bytes last came in, for this stream or for another call on its connection. */
+    /** Returns when bytes last arrived on the underlying connection, for any call. */
     long activeNanos(long now) {
         return activity == null ? heardNanos : now - activity.quietNanos();
     }
 
-    /** When the last frame was sent. */
+    /** Returns when the last frame was sent. */
     long sentNanos() {
         return sentNanos;
     }
 
-    /** When the last frame came in, milliseconds since 1970. Any thread. */
+    /** Returns when the last frame arrived, in milliseconds since the Unix epoch. Thread-safe. */
     long heardMillis() {
         return heardMillis;
     }
@@ -132,12 +133,12 @@ final class Connection {
         try {
             requests.onNext(frame);
         } catch (IllegalStateException e) {
-            // The call has ended; its end is on the way to the session thread.
+            // The call has already ended, and the session thread will be notified.
             requests.cancel("ended", e);
         }
     }
 
-    /** No more frames from here; those of the router still come. */
+    /** Half-closes the stream. The router's frames are still received. */
     void finish() {
         ClientCallStreamObserver<ClientFrame> requests = stream.requests;
         if (!closed && !finished && requests != null) {
@@ -151,7 +152,7 @@ final class Connection {
         }
     }
 
-    /** Drops the stream and the channel without a word to the router. Idempotent. */
+    /** Cancels the stream and closes the channel without a Detach frame. Idempotent. */
     void close() {
         if (!closed) {
             closed = true;
@@ -173,8 +174,7 @@ final class Connection {
         try {
             events.onFrame(this, frame);
         } catch (Throwable e) {
-            // No memory, or a fault of ours. What was in it comes again on the next stream; here, frames behind it
-            // would cover it up.
+            // Out of memory, or a bug. Close the stream so that the frame's content is resent. Processing later frames would skip it.
             close();
             LOGGER.error("failed to process a frame from {}", address, e);
             events.onEnd(
@@ -194,7 +194,7 @@ final class Connection {
         }
     }
 
-    /** The network thread's side. */
+    /** Receives gRPC's callbacks on the network thread. */
     private final class Stream implements ClientResponseObserver<ClientFrame, RouterFrame> {
         private volatile @Nullable ClientCallStreamObserver<ClientFrame> requests;
 

@@ -4,16 +4,16 @@ import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.identity.Identity;
 import java.util.function.Supplier;
 
-/** How a session proves its peer's name. */
+/** The credential with which a session authenticates its peer. */
 public sealed interface Credential {
     String name();
 
-    /** Whether a rejected credential can be replaced by a new one. */
+    /** Returns true if a rejected credential can be replaced by a new one. */
     default boolean isRenewable() {
         return false;
     }
 
-    /** By signing the router's challenge. */
+    /** Authenticates by signing the router's challenge. */
     record Key(Identity identity) implements Credential {
         @Override
         public String name() {
@@ -21,10 +21,10 @@ public sealed interface Credential {
         }
     }
 
-    /** By presenting a JWT, which the application supplies for each attach. The supplier may block. */
+    /** Authenticates with a JWT, which the application supplies for each attach. The supplier may block. */
     record Jwt(String name, Supplier<String> supplier, boolean isRenewable) implements Credential {}
 
-    /** By presenting an API token. */
+    /** Authenticates with an API token. */
     record Token(ApiToken token) implements Credential {
         @Override
         public String name() {

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** Who waits until everything so far is done, whatever comes behind it. Session thread only. */
+/** The pending drain calls. Each waits only for the work that was submitted before it. Session thread only. */
 final class Drains {
     private final List<Drain> open = new ArrayList<>();
 
     /**
-     * One that waits.
+     * One drain call.
      *
-     * @param done completes then
-     * @param lastRequest the last one that needs its outcome
-     * @param handled the inbox sequence up to which confirmations have to be out
+     * @param done completes when the drain has finished
+     * @param lastRequest the last request that must have an outcome
+     * @param handled the inbox sequence up to which acks must have been sent
      */
     record Drain(CompletableFuture<Void> done, long lastRequest, long handled) {}
 
@@ -26,10 +26,10 @@ final class Drains {
         return open.isEmpty();
     }
 
-    /** Completes those of which this is true. */
+    /** Completes the drains that match the predicate. */
     void completeIf(Predicate<Drain> over) {
         if (open.isEmpty()) {
-            // As nearly always, and this is asked for each frame.
+            // Fast path: this method runs for every frame, and there is usually no drain.
             return;
         }
         List<Drain> completed = open.stream().filter(over).toList();

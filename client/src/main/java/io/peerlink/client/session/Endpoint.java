@@ -5,18 +5,18 @@ import java.net.URISyntaxException;
 import java.util.Optional;
 
 /**
- * Where a router listens.
+ * A router's network address.
  *
- * @param host a name or an address, without brackets
+ * @param host a host name or an IP address, without brackets
  * @param port from 1 to 65535
  */
 public record Endpoint(String host, int port) {
     private static final int PORT_MAX = 65_535;
 
     /**
-     * Reads {@code host:port}; an IPv6 address stands in brackets.
+     * Parses {@code host:port}. An IPv6 address must be in brackets.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is not a valid address
      */
     public static Endpoint of(String text) {
         return find(text)
@@ -24,7 +24,9 @@ public record Endpoint(String host, int port) {
                         + PORT_MAX + (text.indexOf('_') < 0 ? "" : "; a host name cannot contain an underscore")));
     }
 
-    /** As {@link #of}; empty if it is none, or has a host that gRPC refuses to call, such as one with an underscore. */
+    /**
+     * Like {@link #of}, but returns empty for an invalid address. This includes hosts that gRPC rejects, such as one with an underscore.
+     */
     static Optional<Endpoint> find(String text) {
         URI uri;
         try {

@@ -20,9 +20,6 @@ final class EndpointErrors {
 
     private record Failure(String description, long nanos) {}
 
-    /**
-     * @param nanoTime as {@link System#nanoTime}
-     */
     EndpointErrors(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The servers to try: where a router pointed first, then the configured ones, then the learned. Session thread only. */
+/** Orders the servers to try: the hinted leader, then the configured addresses, then the learned ones. Session thread only. */
 final class EndpointSelector {
     private static final int ADDRESSES_MAX = 32;
 
@@ -17,17 +17,13 @@ final class EndpointSelector {
     private final Set<String> learned = new LinkedHashSet<>();
     private @Nullable String hint;
 
-    /**
-     * Begins with the configured ones.
-     *
-     * @param strangers whether a redirect may lead to an address that is neither configured nor learned
-     */
+    /** @param mayFollowUnknown tests whether a redirect may lead to an address that is neither configured nor learned */
     EndpointSelector(List<String> configured, Predicate<String> strangers) {
         this.configured = new LinkedHashSet<>(configured);
         this.strangers = strangers;
     }
 
-    /** The leader told all its routers; what was learned before may be gone. */
+    /** Replaces the learned addresses with the leader's current list of routers. */
     void learn(List<String> addresses) {
         learned.clear();
         addresses.stream()
@@ -36,7 +32,7 @@ final class EndpointSelector {
                 .forEach(learned::add);
     }
 
-    /** A router named the leader. */
+    /** Records the leader's address as reported by a router. */
     void hint(String address) {
         hint = isAddress(address) && mayFollow(address) ? address : null;
     }
@@ -49,7 +45,7 @@ final class EndpointSelector {
         return configured.contains(address);
     }
 
-    /** Whether the user gave no other address, as for a load balancer. */
+    /** Returns true if this is the only configured address, as with a load balancer. */
     boolean isOnlyConfigured(String address) {
         return configured.size() == 1 && configured.contains(address);
     }
@@ -63,11 +59,11 @@ final class EndpointSelector {
     }
 
     /**
-     * Whom to ask first: who was named as the leader; else the lost one, which may have closed a connection only, and one of the others,
-     * which knows as soon as all of them who leads next. Empty if nothing is known.
+     * Returns the addresses to try first: the hinted leader if there is one. Otherwise returns the lost leader, which may only have closed
+     * the connection, and one random other router, which learns of a new leader as early as any. Returns an empty list if neither is known.
      *
-     * @param lost the address of the leader that is gone; empty: none was
-     * @param chance from 0 to 1
+     * @param lost the address of the lost leader; empty if there is none
+     * @param chance a random number from 0 to 1
      */
     List<String> first(String lost, double chance) {
         if (hint != null) {

@@ -12,19 +12,19 @@ import io.peerlink.protocol.v1.Error;
 import java.security.cert.CertificateException;
 import java.util.Optional;
 
-/** The one place where protocol errors and gRPC statuses become {@link PeerLinkException}s. */
+/** Converts protocol errors and gRPC statuses to {@link PeerLinkException}s. */
 public final class ErrorMapper {
     private static final String DOMAIN = "peerlink";
 
     private ErrorMapper() {}
 
-    /** A refusal on the session stream. */
+    /** Converts an error from the session stream. */
     public static PeerLinkException of(Error error) {
         return new PeerLinkException(
                 code(error.getCode().name()), error.getMessage(), error.getHint(), error.getRetryable());
     }
 
-    /** The end of a stream, or a failed unary call. */
+    /** Converts the failure of a stream or a unary call. */
     public static PeerLinkException of(Throwable failure) {
         if (failure instanceof PeerLinkException known) {
             return known;
@@ -68,7 +68,7 @@ public final class ErrorMapper {
         };
     }
 
-    /** As {@link #of(Throwable)}, of a call to this router; it is named where the matter is who it is. */
+    /** Like {@link #of(Throwable)}, but adds the router's address to the message of a TLS error. */
     public static PeerLinkException of(String address, Throwable failure) {
         PeerLinkException error = of(failure);
         return error.code().isDistrust()
@@ -76,7 +76,7 @@ public final class ErrorMapper {
                 : error;
     }
 
-    /** What TLS found, which gRPC only has as a cause of "unavailable". */
+    /** Extracts a TLS failure, which gRPC reports only as the cause of an UNAVAILABLE status. */
     private static Optional<PeerLinkException> distrust(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());
@@ -116,7 +116,7 @@ public final class ErrorMapper {
         try {
             ErrorInfo info = detail.unpack(ErrorInfo.class);
             if (info.getDomain().equals(DOMAIN)) {
-                // Generic tools read the code in the message; ours have it anyway.
+                // The router prefixes the code for generic gRPC tools. Strip it, because the exception has its own code field.
                 String prefix = info.getReason() + ": ";
                 return new PeerLinkException(
                         code(info.getReason()),
@@ -135,7 +135,7 @@ public final class ErrorMapper {
         try {
             return ErrorCode.valueOf(name);
         } catch (IllegalArgumentException e) {
-            // A newer router.
+            // The code comes from a newer router.
             return ErrorCode.UNKNOWN;
         }
     }

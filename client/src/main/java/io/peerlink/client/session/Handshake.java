@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The first two frames of a stream: who we are, and the proof; and the proofs of a key that changes. Immutable. */
+/** Builds the Hello and Attach frames of a stream, and the signatures for a key rotation. Immutable. */
 final class Handshake {
     private static final int PROTOCOL_VERSION = 1;
     private static final String PURPOSE = "peerlink-attach-v1";
@@ -25,8 +25,8 @@ final class Handshake {
     private static final String PURPOSE_OVER_TLS = "peerlink-attach-v2";
 
     /**
-     * What another attempt cannot change. Not SESSION_REPLACED, which in answer to an Attach means that one of this very session got
-     * there first, on a connection that was given up since; only a session that was attached has been replaced.
+     * The errors that a retry cannot fix. SESSION_REPLACED is not among them: in response to an Attach, it means that an earlier Attach of
+     * this session, on a connection that was since abandoned, won the race. It is final only for an attached session.
      */
     private static final Set<ErrorCode> FINAL = EnumSet.of(
             ErrorCode.PROTOCOL_VIOLATION,
@@ -48,12 +48,12 @@ final class Handshake {
         this.settings = settings;
     }
 
-    /** Whether a refusal by this code would be the same next time. */
+    /** Returns true if a retry would be rejected with the same code. */
     static boolean isFinal(ErrorCode code) {
         return FINAL.contains(code);
     }
 
-    /** {@code lostLeader}: the address of the one that is gone; empty if none is. */
+    /** Builds the Hello frame. {@code lostLeader} is the address of the lost leader, or empty. */
     ClientFrame hello(String lostLeader, boolean relayAtOnce) {
         return ClientFrame.newBuilder()
                 .setHello(Hello.newBuilder()
@@ -65,7 +65,7 @@ final class Handshake {
                 .build();
     }
 
-    /** {@code router}: what it showed on this connection. */
+    /** Builds the Attach frame. {@code router} is the certificate that the router presented on this connection. */
     ClientFrame attach(Challenge challenge, Fingerprint router, long resumeIncarnation) {
         Attach.Builder attach = Attach.newBuilder().setResumeIncarnation(resumeIncarnation);
         if (settings.credential() instanceof Credential.Key key) {
@@ -90,7 +90,7 @@ final class Handshake {
                 .build();
     }
 
-    /** What the router's answer says, as programs see it. */
+    /** Converts the router's response to the public {@link Attachment}. */
     static Attachment attachment(String peer, String address, String clusterId, Attached reply) {
         return new Attachment(
                 peer,
@@ -108,7 +108,7 @@ final class Handshake {
                 reply.getRouterAddressesList());
     }
 
-    /** The proofs that a key may be replaced by another one, bound to the session that asks. */
+    /** Builds a key rotation request, signed with both keys and bound to the session. */
     static RotateKeyRequest rotation(Identity old, Identity next, LiveStream session) {
         byte[] signed = SignedFields.of(
                 ROTATION.getBytes(StandardCharsets.US_ASCII),

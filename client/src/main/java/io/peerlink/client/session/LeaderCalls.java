@@ -82,7 +82,7 @@ public final class LeaderCalls {
                 thread.execute(call::abandon);
             }
         });
-        // Read after the add, so that close either sees the call or is seen here.
+        // Read closed after adding the call, so that either close sees the call or this thread sees the close.
         PeerLinkException end = closed;
         if (end != null) {
             call.future.completeExceptionally(end);
@@ -128,7 +128,7 @@ public final class LeaderCalls {
         private final CompletableFuture<R> future = new CompletableFuture<>() {
             @Override
             public boolean cancel(boolean interrupt) {
-                // First, so that the router sees the cancellation before any call that a dependent stage starts.
+                // Abandon first, so that the router sees the cancellation before any call that a dependent stage starts.
                 thread.execute(Call.this::abandon);
                 return super.cancel(interrupt);
             }

@@ -21,14 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the leader: says Hello to all known servers at once; a leader answers with a Challenge, and so does, saying so, a router
- * that may be about to lead. The first one gets our Attach, unless a leader comes behind one that is undecided. Others that
- * challenge too (an old leader that does not know yet) are kept in reserve for the case that the first refuses or never
- * answers. Rounds repeat with {@link Backoff} for servers that refused; one that hangs delays nobody.
+ * Finds the leader and attaches to it.
  *
- * <p>While a stream is suspicious but not given up, the search runs as a <i>probe</i> beside it: its owner is asked before
- * anything is attached, and nothing is given up for a router that is undecided: it may be cut off from a good leader. Session
- * thread only. Bound: {@value #CANDIDATES_MAX} streams.
+ * <p>The search sends Hello to all known servers in parallel. A leader responds with a Challenge. So does a router that may be about to
+ * become the leader, which marks its Challenge as undecided. The first challenger gets the Attach, but a decided challenger replaces an
+ * undecided one. Other challengers, such as a deposed leader, are kept as fallbacks in case the first one rejects the Attach or does not
+ * respond. Failed servers are retried in rounds with {@link Backoff}, and a server that hangs does not delay the others.
+ *
+ * <p>While the session's stream is suspect but still open, the search runs as a <i>probe</i>. A probe asks its owner before it attaches,
+ * and ignores undecided routers, because they may merely be partitioned from a healthy leader.
+ *
+ * <p>Session thread only. At most {@value #CANDIDATES_MAX} streams are open.
  */
 final class LeaderSearch implements Connection.Events {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderSearch.class);
@@ -40,32 +43,32 @@ final class LeaderSearch implements Connection.Events {
     private static final long JWT_PAUSE_NANOS_MIN = 125_000_000;
     private static final int JWT_PAUSE_DOUBLINGS_MAX = 5;
 
-    /** RFC 8305 (Happy Eyeballs) recommends as much. */
+    /** The head start of the preferred servers, as recommended by RFC 8305 (Happy Eyeballs). */
     private static final long HEAD_START_NANOS = 250_000_000;
-    /** How long the configured addresses have to work before advertised ones are tried, too. */
+    /** How long only the configured addresses are tried, before advertised ones are added. */
     private static final long CONFIGURED_FIRST_NANOS = 1_000_000_000;
 
-    /** Whom the search works for. */
+    /** The session that the search reports to. */
     interface Owner {
-        /** Whether a leader is wanted (still); called before Attach is sent. */
+        /** Returns true if the owner still needs a leader. Called before Attach is sent. */
         boolean wantsLeader(String address);
 
-        /** The incarnation to go on with; 0 for a new one. */
+        /** Returns the incarnation to resume, or 0 for a new one. */
         long incarnation();
 
-        /** What the next attach must not fall behind. */
+        /** Returns the progress that the next leader must already have. */
         ClusterHistory.Progress progress();
 
-        /** The router does not know that incarnation. */
+        /** Called when the router does not know the incarnation. */
         void onIncarnationForgotten();
 
-        /** Attached; the search is over and the connection is the owner's. */
+        /** Called on success. The search has ended, and the owner takes over the connection. */
         void onAttached(Connection connection, String clusterId, Attached attached);
 
-        /** The routers keep rejecting the supplier's JWTs; the search continues. */
+        /** Called when the routers repeatedly reject the supplier's JWTs. The search continues. */
         void onRouterError(PeerLinkException error);
 
-        /** Refused for good; the search is over. */
+        /** Called on a permanent rejection. The search has ended. */
         void onRefused(PeerLinkException error);
     }
 
@@ -77,7 +80,7 @@ final class LeaderSearch implements Connection.Events {
     private final Executor callbacks;
     private final EndpointSelector endpoints;
     private final Map<String, Candidate> candidates = new LinkedHashMap<>();
-    /** Who dropped out since the last round: two that point at each other must not send us to and fro at full speed. */
+    /** The addresses that failed in this round. They are not retried, so two routers that redirect to each other cause no busy loop. */
     private final Set<String> refusedThisRound = new HashSet<>();
 
     /** The configured addresses that have failed at least once in this search. */
@@ -120,10 +123,10 @@ final class LeaderSearch implements Connection.Events {
     }
 
     /**
-     * Searches everywhere. First only one server is asked that was named as the leader, or the lost one and one of the others, until they
-     * refuse: whoever is about to take over needs the very processors that connections to all would cost.
+     * Starts a search. It first contacts only the hinted leader, or the lost leader and one other router. Connecting to all routers at once
+     * would take CPU time from the router that is about to become the leader.
      *
-     * @param lost the address of the leader that is gone; empty: none was
+     * @param lost the address of the lost leader; empty if there is none
      */
     void start(String leaderAddress, String lost) {
         lostLeader = lost;
@@ -148,13 +151,13 @@ final class LeaderSearch implements Connection.Events {
             round();
         } else {
             headStart = true;
-            // As in a round: first, whatever happens below.
+            // Schedule the next round first, so that an exception below cannot end the search.
             schedule(HEAD_START_NANOS);
             first.forEach(this::openIfAbsent);
         }
     }
 
-    /** Looks beside a stream to {@code router} at {@code address} that is in doubt. No effect if a search runs. */
+    /** Starts a probe while the stream to {@code router} at {@code address} is suspect. Does nothing if a search is running. */
     void probe(String address, String router) {
         if (!active) {
             exceptRouter = router;
@@ -167,7 +170,7 @@ final class LeaderSearch implements Connection.Events {
         return except != null;
     }
 
-    /** Whether a search or a probe runs. */
+    /** Returns true if a search or a probe is running. */
     boolean isActive() {
         return active;
     }
@@ -184,7 +187,7 @@ final class LeaderSearch implements Connection.Events {
         candidates.clear();
     }
 
-    /** Why no leader was found so far, for people. Any thread. */
+    /** Returns a human-readable description of why no leader was found yet. Thread-safe. */
     String endpointErrors() {
         return errors.text();
     }
@@ -208,7 +211,7 @@ final class LeaderSearch implements Connection.Events {
         heardThisRound = false;
         refusedThisRound.clear();
         long now = platform.nanoTime().getAsLong();
-        // First, so that no fault below can end the search.
+        // Schedule the next round first, so that an exception below cannot end the search.
         schedule(Backoff.delayNanos(now - startedNanos, platform.chance().getAsDouble()));
         dropOverdue(now);
         if (!isBeingAttached(now)) {
@@ -216,7 +219,10 @@ final class LeaderSearch implements Connection.Events {
         }
     }
 
-    /** Whether a router has our Attach, and not for long. It knows as soon as the others, and all need the processors for thousands like us. */
+    /**
+     * Returns true if an Attach was sent recently and is still pending. Other routers are then left alone: they would not know the leader
+     * any sooner, and they need their CPU time for thousands of other clients.
+     */
     private boolean isBeingAttached(long now) {
         return attaching != null && !isSlow(attaching, now);
     }
@@ -227,7 +233,7 @@ final class LeaderSearch implements Connection.Events {
 
     private void dropOverdue(long now) {
         long attachLimit = Math.max(2 * settings.ackTimeout().toNanos(), 3_000_000_000L);
-        // A connect that began into a cut network repeats its SYN at growing intervals; a fresh one is faster.
+        // A connect that started during a partition retransmits its SYN with growing backoff, so a new connection is faster.
         long connectLimit = Math.min(
                 settings.connectTimeout().toNanos(),
                 Math.max(settings.ackTimeout().toNanos(), 2_000_000_000L));
@@ -262,8 +268,8 @@ final class LeaderSearch implements Connection.Events {
     }
 
     /**
-     * Any router can serve the session, so an advertised address is only a fallback. Behind a load balancer or a port
-     * mapping it may be unreachable, or belong to an unrelated server.
+     * Returns true if the address may be tried now. Any router can serve the session, so an advertised address is only a fallback. Behind a
+     * load balancer or a port mapping it may be unreachable, or belong to an unrelated server.
      */
     private boolean mayTry(String address) {
         return endpoints.isConfigured(address)
@@ -344,7 +350,7 @@ final class LeaderSearch implements Connection.Events {
         candidate.challenge = challenge;
         configuredHasWorked |= endpoints.isConfigured(candidate.connection.address());
         if (isProbe() && (candidate.isUndecided() || challenge.getRouterId().equals(exceptRouter))) {
-            // Asked again later. The router in doubt may have another address, too.
+            // Retry in a later round. The suspect router may also be reachable at another address.
             drop(candidate);
             if (!candidate.isUndecided()) {
                 // That router is alive, and frequent probes would take a slow link's bandwidth.
@@ -390,7 +396,7 @@ final class LeaderSearch implements Connection.Events {
         }
     }
 
-    /** The JWT goes to the router that is being attached now, which may have changed since it was requested. */
+    /** Sends the JWT to the current candidate, which may have changed since the JWT was requested. */
     private void onJwt(@Nullable String jwt, @Nullable Throwable failure) {
         awaitingJwt = false;
         Candidate candidate = attaching;
@@ -453,7 +459,7 @@ final class LeaderSearch implements Connection.Events {
         errors.record(candidate.connection.address(), failure.code() + " " + failure.getMessage());
         drop(candidate);
         if (attaching != null && attaching.connection.address().equals(error.getLeaderAddress())) {
-            // It agrees, and has nothing to add for a while.
+            // This router points to the current candidate, so asking it again soon would yield nothing new.
             endpointBackoff.add(candidate.connection.address());
         }
         if (failure.code() == ErrorCode.UNKNOWN_INCARNATION && owner.incarnation() != 0) {
@@ -484,7 +490,7 @@ final class LeaderSearch implements Connection.Events {
         tryOthers();
     }
 
-    /** After a candidate dropped out. */
+    /** Continues the search after a candidate has failed. */
     private void tryOthers() {
         if (headStart && candidates.isEmpty()) {
             round();
@@ -502,8 +508,8 @@ final class LeaderSearch implements Connection.Events {
     }
 
     /**
-     * Whether a fault at an advertised address is not final yet, because a configured address may still answer. Behind a
-     * port mapping the advertised address can lead to an unrelated server.
+     * Returns true if a failure at an advertised address is not final, because a configured address may still respond. Behind a port
+     * mapping, the advertised address can lead to an unrelated server.
      */
     private boolean yieldsToConfigured(String address) {
         return !endpoints.isConfigured(address)
@@ -519,7 +525,7 @@ final class LeaderSearch implements Connection.Events {
 
     @Override
     public void onReady(Connection connection) {
-        // Hello and Attach are small; nothing waits for this.
+        // Hello and Attach are small, so they are sent without waiting for flow control.
     }
 
     @Override

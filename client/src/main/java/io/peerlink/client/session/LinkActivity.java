@@ -5,8 +5,8 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Notes when bytes last arrived on a connection. It reads in front of TLS and HTTP/2, because one of their frames takes 2 seconds at
- * 64 kbit/s. Thread-safe.
+ * Records when bytes last arrived on a connection. It sits before the TLS and HTTP/2 handlers, because one of their frames takes 2 seconds
+ * at 64 kbit/s. Thread-safe.
  */
 @ChannelHandler.Sharable
 final class LinkActivity extends ChannelInboundHandlerAdapter {
@@ -18,7 +18,7 @@ final class LinkActivity extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(message);
     }
 
-    /** Returns a duration, because a session can have another clock than the JVM's. */
+    /** Returns the time since the last read. It is a duration because a session's clock may differ from the JVM's. */
     long quietNanos() {
         return System.nanoTime() - lastReadNanos;
     }

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What flows while attached: requests and confirmations out, outcomes and deliveries in. It ends with its connection; the
- * session makes a new one. Session thread only.
+ * An attached stream. It sends requests and acks, and receives outcomes and deliveries. It ends with its connection, and the session then
+ * creates a new one. Session thread only.
  */
 final class LiveStream implements Connection.Events {
 
@@ -44,30 +44,29 @@ final class LiveStream implements Connection.Events {
     /** Routers close a connection that sends nothing for 40 s, and their own pings can queue behind a download. */
     private static final long KEEP_ALIVE_NANOS = 10_000_000_000L;
 
-    /** After so many frames other tasks of the session thread get their turn. */
+    /** After this many frames, the stream yields to the session thread's other tasks. */
     private static final int FRAMES_PER_TURN = 16;
-    /** Refusals that leave the request unsettled: the same sequence must go out again. */
+    /** Errors that leave the request unsettled, so that it must be resent with the same sequence. */
     private static final Set<ErrorCode> RESEND = EnumSet.of(
             ErrorCode.SEQUENCE_GAP, ErrorCode.OUTCOME_UNKNOWN, ErrorCode.NOT_LEADER, ErrorCode.SHUTTING_DOWN);
 
-    /** Whom the stream tells; same thread. */
+    /** Receives the stream's events on the session thread. */
     interface Owner {
-        /** The stream is of no more use. */
+        /** Called when the stream has become unusable. */
         void onLost(LiveStream stream, PeerLinkException why, String leaderAddress);
 
-        /** Outcomes came. */
+        /** Called when outcomes have arrived. */
         void onProgress();
 
-        /** The leader is suspiciously silent ({@code true}), or is heard again. */
+        /** Called with true when the leader is suspected to have failed, and with false when it responds again. */
         void onDoubt(LiveStream stream, boolean doubtful);
 
-        /** The router reported an error and goes on. */
+        /** Called for an error that does not end the stream. */
         void onRouterError(PeerLinkException error);
 
-        /** A signal arrived. */
         void onSignal(Signal signal);
 
-        /** Looks here again soon: at once, or after some nanoseconds to flush confirmations. */
+        /** Requests another call of {@link #drain}: immediately if {@code nanos} is 0, and otherwise after that delay to flush acks. */
         void comeBack(long nanos);
     }
 
@@ -109,14 +108,7 @@ final class LiveStream implements Connection.Events {
         outbox.routerSupports(attached.getSupportedFormat());
     }
 
-    /**
-     * What a stream works on.
-     *
-     * @param outbox what goes out
-     * @param inbox what comes in
-     * @param owner whom it tells
-     * @param nanoTime the time
-     */
+    /** The session components that a stream uses. */
     record Parts(Outbox outbox, Inbox inbox, Owner owner, LongSupplier nanoTime) {}
 
     Connection connection() {
@@ -151,8 +143,8 @@ final class LiveStream implements Connection.Events {
     }
 
     /**
-     * Subscribes if wanted and not done yet; also for a closed subscription that has something to confirm, as routers take that from
-     * subscribers only. Before any request, since a mark-read may need the confirmation.
+     * Sends Subscribe once, if the inbox is subscribed. A closed subscription with pending acks also subscribes, because routers accept
+     * acks only from subscribers. This precedes all requests, because a read mark may depend on an ack.
      */
     private void subscribe() {
         if (!subscribed && (inbox.isSubscribed() || !isConfirmed(inbox.confirmed())) && inbox.knowsCursor(history())) {
@@ -161,12 +153,12 @@ final class LiveStream implements Connection.Events {
         }
     }
 
-    /** What inbox sequences are of: a cluster that was restored or set up anew gives them again. */
+    /** Returns the id of the cluster history. A restored or re-created cluster reuses inbox sequences, so the id includes the epoch. */
     private String history() {
         return attached.getEpoch() == 0 ? clusterId : clusterId + "@" + attached.getEpoch();
     }
 
-    /** Sends what waits, as far as the stream takes it. */
+    /** Sends pending acks and requests until flow control blocks the stream. */
     void drain() {
         subscribe();
         flushConfirmations(nanoTime.getAsLong(), false);
@@ -185,8 +177,8 @@ final class LiveStream implements Connection.Events {
 
     private void flushConfirmations(long now, boolean force) {
         if (!subscribed && inbox.isSubscribed()) {
-            // The stored cursor is not known yet. Mark-reads wait, too: they may need what an earlier life handled to
-            // be confirmed.
+            // The stored cursor is still loading. Read marks must wait too, because they may depend on acks for messages handled before a
+            // restart.
             return;
         }
         if (subscribed && !force) {
@@ -213,19 +205,19 @@ final class LiveStream implements Connection.Events {
         outbox.releaseUpTo(confirmed);
     }
 
-    /** Whether the router was told that everything up to this inbox sequence is handled, if it is to be. */
+    /** Returns true if the ack for this inbox sequence has been sent, or if this inbox sends no acks. */
     boolean isConfirmed(long handled) {
         return !inbox.mayConfirm() || !acker.isBehind(Math.min(handled, inbox.confirmed()));
     }
 
-    /** Says goodbye; the router answers what is outstanding and ends the stream. */
+    /** Sends Detach. The router then responds to the outstanding requests and ends the stream. */
     void detach() {
         flushConfirmations(nanoTime.getAsLong(), true);
         send(ClientFrame.newBuilder().setDetach(Detach.newBuilder().setForgetIncarnation(outbox.unsettled() == 0)));
         connection.finish();
     }
 
-    /** Looks after the leader's silence, and whether what came in is handled; every few milliseconds. */
+    /** Checks the leader's liveness and restarts stalled message handling. Called on every session tick. */
     void tick() {
         inbox.goOn();
         long now = nanoTime.getAsLong();
@@ -283,7 +275,7 @@ final class LiveStream implements Connection.Events {
         owner.onLost(this, why, leaderAddress);
     }
 
-    /** The router did what none may; another one, or the next stream, may do better. */
+    /** Drops the stream after a protocol violation by the router. Another router or a new stream may work. */
     private void violated(String what) {
         lose(new PeerLinkException(ErrorCode.PROTOCOL_VIOLATION, what, "", true), "");
     }
@@ -324,7 +316,7 @@ final class LiveStream implements Connection.Events {
         }
     }
 
-    /** The router contradicts the inbox position. As after a restore, a stored one is dropped and a running client ends. */
+    /** Handles a router that contradicts the inbox position. A stored cursor is discarded, but a client that has received entries fails. */
     private void onOtherHistory() {
         if (inbox.discardStoredCursor()) {
             outbox.forgetConfirmations();
@@ -341,7 +333,7 @@ final class LiveStream implements Connection.Events {
         for (OutcomeRun run : outcomes.getRunsList()) {
             PeerLinkException refusal = run.hasRefused() ? ErrorMapper.of(run.getRefused()) : null;
             if (refusal != null && RESEND.contains(refusal.code())) {
-                // Resending on a fresh stream keeps one rule for all: everything unsettled, in order, from the lowest.
+                // Reconnect, so that the one resend rule applies: all unsettled requests are resent in order.
                 lose(refusal, run.getRefused().getLeaderAddress());
                 return;
             }

@@ -43,7 +43,7 @@ final class LivenessMonitor {
     private long progressNanos;
     private long checkedNanos;
 
-    /** {@code patienceNanos} is the silence after which the stream is closed, and at least the timeout. */
+    /** {@code silenceLimitNanos} is the silence after which the stream is closed, and at least the timeout. */
     LivenessMonitor(long timeoutNanos, long patienceNanos, long nowNanos) {
         this.patienceNanos = patienceNanos;
         this.timeoutNanos = timeoutNanos;

@@ -14,9 +14,8 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 
 /**
- * The threads that serve sessions and their connections, one for each processor, shared by all sessions of the JVM. A session
- * and its connections are on the same one, so that a frame is handed to no other thread on its way in or out; measured with 64
- * sessions in one process, those hand-overs took a third of its time. Daemons, which never end. Thread-safe.
+ * The daemon event loops that all sessions in the JVM share, one per CPU. They never terminate. A session and its connections use the same
+ * loop, so frames need no thread handoff. With 64 sessions in one process, handoffs took a third of the CPU time. Thread-safe.
  */
 final class NetworkLoops {
     private static final EventLoopGroup LOOPS = new MultiThreadIoEventLoopGroup(
@@ -24,7 +23,7 @@ final class NetworkLoops {
 
     private NetworkLoops() {}
 
-    /** The next session's. */
+    /** Returns the loop for the next session. */
     static EventLoop next() {
         return LOOPS.next();
     }

@@ -11,14 +11,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * What a session gets from outside: time, its thread, the way to routers, chance. All of it in one place, so that a client can
- * run in other surroundings than a JVM's, for example in virtual time.
+ * A session's environment: clocks, its thread, channels and randomness. Tests replace it, for example to run a client in virtual time.
  *
- * @param nanoTime as {@link System#nanoTime}; any thread
- * @param wallClock the time of day; any thread
- * @param threads gives a session its one thread, by the name of its peer; other sessions may be on it too
- * @param channels makes a channel to a router, host:port, whose callbacks must not block
- * @param chance a number from 0 to 1, the next one each time; spreads out what clients would do all at once
+ * @param nanoTime a monotonic clock like {@link System#nanoTime}; thread-safe
+ * @param wallClock the wall clock; thread-safe
+ * @param threads returns the single-threaded executor for a peer's session, which other sessions may share
+ * @param channels opens a channel to a router at host:port; its callbacks must not block
+ * @param chance returns random numbers from 0 to 1, for jitter
  */
 public record Platform(
         LongSupplier nanoTime,
@@ -29,9 +28,9 @@ public record Platform(
     private static final SharedChannels SHARED = new SharedChannels();
 
     /**
-     * For one session: the JVM's clocks, one of its {@link NetworkLoops}, TCP to routers that are trusted so.
+     * Returns the production platform for one session: the JVM's clocks, one of the {@link NetworkLoops}, and TCP connections.
      *
-     * @param alone whether its connections are its own; else other sessions of the JVM use them too
+     * @param dedicated true for dedicated connections, false to share them with other sessions in the JVM
      */
     public static Platform system(RouterTrust trust, boolean alone) {
         EventLoop loop = NetworkLoops.next();

@@ -47,18 +47,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unary calls beside the stream, with its session's token. None does harm when it is done twice, so it is simply asked again, of
- * the new leader and with the new token, until the request time-out. A change whose answer did not come by then, or before the session
- * ended for good, which may be its own doing, has an unknown outcome. Calls: any thread; attempts: session thread. Bound:
- * {@value #OPEN_MAX} open reads.
+ * Makes unary calls with the session's token. Every call is safe to repeat, so a failed one is retried on the new leader, with the new
+ * token, until the request timeout.
+ *
+ * <p>A call that changes credentials fails with OUTCOME_UNKNOWN if it was sent but has no response by then. The same applies if the session
+ * ends first, because the change itself may have ended it.
+ *
+ * <p>Any thread may start a call; attempts run on the session thread. At most {@value #OPEN_MAX} calls are open.
  */
 public final class Queries {
     private static final int OPEN_MAX = 1_000;
-    /** Reads that the router has at a time: others of the process may have theirs on the same connection. */
+    /** The maximum number of calls in flight. It is low because other sessions may share the connection. */
     private static final int ASKED_MAX = 16;
 
     private static final long RETRY_NANOS = 50_000_000;
-    /** What another attempt may cure. */
+    /** The errors that are retried. */
     private static final Set<ErrorCode> RETRIED = EnumSet.of(
             ErrorCode.NOT_LEADER,
             ErrorCode.UNAVAILABLE,
@@ -73,11 +76,11 @@ public final class Queries {
     private final Supplier<Optional<LiveStream>> stream;
     private final Executor answers;
     private final LongSupplier nanoTime;
-    /** In the order in which they were asked. */
+    /** The open calls, in submission order. */
     private final Set<Query<?, ?>> open = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private volatile @Nullable PeerLinkException closed;
-    /** That the router has; session thread only, as are those that wait until it has fewer. */
+    /** The number of calls in flight. This field and {@code held} are confined to the session thread. */
     private int asked;
 
     private final ArrayDeque<Query<?, ?>> held = new ArrayDeque<>();
@@ -95,7 +98,7 @@ public final class Queries {
         this.nanoTime = nanoTime;
     }
 
-    /** Whether another attempt may cure an error. A JWT can expire during a call, and the session then attaches with a new one. */
+    /** Returns true if a retry may succeed. A JWT can expire during a call, and the session then attaches with a new one. */
     static boolean isRetried(ErrorCode code, Credential credential) {
         return RETRIED.contains(code) || (code == ErrorCode.BAD_TOKEN && credential.isRenewable());
     }
@@ -196,7 +199,7 @@ public final class Queries {
             return query.future;
         }
         open.add(query);
-        // After the add: whoever closes either sees the query or is seen here.
+        // Read closed after adding the query, so that either close sees the query or this thread sees the close.
         PeerLinkException end = closed;
         if (end != null) {
             query.fail(end);
@@ -206,13 +209,13 @@ public final class Queries {
         return query.future;
     }
 
-    /** A new leader: what waits is asked of it. */
+    /** Sends the waiting calls to the new leader. */
     void retryAll() {
         held.clear();
         List.copyOf(open).forEach(Query::attempt);
     }
 
-    /** Fails what is overdue. */
+    /** Fails the calls that have timed out. */
     void expire() {
         long now = nanoTime.getAsLong();
         for (Query<?, ?> query : List.copyOf(open)) {
@@ -246,7 +249,7 @@ public final class Queries {
             this.completeOn = completeOn;
         }
 
-        /** Asks the present leader; without one it waits for {@link #retryAll}. */
+        /** Sends the call to the current leader. Without a leader, the call waits for {@link #retryAll}. */
         private void attempt() {
             Optional<LiveStream> live = stream.get();
             if (underWay != null || live.isEmpty() || !open.contains(this)) {
@@ -296,7 +299,7 @@ public final class Queries {
             }
         }
 
-        /** Gives up. */
+        /** Fails the call permanently. */
         private void end(PeerLinkException error) {
             boolean changes = AccountsGrpc.SERVICE_NAME.equals(method.getServiceName())
                     && !method.equals(AccountsGrpc.getListTokensMethod());

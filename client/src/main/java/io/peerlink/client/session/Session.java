@@ -33,16 +33,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One peer's session across connections; {@link SessionState} draws its life.
+ * One peer's session, which outlives individual connections. {@link SessionState} shows its life cycle.
  *
- * <p>Everything here and in the parts it owns runs on one session thread. Programs reach it through {@link #wake}, which
- * costs one flag test while the thread is busy: many sends, one wake-up, one frame.
+ * <p>The session and its components run on one session thread. Application threads signal it through {@link #wake}, which costs one flag
+ * test while the thread is busy. Many sends thus share one wakeup and one frame.
  */
 public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.Owner {
     private static final Logger LOGGER = LoggerFactory.getLogger(Session.class);
     private static final long GOODBYE_NANOS_MAX = 1_000_000_000;
     private static final long QUICK_NANOS = 1_000_000_000;
-    /** So many holes in a row without progress, and the routers cannot be remembering this incarnation. */
+    /** After this many consecutive sequence gaps without progress, the session assumes that the routers have lost its incarnation. */
     private static final int GAPS_MAX = 5;
 
     private static final int PATIENCE_FACTOR_MAX = 16;
@@ -79,7 +79,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private boolean flushScheduled;
     private boolean pausing;
 
-    /** Not started. Queries complete on {@code answers}. */
+    /** Creates a session without starting it. Queries complete on {@code answers}. */
     public Session(
             SessionSettings settings, Outbox outbox, SessionListener listener, Executor answers, Platform platform) {
         this.settings = settings;
@@ -93,7 +93,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         this.calls = new LeaderCalls(settings.credential(), thread, this::liveStream, this::requestClock);
     }
 
-    /** Begins to look for the leader; deliveries go to {@code deliveries}. Once. */
+    /** Starts the leader search. Deliveries go to {@code deliveries}. May be called only once. */
     public void start(Inbox deliveries) {
         thread.execute(() -> {
             inbox = deliveries;
@@ -103,12 +103,12 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         });
     }
 
-    /** Linearizable reads. */
+    /** Returns the interface for unary calls with a request timeout. */
     public Queries queries() {
         return queries;
     }
 
-    /** Long polls, and other calls without a request timeout. */
+    /** Returns the interface for long polls and other calls without a request timeout. */
     public LeaderCalls calls() {
         return calls;
     }
@@ -132,7 +132,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         signals.accept(signal);
     }
 
-    /** The state as programs see it. Any thread. */
+    /** Returns the public connection state. Thread-safe. */
     public ConnectionState state() {
         SessionState now = state;
         if (now instanceof SessionState.Live) {
@@ -149,19 +149,19 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         return attached;
     }
 
-    /** The last attachment. Any thread. */
+    /** Returns the result of the latest handshake. Thread-safe. */
     public Optional<Attachment> attachment() {
         return Optional.ofNullable(attachment);
     }
 
-    /** When the leader was last heard. Any thread. */
+    /** Returns when the last frame from the leader arrived. Thread-safe. */
     public Optional<Instant> lastHeard() {
         return state instanceof SessionState.Live live
                 ? Optional.of(Instant.ofEpochMilli(live.stream().connection().heardMillis()))
                 : Optional.empty();
     }
 
-    /** Why there is no leader yet, for people. Any thread. */
+    /** Returns a human-readable description of why no leader was found yet. Thread-safe. */
     public String endpointErrors() {
         return search.endpointErrors();
     }
@@ -198,7 +198,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     /** Submits a request that has no result. It never blocks, and completes on a callback thread. Any thread. */
     public CompletableFuture<Void> submit(Request request) {
         PendingRequest.Doing<Void> pending = new PendingRequest.Doing<>(request, requestDeadline(), (peer, at) -> null);
-        // It does not queue for room in the window, so the deliveries lane never blocks on it.
+        // Bypass the send window, so that the deliveries lane never blocks here.
         outbox.addAfter(pending, 0);
         wake();
         return pending.future();
@@ -220,8 +220,8 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     }
 
     /**
-     * Completes once every request so far has its outcome and everything handled so far is confirmed, or the session refused. Any
-     * thread.
+     * Returns a future that completes once all earlier requests have an outcome and all handled entries are acknowledged, or the session is
+     * rejected. Thread-safe.
      */
     public CompletableFuture<Void> drained() {
         if (state instanceof SessionState.Closed over) {
@@ -236,7 +236,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         return done;
     }
 
-    /** Begins to end the session; completes when it is over, within about a second. Any thread. Idempotent. */
+    /** Closes the session. The future completes within about a second. Thread-safe and idempotent. */
     public CompletableFuture<Void> closeAsync() {
         if (closing.compareAndSet(false, true)) {
             thread.execute(this::sayGoodbye);
@@ -244,17 +244,17 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         return closed;
     }
 
-    /** When a request that is made now is overdue, on the {@link #requestClock}. Any thread. */
+    /** Returns the deadline of a request that is made now, on the {@link #requestClock}. Thread-safe. */
     public long requestDeadline() {
         return requestClock() + settings.requestTimeout().toNanos();
     }
 
-    /** The nanoseconds that request timeouts count. They stand still while a large message crosses a slow link. Any thread. */
+    /** Returns the clock for request timeouts, in nanoseconds. It pauses while a large message occupies a slow link. Thread-safe. */
     public long requestClock() {
         return now() - slowNanos.get();
     }
 
-    /** How long the {@link #requestClock} has stood still in total. Any thread. */
+    /** Returns the total time for which the {@link #requestClock} was paused. Thread-safe. */
     public Duration slowLinkTime() {
         return Duration.ofNanos(slowNanos.get());
     }
@@ -284,7 +284,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private void tick() {
         boolean busy = outbox.unsettled() > 0 || search.isActive() || !drains.isEmpty();
         if (busy || !(state instanceof SessionState.Refused)) {
-            // First, so that no fault below can end the time-outs.
+            // Schedule the next tick first, so that an exception below cannot disable the timeouts.
             thread.schedule(LivenessMonitor.tickNanos(settings.ackTimeout().toNanos(), busy), this::tick);
         }
         long now = now();
@@ -296,7 +296,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         queries.expire();
         calls.tick();
         liveStream().ifPresent(LiveStream::tick);
-        // What a fault, such as want of memory, left undone.
+        // Resume any work that an error, such as OutOfMemoryError, interrupted.
         searchUnlessPausing("", "");
         drain();
     }
@@ -372,7 +372,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
             outbox.startIncarnation();
             incarnation = reply.getIncarnation();
         }
-        // The same leader again was not dead, so the link delivers in bursts or has long queues.
+        // An unchanged term means that the leader was alive, so the link is bursty or congested. Double the silence timeout.
         boolean wasAlive = lostToSilence && attachment != null && attachment.term() == reply.getTerm();
         patienceFactor = wasAlive ? Math.min(PATIENCE_FACTOR_MAX, 2 * patienceFactor) : 1;
         LiveStream stream = new LiveStream(
@@ -421,12 +421,12 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         }
         lost(why);
         lostToSilence = stream.fellSilent() && now() - attachedNanos < STEADY_NANOS;
-        // A stream that ends right after each attach must not become a loop at full speed.
+        // Back off if streams keep ending right after the attach, to avoid a busy loop.
         quickLosses = now() - attachedNanos < QUICK_NANOS ? quickLosses + 1 : 0;
         if (quickLosses <= 1) {
             search.start(leaderAddress, stream.connection().address());
         } else {
-            // A probe beside the lost stream leaves out its router, which may be the leader still.
+            // Stop any probe, because it excludes the lost stream's router, which may still be the leader.
             search.stop();
             thread.schedule(
                     Backoff.delayNanos(
@@ -435,7 +435,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
                         pausing = false;
                         searchUnlessPausing(leaderAddress, stream.connection().address());
                     });
-            // Not before: if there is no memory for that, the next tick searches.
+            // Set the flag last. If scheduling fails for lack of memory, the next tick starts the search.
             pausing = true;
         }
     }

@@ -3,11 +3,10 @@ package io.peerlink.client.session;
 import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.PeerLinkException;
 
-/** What a session tells the facade. Called on the session thread; must return at once. */
+/** Receives a session's events on the session thread. Implementations must not block. */
 public interface SessionListener {
-    /** Something happened to the connection. */
     void onEvent(ConnectionEvent event);
 
-    /** An error that no future carries. */
+    /** Called for an error that belongs to no future. */
     void onError(PeerLinkException error);
 }

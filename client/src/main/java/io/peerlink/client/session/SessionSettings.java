@@ -5,17 +5,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a session needs to know; see {@link io.peerlink.client.ClientBuilder} for the meanings.
+ * The configuration of a session. See {@link io.peerlink.client.ClientBuilder} for details.
  *
- * @param credential who attaches
+ * @param credential authenticates the peer
  * @param register whether an unknown name is registered
- * @param inviteCode for registering; empty: none
- * @param servers where to begin the search
- * @param connectTimeout limit of one attempt at one server
- * @param ackTimeout limit of the leader's silence
- * @param requestTimeout limit of a request's life
- * @param agent for the router's log
- * @param trust where a redirect may lead; channels see to the rest
+ * @param inviteCode the invite code for registration; empty for none
+ * @param servers the addresses that the leader search starts with
+ * @param connectTimeout the timeout of one connection attempt
+ * @param ackTimeout how long the leader may stay silent
+ * @param requestTimeout how long a request may wait for its outcome
+ * @param agent the application's name, for the router's log
+ * @param trust restricts redirects; the channels verify certificates
  */
 public record SessionSettings(
         Credential credential,
@@ -27,7 +27,6 @@ public record SessionSettings(
         Duration requestTimeout,
         String agent,
         RouterTrust trust) {
-    /** Copies the list. */
     public SessionSettings {
         servers = List.copyOf(servers);
     }

@@ -3,7 +3,7 @@ package io.peerlink.client.session;
 import io.peerlink.client.PeerLinkException;
 
 /**
- * Where a session is.
+ * The states of a session.
  *
  * <pre>
  *   Searching --attached--> Live --lost--> Searching
@@ -13,15 +13,13 @@ import io.peerlink.client.PeerLinkException;
  * </pre>
  */
 sealed interface SessionState {
-    /** Looking for the leader. */
     record Searching() implements SessionState {}
 
-    /** Attached to the leader. */
     record Live(LiveStream stream) implements SessionState {}
 
-    /** Refused for good. */
+    /** Permanently rejected by a router. */
     record Refused(PeerLinkException error) implements SessionState {}
 
-    /** Closed by the program. */
+    /** Closed by the application. */
     record Closed(PeerLinkException error) implements SessionState {}
 }

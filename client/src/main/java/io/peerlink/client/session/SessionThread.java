@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that owns a session's state. Tasks are few and coarse (a frame, a wake-up, a timer), each bounded at its
- * source: frames by flow control, wake-ups by a flag. After {@link #stop} tasks are dropped. Thread-safe.
+ * The single thread that owns a session's state. Its queue is bounded by the task sources: frames by flow control, and wakeups by a flag.
+ * Tasks are dropped after {@link #stop}. Thread-safe.
  */
 final class SessionThread implements Executor {
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionThread.class);
@@ -17,9 +17,7 @@ final class SessionThread implements Executor {
     private final ScheduledExecutorService executor;
     private volatile boolean stopped;
 
-    /**
-     * @param executor runs one task at a time; others may use it too
-     */
+    /** @param executor runs one task at a time; other sessions may share it */
     SessionThread(ScheduledExecutorService executor) {
         this.executor = executor;
     }
@@ -33,7 +31,7 @@ final class SessionThread implements Executor {
         return executor.schedule(guarded(task), nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** As {@link #after}, for tasks that nobody cancels. */
+    /** Like {@link #after}, for tasks that are never cancelled. */
     void schedule(long nanos, Runnable task) {
         Future<?> unused = after(nanos, task);
     }
@@ -50,7 +48,7 @@ final class SessionThread implements Executor {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                // A fault of this library: the ack time-out recovers.
+                // This is a bug in the SDK. The ack timeout recovers the session.
                 LOGGER.error("session task failed", e);
             }
         };

@@ -20,28 +20,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Connections to routers that several sessions use, {@value #SESSIONS_MAX} at most: one system call carries the frames of many,
- * routers hold fewer connections, and after a failover fewer are made. Each session has a channel of its own in its hands, which ends
- * its own calls when it is shut down and leaves the connection to the others. {@link ManagedChannel#enterIdle} says that the connection is no
- * good: nobody begins there any more. Hence gRPC's pauses before it connects again, of up to minutes, never matter: here the search
- * sees to that. Thread-safe.
+ * A pool of router connections, each shared by up to {@value #SESSIONS_MAX} sessions. Sharing batches the frames of many sessions into one
+ * system call, and reduces the routers' connections and the reconnects after a failover. Thread-safe.
+ *
+ * <p>Each session gets its own channel. Shutting it down cancels that session's calls and leaves the connection open for the others. {@link
+ * ManagedChannel#enterIdle} retires a broken connection, so that no new session uses it. The leader search thus controls reconnects, and
+ * gRPC's own backoff of up to minutes never applies.
  */
 final class SharedChannels {
-    /** Half of the calls that a router allows on a connection, unless configured: sessions ask questions beside their streams. */
+    /** Half of a router's default limit on calls per connection, because sessions make unary calls in addition to their streams. */
     static final int SESSIONS_MAX = 50;
 
     /**
-     * Sessions that ever begin on a connection. A router that refuses one ends its stream, which gRPC answers by a reset, and a connection with 200
-     * resets a minute is cut off, unless configured: those that are refused again and again must not cost the others theirs.
+     * The maximum number of sessions over a connection's lifetime. gRPC resets each stream that a router rejects, and by default a router
+     * closes a connection after 200 resets per minute. Repeatedly rejected sessions must not disconnect the others.
      */
     static final int TAKEN_MAX = 150;
 
     private final Map<Way, List<Connected>> open = new HashMap<>();
 
-    /** Those for whom it is the same may share a connection. */
+    /** Sessions with an equal key may share a connection. */
     record Way(String address, EventLoop loop, RouterTrust trust) {}
 
-    /** A connection, how many have it in their hands, and how many ever had. Guarded by the pool. */
+    /** A connection with its current and lifetime session counts. Guarded by the pool. */
     private static final class Connected {
         private final ManagedChannel channel;
         private int users;
@@ -57,9 +58,9 @@ final class SharedChannels {
     }
 
     /**
-     * A channel of its own for one session.
+     * Returns a channel for one session.
      *
-     * @param connect makes a connection if none has room
+     * @param connect opens a connection if all existing ones are full
      */
     synchronized ManagedChannel take(Way way, Supplier<ManagedChannel> connect) {
         List<Connected> there = open.computeIfAbsent(way, any -> new ArrayList<>());
@@ -73,7 +74,7 @@ final class SharedChannels {
         return new Share(way, chosen);
     }
 
-    /** How many connections are in use, but for those that are no good. */
+    /** Returns the number of connections in use, excluding retired ones. */
     synchronized int size() {
         return open.values().stream().mapToInt(List::size).sum();
     }
@@ -93,7 +94,7 @@ final class SharedChannels {
         }
     }
 
-    /** What one session has in its hands. */
+    /** One session's view of a shared connection. */
     private final class Share extends ManagedChannel {
         private final Way way;
         private final Connected connected;
@@ -151,7 +152,7 @@ final class SharedChannels {
         }
     }
 
-    /** Known to its channel from its start to its end. */
+    /** A call that is registered with its session's channel while it is active. */
     private static final class OwnCall<Q, R> extends SimpleForwardingClientCall<Q, R> {
         private final Set<ClientCall<?, ?>> calls;
 

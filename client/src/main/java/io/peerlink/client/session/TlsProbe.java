@@ -65,7 +65,7 @@ final class TlsProbe implements ClientInterceptor {
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        // A blocking call waits for what comes by its own executor.
+        // A blocking call receives its callbacks only through its own executor.
         Executor executor = options.getExecutor() == null ? Runnable::run : options.getExecutor();
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override

@@ -24,11 +24,7 @@ final class TofuTrustManager extends X509ExtendedTrustManager {
     private final KnownRouters known;
     private final String address;
 
-    /**
-     * For connections to one router.
-     *
-     * @param address host:port
-     */
+    /** @param address the router's host:port */
     TofuTrustManager(KnownRouters known, String address) {
         this.known = known;
         this.address = address;

@@ -2,7 +2,7 @@ package io.peerlink.client.session;
 
 import java.security.cert.CertificateException;
 
-/** A certificate is not the one that was expected. Ends the handshake; {@link ErrorMapper} tells it to the program. */
+/** Aborts the TLS handshake when a certificate does not match its pin. {@link ErrorMapper} converts it for the application. */
 final class UntrustedRouterException extends CertificateException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,6 @@ final class UntrustedRouterException extends CertificateException {
         this.hint = hint;
     }
 
-    /** What to do about it. */
     String hint() {
         return hint;
     }
