@@ -1,8 +1,8 @@
 package io.peerlink.client.inbox;
 
 /**
- * Spaces the confirmations on one stream: the first goes at once, then one in {@value #INTERVAL_MICROS} microseconds at most,
- * and as each is cumulative nothing is lost by skipping. Session thread only.
+ * Rate-limits the cursor acks on one stream. The first is sent immediately, and later ones at most every {@value #INTERVAL_MICROS}
+ * microseconds. Acks are cumulative, so skipping some loses nothing. Session thread only.
  */
 public final class CursorAcker {
     private static final long INTERVAL_MICROS = 2_000;
@@ -11,23 +11,23 @@ public final class CursorAcker {
     private long sent;
     private long sentNanos;
 
-    /** The router knows of {@code cursor}. */
+    /** @param cursor the cursor that the router already has */
     public CursorAcker(long cursor, long nowNanos) {
         sent = cursor;
         sentNanos = nowNanos - INTERVAL_NANOS;
     }
 
-    /** Whether {@code confirmed} is news for the router. */
+    /** Returns true if {@code confirmed} has not been sent to the router yet. */
     public boolean isBehind(long confirmed) {
         return confirmed > sent;
     }
 
-    /** Nanoseconds until the next confirmation may go; 0 or less: now. */
+    /** Returns the nanoseconds until the next ack may be sent; 0 or less if it may be sent now. */
     public long waitNanos(long nowNanos) {
         return sentNanos + INTERVAL_NANOS - nowNanos;
     }
 
-    /** {@code confirmed} goes out now. */
+    /** Records that an ack was sent. */
     public void sent(long confirmed, long nowNanos) {
         sent = confirmed;
         sentNanos = nowNanos;

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Recognises prefetched messages whose time to live has passed, and has the routers end them as EXPIRED.
+ * Detects prefetched messages whose time to live has passed, and asks the routers to end them as EXPIRED.
  *
  * <p>A skipped message may be confirmed only after that request succeeded; otherwise its sender could see DELIVERED. One request is in
- * flight at a time. The time is the leader's last reported clock plus the monotonic time since, so the local wall clock does not matter.
+ * flight at a time. The time is the leader's last reported clock plus the elapsed monotonic time, so the local wall clock does not matter.
  * Guarded by itself; the inbox's credit bounds the entries.
  */
 final class ExpiredDeliveries {
@@ -33,13 +33,13 @@ final class ExpiredDeliveries {
     private CompletableFuture<Void> nextBatch = new CompletableFuture<>();
     private CompletableFuture<Void> newestBatch = CompletableFuture.completedFuture(null);
 
-    /** {@code confirm} is given each skipped entry once it is EXPIRED at the routers. */
+    /** @param confirm receives each skipped entry once the routers have marked it EXPIRED */
     ExpiredDeliveries(InboxHost host, Consumer<InboxEntry> confirm) {
         this.host = host;
         this.confirm = confirm;
     }
 
-    /** Takes {@code Deliveries.clock_ms}, which is 0 while the routers do not accept the request. */
+    /** Records {@code Deliveries.clock_ms}, which is 0 while the routers do not support the expiry request. */
     void noteClock(long leaderMs) {
         if (leaderMs != 0) {
             clock = new Clock(leaderMs, host.nanoTime());
@@ -54,7 +54,7 @@ final class ExpiredDeliveries {
                 && expiresAtMs <= known.leaderMs() + TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - known.atNanos());
     }
 
-    /** Whether every skipped message has ended at the routers. */
+    /** Returns true if the routers have ended every skipped message. */
     boolean isEmpty() {
         return outstanding == 0;
     }

@@ -24,7 +24,7 @@ public final class FileCursorStore implements CursorStore {
 
     private final Path file;
 
-    /** Opens nothing yet. */
+    /** Creates the store without opening the file. */
     public FileCursorStore(Path file) {
         this.file = file;
     }
@@ -64,7 +64,7 @@ public final class FileCursorStore implements CursorStore {
     @Override
     public synchronized void savePosition(String clusterId, String peer, Position position) {
         byte[] bytes = text(clusterId, peer, position).getBytes(StandardCharsets.UTF_8);
-        // Not a channel, which fails on an interrupted thread.
+        // A FileChannel would fail on an interrupted thread.
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             open.write(bytes);
             if (open.length() > bytes.length) {

@@ -28,17 +28,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * From the stream to the handler and back to the cursor.
+ * Passes deliveries from the stream to the handler, and computes the cursor from their confirmations.
  *
- * <p>An entry is first <i>to handle</i>, and from its arrival until its confirmation also <i>unconfirmed</i>. The cursor is
- * what lies before the oldest unconfirmed entry, so it never passes a message that the program is still busy with, in
- * whatever order the program confirms. Both lists are bounded by the credit: it is granted again on confirmation only.
- * {@link PrefetchCredit} also bounds the bytes to handle.
+ * <p>An entry is in {@code toHandle} until the handler has processed it, and in {@code unconfirmed} until it is confirmed. The cursor stays
+ * just before the oldest unconfirmed entry, so it never passes a message that the application is still processing, regardless of the order
+ * of confirmations. The credit bounds both lists, because it is returned only on confirmation. {@link PrefetchCredit} also bounds the
+ * unhandled bytes.
  *
- * <p>A message that ends before its turn is skipped: the router reports it, or {@link ExpiredDeliveries} finds it overdue.
+ * <p>A message that ends before it reaches the handler is skipped. Either the router reports this, or {@link ExpiredDeliveries} detects it.
  *
- * <p>Threads: the session thread puts in; one task at a time on the callback lane takes out and calls the handler without
- * the lock; confirmations come from any thread. Guarded by itself.
+ * <p>The session thread adds entries. One task at a time on the callback lane removes them and calls the handler without the lock. Any
+ * thread may confirm. Guarded by itself.
  */
 public final class Inbox {
     private static final Logger LOGGER = LoggerFactory.getLogger(Inbox.class);
@@ -68,14 +68,14 @@ public final class Inbox {
 
     private boolean newestIsStored;
     private boolean subscribedBefore;
-    /** The thread that is giving an entry to the program. */
+    /** The thread that is currently delivering an entry to the application. */
     private @Nullable Thread delivering;
 
     private @Nullable CompletableFuture<Void> deliveryEnded;
     private int failures;
     private boolean ackScheduled;
 
-    /** An inbox that is not subscribed. Handlers run on {@code lane}. */
+    /** Creates an unsubscribed inbox. Handlers run on {@code lane}. */
     public Inbox(InboxSettings settings, SerialExecutor lane, InboxHost host, ReceiptBook receipts) {
         this.settings = settings;
         this.lane = lane;
@@ -96,7 +96,7 @@ public final class Inbox {
         return Objects.requireNonNull(replies, "replyWith was not called");
     }
 
-    /** Starts receiving into {@code messages}. Once. */
+    /** Starts to deliver messages to the handler. May be called only once. */
     public synchronized void subscribe(SubscribeOptions how, MessageHandler messages) {
         if (handler != null) {
             throw new IllegalStateException("this client has already subscribed");
@@ -105,29 +105,29 @@ public final class Inbox {
         handler = messages;
     }
 
-    /** Stops: what was not handled is forgotten here and stays with the router. */
+    /** Stops delivery. Unhandled entries are dropped here and remain in the router's inbox. */
     public synchronized void stop() {
         stopped = true;
         toHandle.clear();
     }
 
-    /** Whether deliveries are wanted. */
+    /** Returns true if the inbox is subscribed and not stopped. */
     public synchronized boolean isSubscribed() {
         return handler != null && !stopped;
     }
 
-    /** Whether this inbox may confirm anything to the router. */
+    /** Returns true if this inbox may send confirmations to the router. */
     public synchronized boolean mayConfirm() {
         return handler != null && options.ackMode() != AckMode.NEVER;
     }
 
-    /** Receipts alone say nothing about the messages between them. */
+    /** Returns true if this inbox may confirm messages. A receipts-only subscription never sees them, so it may not. */
     private synchronized boolean mayConfirmMessages() {
         return mayConfirm() && !options.receiptsOnly();
     }
 
     /**
-     * Whether the stored cursor is known, behind which to subscribe. If not yet, it wakes the session then. Session thread.
+     * Returns true if the stored cursor has been loaded. Otherwise wakes the session once it is. Session thread only.
      *
      * @param cluster the cluster's id
      */
@@ -136,14 +136,15 @@ public final class Inbox {
     }
 
     /**
-     * What to say on a new stream: go on behind what was received here, with the credit that is free. Session thread.
+     * Builds the Subscribe frame for a new stream. It resumes after the last received entry, with the unused credit. Session thread only.
      *
      * @param cursor the peer's confirmed sequence at the router
      * @param head the newest sequence in the router's inbox
      */
     public synchronized Subscribe subscribeFrame(long cursor, long head) {
         if (subscribedBefore) {
-            // The router verifies entries only. What it skipped behind the newest one may be messages after a rollback.
+            // The router verifies only the newest entry. After a rollback, the sequences that it skipped beyond that entry may hold new
+            // messages.
             retreatTo(Math.max(newest.inboxSequence(), cursor));
         } else {
             newest = stored.take(head);
@@ -166,7 +167,7 @@ public final class Inbox {
                     .setAtMs(newest.atMs());
         }
         if (!subscribedBefore) {
-            // The subscription starts behind the router's cursor, also if this stream breaks before its first frame.
+            // The subscription starts after the router's cursor, even if this stream breaks before its first frame.
             received = Math.max(received, cursor);
             subscribedBefore = true;
         }
@@ -186,15 +187,15 @@ public final class Inbox {
         }
     }
 
-    /** The sequence of the newest entry that this client knows to exist. Any thread. */
+    /** Returns the sequence of the newest entry that this client knows to exist. Thread-safe. */
     public synchronized long newestSequence() {
         return newest.inboxSequence();
     }
 
     /**
-     * Starts again without the stored cursor, which belongs to another history of the cluster. Session thread.
+     * Discards the stored cursor, which belongs to another history of the cluster. Session thread only.
      *
-     * @return false if this client has received entries itself; then nothing changes
+     * @return false, without changing anything, if this client has already received entries
      */
     public synchronized boolean discardStoredCursor() {
         if (!newestIsStored) {
@@ -208,9 +209,9 @@ public final class Inbox {
     }
 
     /**
-     * Takes deliveries in; repeats are dropped. Session thread.
+     * Queues deliveries and drops duplicates. Session thread only.
      *
-     * @return false if there are messages in it that cannot be; then nothing was done
+     * @return false, without changing anything, if the frame contains a malformed message
      */
     public boolean receive(Deliveries frame) {
         if (!frame.getDeliveriesList().stream().allMatch(InboxEntry::isWellFormed)) {
@@ -228,7 +229,7 @@ public final class Inbox {
             if (last != null) {
                 last.coverUpTo(frame.getUpToInboxSequence());
             } else if (!options.receiptsOnly()) {
-                // Else each message that was left out would bring a confirmation that confirms nothing.
+                // Not for a receipts-only subscription, where each filtered message would trigger a useless ack.
                 confirmed = Math.max(confirmed, frame.getUpToInboxSequence());
             }
         }
@@ -236,7 +237,7 @@ public final class Inbox {
         return true;
     }
 
-    /** Sees to it that what waits is handled. The session looks here now and then, in case that a fault ended it. Any thread. */
+    /** Schedules the handling of queued entries. The session also calls this periodically, in case an error stopped it. Thread-safe. */
     public void goOn() {
         synchronized (this) {
             if (handling || toHandle.isEmpty()) {
@@ -252,7 +253,7 @@ public final class Inbox {
         }
     }
 
-    /** All of them or, if there is no memory, none: what is not in both lists must come again. */
+    /** Adds all deliveries, or none if memory runs out. An entry that is not in both lists must be redelivered. */
     private void take(List<Delivery> deliveries) {
         List<InboxEntry> fresh = new ArrayList<>();
         long last = received;
@@ -272,7 +273,7 @@ public final class Inbox {
                 }
             }
         }
-        // Each makes room before it adds anything.
+        // ArrayDeque.addAll grows the array first, so each call adds all entries or none.
         unconfirmed.addAll(fresh);
         try {
             toHandle.addAll(fresh);
@@ -292,7 +293,7 @@ public final class Inbox {
         }
     }
 
-    /** Both the ranges and the entries are ascending. */
+    /** Marks the queued messages in these ranges as ended. Both the ranges and the entries are in ascending order. */
     private void markEnded(List<InboxRange> ranges) {
         int next = 0;
         for (InboxEntry entry : toHandle) {
@@ -379,8 +380,8 @@ public final class Inbox {
     }
 
     /**
-     * Completes when the running handler call has returned, and what was handled or skipped until then counts as confirmed here. Inside that
-     * call it is complete at once. Dependent stages must not block. Any thread.
+     * Returns a future that completes when the running handler call has returned, and all entries handled or skipped so far are confirmed
+     * locally. Inside the handler it is already complete. Dependent stages must not block. Thread-safe.
      */
     @SuppressWarnings("ReferenceEquality") // Threads are compared by identity.
     public synchronized CompletableFuture<Void> idle() {
@@ -455,7 +456,7 @@ public final class Inbox {
             entry.receipt(receipts.reportsFailures()).ifPresent(receipt -> receipts.record(receipt, this::report));
             entry.gap().ifPresent(gap -> tell(errors -> errors.deliveryGap(gap)));
         }
-        // What is never confirmed to the router is done with here all the same.
+        // AckMode.NEVER also confirms the entry locally, although the router is never notified.
         boolean auto = options().ackMode() != AckMode.MANUAL && accept(entry);
         // A stored cursor is confirmed after a restart, so it must not pass a skipped message that has not ended yet.
         if (auto && expired.isEmpty() && rejected.isEmpty()) {
@@ -468,14 +469,14 @@ public final class Inbox {
         return true;
     }
 
-    /** A confirmation by the program; with AUTO the handler's return decides instead. Any thread. */
+    /** Handles a manual acknowledgement. It is ignored in other modes. Thread-safe. */
     void ackByProgram(InboxEntry entry) {
         if (options().ackMode() == AckMode.MANUAL && entry.isMessage() && accept(entry)) {
             confirm(entry);
         }
     }
 
-    /** Returns false if the entry was rejected; otherwise it can no longer be. */
+    /** Marks the entry as accepted, so that it can no longer be rejected. Returns false if it was already rejected. */
     private synchronized boolean accept(InboxEntry entry) {
         return entry.decide(false) || !entry.isRejected();
     }
@@ -527,35 +528,35 @@ public final class Inbox {
         }
     }
 
-    /** What may be confirmed to the router. Any thread. */
+    /** Returns the inbox sequence that may be confirmed to the router. Thread-safe. */
     public synchronized long confirmed() {
         return confirmed;
     }
 
-    /** Received and not handled. Any thread. */
+    /** Returns the number of entries that were received but not yet handled. Thread-safe. */
     public synchronized int waiting() {
         return toHandle.size();
     }
 
-    /** Takes the credit to grant, if it is enough to be worth a frame. Session thread. */
+    /** Returns and resets the credit to grant, if it is large enough to justify a frame. Session thread only. */
     public synchronized Optional<Credit> takeCredit() {
         return credit.take();
     }
 
-    /** Whether the session thread will look here soon by itself, so that it need not be woken for each message. */
+    /** Records whether the session has already scheduled an ack, in which case confirmations need not wake it. */
     public synchronized void ackScheduled(boolean scheduled) {
         ackScheduled = scheduled;
     }
 
     /**
-     * The inbox sequence that must be confirmed before a read mark on this message can be: its own if it is here, else all
-     * that was handled. Any thread.
+     * Returns the inbox sequence that must be confirmed before a read mark can be sent: the message's own if it is still unconfirmed, and
+     * otherwise the current cursor. Thread-safe.
      *
-     * @param upToSequence 0: the newest message of the conversation that was given to the handler
+     * @param upToSequence 0 for the conversation's newest message that was passed to the handler
      */
     public synchronized long neededFor(String conversation, long upToSequence) {
         if (!mayConfirmMessages()) {
-            // This session never does; another one did, or the router will refuse.
+            // This session never confirms messages. Either another session has confirmed this one, or the router decides.
             return 0;
         }
         long needed = confirmed;
@@ -594,7 +595,7 @@ public final class Inbox {
         try {
             failure.accept(settings.errors());
         } catch (Throwable e) {
-            // Whatever it throws, the messages behind this one must come.
+            // A failing listener must not block later messages.
             LOGGER.warn("an error listener threw an exception", e);
         }
     }

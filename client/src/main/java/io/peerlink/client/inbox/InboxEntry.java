@@ -10,13 +10,13 @@ import io.peerlink.protocol.v1.ReceiptKind;
 import java.time.Instant;
 import java.util.Optional;
 
-/** One message, receipt or gap on its way through the inbox. Mutable fields are guarded by the inbox. */
+/** One message, receipt or gap in the inbox. Mutable fields are guarded by the inbox. */
 final class InboxEntry {
     private final Delivery delivery;
-    /** Among the messages of the delivery, from 0. */
+    /** The zero-based offset of the message in its delivery. */
     private final int place;
 
-    /** The cursor once this entry and all before it are confirmed: past what needs no delivery behind it. */
+    /** The cursor after this entry and all earlier ones are confirmed. It also covers any following sequences that the router skipped. */
     private long confirmTo;
 
     private boolean confirmed;
@@ -32,12 +32,12 @@ final class InboxEntry {
         this.confirmTo = sequence();
     }
 
-    /** How many entries a delivery makes: its messages, or one. */
+    /** Returns the number of entries in a delivery: one per message, or one for a receipt or a gap. */
     static int length(Delivery delivery) {
         return delivery.hasMessages() ? delivery.getMessages().getBodiesCount() : 1;
     }
 
-    /** Whether a delivery can be shown. */
+    /** Returns true if the delivery is safe to pass to the application. */
     static boolean isWellFormed(Delivery delivery) {
         return !delivery.hasMessages() || MessageForm.isSound(delivery.getMessages());
     }
@@ -46,12 +46,12 @@ final class InboxEntry {
         return delivery.hasMessages();
     }
 
-    /** What the message shares with its neighbours. */
+    /** Returns the run that contains this message. */
     Messages messages() {
         return delivery.getMessages();
     }
 
-    /** The message's place in its conversation. */
+    /** Returns the message's sequence in its conversation. */
     long messageSequence() {
         return messages().getFirstSequence() + place;
     }
@@ -60,12 +60,12 @@ final class InboxEntry {
         return isMessage() ? messages().getBodies(place).size() : 0;
     }
 
-    /** When the message was sent, or the time of the receipt; 0 for a gap. */
+    /** Returns the timestamp of the message or receipt, or 0 for a gap. */
     long atMs() {
         return isMessage() ? messages().getSentAtMs() : delivery.getReceipt().getAtMs();
     }
 
-    /** Whether the router reported the message as EXPIRED or LEFT. */
+    /** Returns true if the router reported the message as EXPIRED or LEFT. */
     boolean hasEnded() {
         return ended;
     }
@@ -139,7 +139,7 @@ final class InboxEntry {
         attempts++;
     }
 
-    /** The receipt it is; empty for one of a kind that a newer router invented. */
+    /** Converts this entry to a receipt. Returns empty for a kind that this version does not know. */
     Optional<Receipt> receipt(boolean reportsFailures) {
         var receipt = delivery.getReceipt();
         Receipt.Kind kind = switch (receipt.getKind()) {

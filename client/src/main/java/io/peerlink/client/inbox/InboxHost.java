@@ -7,15 +7,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What the inbox asks of the session around it. All methods: any thread, return at once. */
+/** The session operations that the inbox uses. All methods are thread-safe and non-blocking. */
 public interface InboxHost {
-    /** There is a confirmation or a credit to send. */
+    /** Signals that an ack or credit is ready to send. */
     void wake();
 
     /** Runs {@code task} after {@code delay}; drops it when the session is closed. */
     void after(Duration delay, Runnable task);
 
-    /** As {@link System#nanoTime}. */
+    /** Returns the session's monotonic clock, like {@link System#nanoTime}. */
     long nanoTime();
 
     /** Asks the routers to end these messages as EXPIRED. Completes on a callback thread. */
@@ -24,6 +24,8 @@ public interface InboxHost {
     /** Asks the routers to end a message as FAILED. Completes on a callback thread. */
     CompletableFuture<Void> reject(RejectDelivery rejection);
 
-    /** Marks read once everything up to {@code inboxSequence} is confirmed on the stream. 0: everything so far. */
+    /**
+     * Sends a read mark once the ack for {@code inboxSequence} has been sent. An {@code upToSequence} of 0 marks all delivered messages.
+     */
     CompletableFuture<ReadMark> markRead(String conversation, long upToSequence, long inboxSequence);
 }

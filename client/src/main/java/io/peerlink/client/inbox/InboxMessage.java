@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A received message as the program sees it. Immutable but for its entry, which the inbox guards. */
+/** The application's view of a received message. Immutable except for its entry, which the inbox guards. */
 final class InboxMessage implements IncomingMessage {
     private final Inbox inbox;
     private final InboxEntry entry;
@@ -126,7 +126,7 @@ final class InboxMessage implements IncomingMessage {
         return inbox.markRead(run.getConversation(), entry.messageSequence(), entry.sequence());
     }
 
-    /** Without the body. */
+    /** Omits the body, so that the result is safe to log. */
     @Override
     public String toString() {
         return "IncomingMessage[" + id() + " from " + from() + "]";

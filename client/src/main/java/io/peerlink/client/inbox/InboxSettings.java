@@ -6,14 +6,14 @@ import io.peerlink.client.encryption.Opener;
 import java.util.Optional;
 
 /**
- * What an inbox needs to know.
+ * The configuration of an inbox.
  *
- * @param peer whose inbox it is
- * @param credit how many deliveries may be on the way or waiting here
- * @param prefetchBytes how many body bytes may be in flight or waiting for the handler
- * @param cursorStore remembers what was handled across restarts
- * @param errors who hears of failures
- * @param opener opens sealed messages
+ * @param peer the inbox's owner
+ * @param credit the maximum number of deliveries in flight or queued
+ * @param prefetchBytes the maximum body bytes in flight or waiting for the handler
+ * @param cursorStore persists the last handled entry across restarts
+ * @param errors receives failures
+ * @param opener decrypts sealed messages
  */
 public record InboxSettings(
         String peer,

@@ -4,13 +4,14 @@ import io.peerlink.client.MessageId;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.protocol.v1.Messages;
 
-/** What is true of all messages that a router tells of, whoever wrote them. */
+/** Validates the structure of messages received from a router. */
 public final class MessageForm {
     private MessageForm() {}
 
     /**
-     * Whether these can be messages. People are shown sender and group beside marks that only this client may set, and a sealed message says in
-     * which conversation it belongs but not how that is shown: so neither may be anything else than a name in its place.
+     * Returns true if the ids, the sender and the group are well-formed. Applications display the sender and group next to verification
+     * marks, and a sealed message signs only its conversation id. The sender must therefore be a valid name and the group must match the
+     * conversation, or a router could spoof the display.
      */
     public static boolean isSound(Messages run) {
         String conversation = run.getConversation();

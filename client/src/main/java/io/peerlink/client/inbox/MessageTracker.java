@@ -24,7 +24,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What was heard about one message. States only rise; LEFT and EXPIRED are final, and so is FAILED except for a job. Guarded by itself. */
+/**
+ * Tracks the receipts of one message. States only advance. LEFT and EXPIRED are final, and so is FAILED except for a job. Guarded by
+ * itself.
+ */
 final class MessageTracker implements DeliveryTracker {
     private final MessageId id;
     private final Map<String, Receipt> latest = new TreeMap<>();
@@ -40,7 +43,7 @@ final class MessageTracker implements DeliveryTracker {
     private boolean watched;
     private @Nullable CompletableFuture<String> worker;
 
-    /** {@code watch} is called, and must not block, when the tracker gets an open future and is not being watched. */
+    /** @param watch called when an unwatched tracker gets an incomplete future; must not block */
     MessageTracker(MessageId id, Consumer<MessageTracker> watch) {
         this.watch = watch;
         this.id = id;
@@ -123,7 +126,7 @@ final class MessageTracker implements DeliveryTracker {
 
     private synchronized CompletableFuture<Instant> await(
             String name, Map<String, CompletableFuture<Instant>> futures, Receipt.Kind wanted) {
-        // As receipts name peers.
+        // Receipts use lower-case names.
         String peer = name.toLowerCase(Locale.ROOT);
         CompletableFuture<Instant> known = futures.get(peer);
         if (known != null) {
@@ -135,7 +138,7 @@ final class MessageTracker implements DeliveryTracker {
             complete(future, receipt, wanted);
         }
         if (ended != null) {
-            // Unless it is known already: delivered does not mean read.
+            // This has no effect if a known receipt has completed the future. A DELIVERED receipt leaves a read future incomplete.
             future.completeExceptionally(ended);
         }
         futures.put(peer, future);
@@ -150,7 +153,7 @@ final class MessageTracker implements DeliveryTracker {
         }
     }
 
-    /** Whether a future is open. After false, the next open future asks to be watched again. */
+    /** Returns true if a future is incomplete. After a false result, the next incomplete future restarts the watch. */
     synchronized boolean keepWatching() {
         watched = !openFutures(peer -> true).isEmpty() || openWorker().isPresent();
         return watched;
@@ -163,7 +166,7 @@ final class MessageTracker implements DeliveryTracker {
                 .toList();
     }
 
-    /** Whether a future would stay open after {@link #apply(MessageStatus)}. */
+    /** Returns true if a future would remain incomplete after {@link #apply(MessageStatus)}. */
     synchronized boolean isOpenAfter(MessageStatus status) {
         return status.recipients().stream().anyMatch(recipient -> switch (recipient.state()) {
             case SENT ->
@@ -175,7 +178,7 @@ final class MessageTracker implements DeliveryTracker {
         });
     }
 
-    /** Takes the answer of a status query as if its receipts had come, and fails the futures of peers that are not recipients. */
+    /** Applies a status response like the equivalent receipts, and fails the futures of peers that are not recipients. */
     void apply(MessageStatus status) {
         boolean job = status.job().isPresent();
         if (!job) {
@@ -226,7 +229,7 @@ final class MessageTracker implements DeliveryTracker {
         CompletableFuture<Instant> deliveredFuture;
         CompletableFuture<Instant> readFuture;
         synchronized (this) {
-            // A job has one state, whichever worker it names.
+            // A job has a single state, regardless of the worker in the receipt.
             Receipt before =
                     receipt.job() ? latest.values().stream().findAny().orElse(null) : latest.get(receipt.peer());
             if (before != null && !rises(before.kind(), receipt.kind()) && !followsRetry(before, receipt)) {

@@ -43,7 +43,7 @@ final class PrefetchCredit {
         deliveriesToGrant += deliveries;
     }
 
-    /** Whether enough is owed to be worth a frame. */
+    /** Returns true if enough credit has accumulated to justify a frame. */
     boolean isDue() {
         return deliveriesToGrant >= Math.max(1, deliveriesMax / 4) || bytesToGrant >= Math.max(1, bytesMax / 4);
     }

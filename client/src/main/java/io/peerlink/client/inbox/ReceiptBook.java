@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receipts as the program wants them: to listeners as ranges, to trackers by message.
+ * Dispatches receipts to listeners as ranges, and to the trackers of individual messages.
  *
- * <p>Sends cost nothing here: a tracker exists only once asked for. As a receipt can arrive before the program asks, the
- * last few of each conversation are kept and played to a new tracker. Bounds: 128 receipts in each of 1,000 conversations,
- * 100,000 trackers; the oldest go. Guarded by itself; listeners and futures are called without the lock, on the inbox's lane.
+ * <p>Trackers are created on demand, so untracked sends cost nothing. A receipt can arrive before its tracker exists, so recent receipts
+ * are kept and replayed to new trackers. The limits are 128 receipts in each of 1,000 conversations, and 100,000 trackers; the oldest are
+ * evicted. Guarded by itself. Listeners and futures run on the inbox's lane, without the lock.
  */
 public final class ReceiptBook {
     private static final int RECENT_MAX = 128;
@@ -41,7 +41,7 @@ public final class ReceiptBook {
 
     private volatile boolean reportsFailures;
 
-    /** Reports FAILED as such from now on, instead of as EXPIRED. */
+    /** Reports failures as FAILED from now on, instead of as EXPIRED. */
     public void reportFailures() {
         reportsFailures = true;
     }
@@ -56,12 +56,12 @@ public final class ReceiptBook {
         watch = poller::watch;
     }
 
-    /** Hears every receipt from now on. */
+    /** Adds a listener for all later receipts. */
     public void addListener(ReceiptListener listener) {
         listeners.add(listener);
     }
 
-    /** The tracker of this message; the same one for the same message while it is kept. */
+    /** Returns the tracker of this message, creating it if necessary. */
     public DeliveryTracker track(MessageId id) {
         MessageTracker dropped = null;
         MessageTracker tracker;
@@ -77,7 +77,7 @@ public final class ReceiptBook {
                     .put(id.sequence(), tracker);
             for (Receipt receipt : recent.getOrDefault(id.conversation(), new ArrayDeque<>())) {
                 if (receipt.spans(id)) {
-                    // Nobody can listen to a tracker that was not returned yet.
+                    // This is safe under the lock, because the new tracker has no listeners yet.
                     tracker.apply(receipt);
                 }
             }
@@ -113,7 +113,7 @@ public final class ReceiptBook {
         return dropped;
     }
 
-    /** Tells everybody whom it concerns; {@code failed} hears of listeners that threw. Inbox lane. */
+    /** Passes a receipt to the listeners and the affected trackers. Their exceptions go to {@code failed}. Runs on the inbox's lane. */
     void record(Receipt receipt, BiConsumer<String, Throwable> failed) {
         List<MessageTracker> concerned = new ArrayList<>();
         synchronized (this) {
@@ -150,7 +150,7 @@ public final class ReceiptBook {
         }
     }
 
-    /** Fails every open tracker, and those to come: no receipt will. */
+    /** Fails all current and future trackers, because no more receipts will arrive. */
     public void close(PeerLinkException error) {
         List<MessageTracker> all;
         synchronized (this) {

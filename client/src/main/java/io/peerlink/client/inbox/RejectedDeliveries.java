@@ -11,10 +11,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Has the routers end rejected messages as FAILED.
+ * Asks the routers to end rejected messages as FAILED.
  *
- * <p>A rejected message may be confirmed only after that request succeeded; otherwise its sender could see DELIVERED.
- * Thread-safe; the inbox's credit bounds the entries.
+ * <p>A rejected message may be confirmed only after that request succeeded; otherwise its sender could see DELIVERED. Thread-safe; the
+ * inbox's credit bounds the entries.
  */
 final class RejectedDeliveries {
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -24,7 +24,7 @@ final class RejectedDeliveries {
     private final BiConsumer<String, Throwable> report;
     private final Map<Long, CompletableFuture<Void>> open = new ConcurrentHashMap<>();
 
-    /** {@code confirm} is given each rejected entry once it has ended at the routers. */
+    /** @param confirm receives each rejected entry once the routers have ended it */
     RejectedDeliveries(InboxHost host, Consumer<InboxEntry> confirm, BiConsumer<String, Throwable> report) {
         this.host = host;
         this.confirm = confirm;

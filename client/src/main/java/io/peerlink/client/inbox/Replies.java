@@ -4,9 +4,9 @@ import io.peerlink.client.SendReceipt;
 import io.peerlink.protocol.v1.Messages;
 import java.util.concurrent.CompletableFuture;
 
-/** Connects received messages and jobs to request and reply. Thread-safe. */
+/** The request/reply operations that received messages and jobs use. Thread-safe. */
 public interface Replies {
-    /** Sends a reply to message {@code place} of the run, and blocks until the routers accept it. */
+    /** Sends a reply to the message at offset {@code offset} in the run, and blocks until the routers accept it. */
     SendReceipt send(Messages request, int place, byte[] body, String contentType);
 
     /** Returns true if the messages answer a pending or recent request of this client. */

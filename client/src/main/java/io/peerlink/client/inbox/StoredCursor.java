@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cursor that the program's store remembers across restarts, if there is one. A store may block, so the lane asks it.
+ * Loads and saves the cursor in the application's optional {@link CursorStore}. The store may block, so loading runs on the lane.
  * Thread-safe.
  */
 final class StoredCursor {
@@ -18,17 +18,17 @@ final class StoredCursor {
     private final BiConsumer<String, Throwable> failed;
     private @Nullable String clusterId;
     private boolean known;
-    /** What the store said, until it is used. */
+    /** The loaded cursor. It is reset to 0 once it has been used. */
     private long found;
 
     private long foundAtMs;
 
-    /** Held while the store works: programs confirm on several threads. */
+    /** Serializes saves, because the application may confirm on several threads. */
     private final Object saving = new Object();
     /** Guarded by {@link #saving}. */
     private long saved;
 
-    /** {@code failed} hears of a store that throws. */
+    /** @param failed receives the store's exceptions */
     StoredCursor(InboxSettings settings, SerialExecutor lane, BiConsumer<String, Throwable> failed) {
         this.store = settings.cursorStore();
         this.peer = settings.peer();
@@ -36,7 +36,7 @@ final class StoredCursor {
         this.failed = failed;
     }
 
-    /** Whether it is known; asks the store the first time, and tells {@code then}. */
+    /** Returns true if the cursor has been loaded. The first call starts loading it, and runs {@code then} afterwards. */
     boolean isKnown(String cluster, Runnable then) {
         if (store.isEmpty()) {
             return true;
@@ -66,14 +66,17 @@ final class StoredCursor {
         then.run();
     }
 
-    /** What was found, once; else 0. One beyond the head belongs to an earlier life of the cluster. */
+    /**
+     * Returns the loaded cursor on the first call, and 0 afterwards. A cursor beyond the head is from an earlier cluster history and also
+     * yields 0.
+     */
     synchronized Position take(long head) {
         Position cursor = new Position(found <= head ? found : 0, foundAtMs);
         found = 0;
         return cursor;
     }
 
-    /** Remembers it, unless a higher one is. */
+    /** Saves the cursor unless a higher one has been saved. */
     void save(long cursor, long atMs) {
         if (store.isEmpty()) {
             return;

@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Completes tracker futures that no receipt will complete, by polling the message's status.
+ * Polls a message's status to complete the tracker futures that no receipt will complete.
  *
- * <p>A receipt does not come without a subscription, after another session confirmed it, or for a peer that is not a recipient. With a
- * subscription the first poll waits a second, so the usual receipt costs no query. One query is in flight at a time. Guarded by itself.
+ * <p>No receipt arrives if there is no subscription, if another session confirmed it, or if the peer is not a recipient. With a
+ * subscription, the first poll waits one second, so a prompt receipt saves the query. One query is in flight at a time. Guarded by itself.
  */
 public final class TrackerPoller {
     private static final Logger LOGGER = LoggerFactory.getLogger(TrackerPoller.class);
@@ -50,7 +50,7 @@ public final class TrackerPoller {
         this.status = status;
     }
 
-    /** Polls for this tracker until it has no open future. Returns at once. */
+    /** Polls for this tracker until all its futures are complete. Does not block. */
     void watch(MessageTracker tracker) {
         schedule(tracker, 0);
     }
@@ -92,7 +92,7 @@ public final class TrackerPoller {
     private void answered(Poll poll, @Nullable MessageStatus answer, @Nullable Throwable failure) {
         MessageTracker tracker = poll.tracker();
         boolean open = answer == null || tracker.isOpenAfter(answer);
-        // First, because the program's code below may block.
+        // Schedule the next poll first, because the application's callbacks below may block.
         host.after(open ? PAUSE : Duration.ZERO, this::pollNext);
         try {
             if (answer != null) {
@@ -107,7 +107,7 @@ public final class TrackerPoller {
         }
     }
 
-    /** The history may have been trimmed while the receipt still waits behind the handler. */
+    /** Returns true if the error is permanent. A trimmed message is not an error while its receipt may still be queued in the inbox. */
     private boolean isFinal(PeerLinkException error) {
         return (error.code() == ErrorCode.UNKNOWN_MESSAGE || error.code() == ErrorCode.BAD_ID) && inbox.waiting() == 0;
     }
