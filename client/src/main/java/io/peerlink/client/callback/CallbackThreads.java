@@ -11,10 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Daemon threads for tasks that may wait for one another: as many as it takes, so that none waits for another's end. Idle ones end.
- * A task wakes a thread only if none is on its way already: who comes takes what is there, and before it begins calls the next
- * one if there is more. So many short tasks at once, as when the outcomes of an entry come in, cost few wakings. Go's scheduler
- * wakes its threads like this (runtime/proc.go, "Worker thread parking/unparking"). Thread-safe.
+ * An unbounded pool of daemon threads for tasks that may block on each other. Idle threads exit. Thread-safe.
+ *
+ * <p>Submitting a task wakes a thread only if no other thread is already waking up. A woken thread takes a task and, if more are queued,
+ * wakes the next thread before it runs its own. A burst of short tasks, such as the outcomes of one log entry, therefore causes few
+ * wakeups. Go's scheduler uses the same technique (runtime/proc.go, "Worker thread parking/unparking").
  */
 public final class CallbackThreads implements Executor {
     private static final Logger LOGGER = LoggerFactory.getLogger(CallbackThreads.class);
@@ -34,7 +35,7 @@ public final class CallbackThreads implements Executor {
                 CallbackThreads::daemon));
     }
 
-    /** {@code threads}: begins each task at once. */
+    /** @param threads must start each task immediately */
     CallbackThreads(Executor threads) {
         DelayedRetry.prepare();
         this.threads = threads;
@@ -57,7 +58,7 @@ public final class CallbackThreads implements Executor {
             try {
                 threads.execute(this::work);
             } catch (OutOfMemoryError e) {
-                // The system gives no more threads: one that is there takes the task, or there is one again soon.
+                // No more threads can be created. An existing thread will run the task, or the retry will start a new one.
                 isOneOnItsWay.set(false);
                 DelayedRetry.schedule(this::callOne);
                 LOGGER.warn("cannot start another callback thread; retrying", e);
@@ -66,7 +67,7 @@ public final class CallbackThreads implements Executor {
     }
 
     private void work() {
-        // First: who adds a task from now on calls another.
+        // Clear the flag before polling, so that any task added from now on wakes another thread.
         isOneOnItsWay.set(false);
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             try {

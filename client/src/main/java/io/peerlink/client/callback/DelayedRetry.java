@@ -23,7 +23,7 @@ final class DelayedRetry {
      * Starts the JVM's delay thread while threads can still be created. Users of this class call it on construction.
      */
     static void prepare() {
-        // This class is initialised by now.
+        // Calling this method runs the static initializer.
     }
 
     /** Schedules an action, which must not block. */

@@ -45,13 +45,13 @@ public final class SerialExecutor implements Executor {
             try {
                 executor.execute(this::run);
             } catch (RejectedExecutionException e) {
-                // The program shut its executor down before its client. Its futures must complete all the same.
+                // The application shut down its executor before closing the client. The futures must still complete.
                 Thread thread = new Thread(this::run, "peerlink-callback");
                 thread.setDaemon(true);
                 thread.start();
             }
         } catch (Throwable e) {
-            // No memory, or no further thread.
+            // Out of memory, or no thread could be created.
             DelayedRetry.schedule(this::begin);
         }
     }
@@ -69,7 +69,7 @@ public final class SerialExecutor implements Executor {
     private void run() {
         synchronized (this) {
             if (runner != null) {
-                // The executor took the task, though it said that it could not.
+                // The executor ran the task although it had thrown an exception, so the retry is a duplicate.
                 return;
             }
             runner = Thread.currentThread();
@@ -103,7 +103,7 @@ public final class SerialExecutor implements Executor {
             try {
                 task.run();
             } catch (Throwable e) {
-                // Also an Error: the tasks behind this one must run.
+                // Catch Errors too, because the remaining tasks must still run.
                 LOGGER.warn("a callback threw an exception", e);
             }
         }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Mark-reads that wait until the confirmation of their message went out. Until then they take no place in the window: the handler
- * that marked may wait for room there, and only its return confirms. Not thread-safe: guarded by the outbox, which bounds them.
+ * Holds read marks until the acks of their messages have been sent. A held mark does not occupy the send window: the handler that created
+ * it may be waiting for window space, and the ack is sent only after the handler returns. Guarded and bounded by the outbox.
  */
 final class HeldMarks {
     private final ArrayDeque<Held> marks = new ArrayDeque<>();
-    private long confirmedInbox = -1; // Until it was seen whether there is anything to confirm.
+    private long confirmedInbox = -1; // A mark and the ack that it waits for. Even a mark for sequence 0 waits until the session has checked for pending acks.
 
     private record Held(PendingRequest request, long afterInboxSequence) {}
 
@@ -18,12 +18,12 @@ final class HeldMarks {
         return marks.size();
     }
 
-    /** Whether it holds no request up to the one with this number. */
+    /** Returns true if no request with this number or a lower one is held. */
     boolean isFreeUpTo(long number) {
         return marks.stream().noneMatch(mark -> mark.request().number() <= number);
     }
 
-    /** Holds a request until everything up to {@code inboxSequence} is confirmed; false if it is. */
+    /** Holds a request until {@code inboxSequence} is confirmed. Returns false if it is already confirmed. */
     boolean hold(PendingRequest request, long inboxSequence) {
         return inboxSequence > confirmedInbox && marks.add(new Held(request, inboxSequence));
     }

@@ -14,14 +14,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every request from the call until its outcome.
+ * Tracks every request from its submission until its outcome.
  *
- * <p>Three places, in order: <i>held</i> (mark-reads that wait until the confirmation of their message went out),
- * <i>waiting</i> (never put on any stream), <i>sent</i> (has a sequence, may have been carried out). A sequence is given at
- * the step from waiting to sent, so what was never sent can be dropped or moved to a new incarnation without a hole.
+ * <p>A request passes through up to three stages: <i>held</i> (a read mark that waits for its message's ack), <i>waiting</i> (never sent on
+ * any stream) and <i>sent</i> (it has a sequence and may have been applied). The sequence is assigned on sending, so an unsent request can
+ * be dropped or moved to a new incarnation without leaving a gap.
  *
- * <p>Threads: programs add under the lock; one lock round moves a whole frame's worth to sent. What is sent belongs to the
- * session thread alone. Bounds: the window for sends, the same number again for held ones.
+ * <p>Application threads add requests under the lock. The session thread moves a whole frame's requests to the sent stage in one lock
+ * acquisition, and then owns them. The send window bounds the sends, and held requests may use twice its request limit.
  */
 public final class Outbox {
     private static final int FRAME_REQUESTS_MAX = 1_000;
@@ -47,7 +47,10 @@ public final class Outbox {
     private int routerFormat;
     private int bodyBytesMax = Integer.MAX_VALUE;
 
-    /** {@code patience}: how long {@link #add} waits for room. Futures complete on {@code completions}. */
+    /**
+     * @param blockTimeout how long {@link #add} waits for window space
+     * @param completions completes the futures
+     */
     public Outbox(int requestsMax, long bytesMax, Duration patience, SerialExecutor completions) {
         this.window = new SendWindow(requestsMax, bytesMax);
         this.patienceNanos = patience.toNanos();
@@ -55,9 +58,9 @@ public final class Outbox {
     }
 
     /**
-     * Takes a request in, in call order. Any thread; may block. A request that is not taken has its future failed.
+     * Queues a request in call order. Thread-safe; may block.
      *
-     * @return whether it was taken
+     * @return false if the request was rejected, in which case its future has failed
      */
     public boolean add(PendingRequest request) {
         int size = request.bytes();
@@ -92,7 +95,7 @@ public final class Outbox {
         return window.hasRoomFor(size, completions.mayNeedCaller());
     }
 
-    /** Takes a mark-read in that may go out once everything up to {@code inboxSequence} is confirmed. Never blocks. */
+    /** Queues a request that may be sent once {@code inboxSequence} is confirmed. Never blocks. */
     public void addAfter(PendingRequest request, long inboxSequence) {
         PeerLinkException refusal;
         lock.lock();
@@ -112,12 +115,12 @@ public final class Outbox {
         request.fail(refusal);
     }
 
-    /** Fails a request that will never be ready. Any thread; wake the session then. */
+    /** Fails a request that will never become ready. Thread-safe; the caller must wake the session afterwards. */
     public void drop(PendingRequest request, PeerLinkException error) {
         lock.lock();
         try {
             if (!waiting.remove(request)) {
-                // Overdue or closed meanwhile.
+                // The request has already timed out, or the outbox was closed.
                 return;
             }
             window.leave(request.bytes());
@@ -128,7 +131,7 @@ public final class Outbox {
         fail(List.of(request), error);
     }
 
-    /** Lets mark-reads go whose messages are confirmed on the stream up to {@code inboxSequence}. Session thread. */
+    /** Releases the read marks whose messages are confirmed up to {@code inboxSequence}. Session thread only. */
     public void releaseUpTo(long inboxSequence) {
         lock.lock();
         try {
@@ -138,7 +141,7 @@ public final class Outbox {
         }
     }
 
-    /** Holds mark-reads again until {@link #releaseUpTo}, because the inbox starts over. Session thread. */
+    /** Holds read marks again until {@link #releaseUpTo}, because the inbox has been reset. Session thread only. */
     public void forgetConfirmations() {
         lock.lock();
         try {
@@ -148,14 +151,14 @@ public final class Outbox {
         }
     }
 
-    /** The highest sequence of this incarnation that has an outcome; 0 for none. Session thread. */
+    /** Returns the highest sequence of this incarnation that has an outcome, or 0. Session thread only. */
     public long lastSettledSequence() {
         return lowest - 1;
     }
 
     /**
-     * The next frame for the stream, of what is to be resent or else of what waits; empty if there is nothing or
-     * {@code unsettledMax} requests are on the stream. Session thread.
+     * Returns the next frame, with resends before new requests. Returns empty if there is nothing to send or {@code unsettledMax} requests
+     * are in flight. Session thread only.
      */
     public Optional<Requests> nextFrame(int unsettledMax) {
         int from = onStream;
@@ -209,7 +212,7 @@ public final class Outbox {
         tooLarge.forEach(request -> fail(List.of(request), PendingRequest.tooLarge(request.bodyBytes(), bodyBytesMax)));
     }
 
-    /** The largest body that the routers take; 0: they did not say. Who waits with a larger one fails. Session thread. */
+    /** Sets the routers' body size limit; 0 if unknown. Queued requests that exceed it fail. Session thread only. */
     public void limitBodies(int bytesMax) {
         bodyBytesMax = bytesMax > 0 ? bytesMax : Integer.MAX_VALUE;
     }
@@ -219,12 +222,12 @@ public final class Outbox {
         routerFormat = format;
     }
 
-    /** A new stream of the same incarnation: everything without an outcome goes out again, from the lowest. */
+    /** Prepares for a new stream of the same incarnation: all unsettled requests will be resent in order. */
     public void rewind() {
         onStream = 0;
     }
 
-    /** A new incarnation: what was sent fails with OUTCOME_UNKNOWN, what waits gets new sequences. */
+    /** Starts a new incarnation. Sent requests fail with OUTCOME_UNKNOWN, and waiting ones are numbered from 1. */
     public void startIncarnation() {
         fail(
                 takeSent(sent.size()),
@@ -234,11 +237,11 @@ public final class Outbox {
     }
 
     /**
-     * Settles the requests of an accepted or refused run; the futures complete on the lane, with {@code refusal} if there is
-     * one. What was settled before is skipped. Session thread.
+     * Settles a run of requests, skipping those that are already settled. Their futures complete on the lane, with {@code refusal} if it is
+     * not null. Session thread only.
      *
-     * @return false if the run leaves a hole, names requests that are not on the stream, or is none that they can have; then
-     *     nothing was done
+     * @return false, without changing anything, if the run leaves a gap, covers requests that are not in flight, or has the wrong outcome
+     *     type
      */
     public boolean settle(OutcomeRun run, @Nullable PeerLinkException refusal) {
         long end = run.getFirstSequence() + Integer.toUnsignedLong(run.getCount());
@@ -334,8 +337,8 @@ public final class Outbox {
     }
 
     /**
-     * Fails the futures of overdue requests. Those never sent are dropped; those sent keep their place, because the router
-     * counts on it, until their outcome comes. Session thread.
+     * Fails the futures of requests that have timed out. Unsent requests are dropped. Sent requests keep their sequence until their outcome
+     * arrives, because the router allows no gaps. Session thread only.
      */
     public void expire(long nowNanos) {
         List<PendingRequest> unsent = new ArrayList<>();
@@ -367,7 +370,7 @@ public final class Outbox {
         }
     }
 
-    /** Fails everything and everything to come: {@code ifUnsent}, or OUTCOME_UNKNOWN for what was sent. Session thread. */
+    /** Fails all current and future requests: sent ones with OUTCOME_UNKNOWN, and others with {@code ifUnsent}. Session thread only. */
     public void close(PeerLinkException ifUnsent) {
         List<PendingRequest> unsent = new ArrayList<>();
         lock.lock();
@@ -385,7 +388,7 @@ public final class Outbox {
         startIncarnation();
     }
 
-    /** Requests without an outcome. Any thread. */
+    /** Returns the number of requests without an outcome. Thread-safe. */
     public int unsettled() {
         lock.lock();
         try {
@@ -395,7 +398,7 @@ public final class Outbox {
         }
     }
 
-    /** The number of the last request that was taken; they count from 1. Any thread. */
+    /** Returns the number of the last queued request, counted from 1. Thread-safe. */
     public long last() {
         lock.lock();
         try {
@@ -405,7 +408,7 @@ public final class Outbox {
         }
     }
 
-    /** Whether each request up to the one with this number has its outcome. Session thread. */
+    /** Returns true if every request up to this number has an outcome. Session thread only. */
     public boolean isSettledUpTo(long number) {
         lock.lock();
         try {
@@ -417,7 +420,7 @@ public final class Outbox {
         }
     }
 
-    /** Requests on the present stream without an outcome. Session thread. */
+    /** Returns the number of requests in flight on the current stream. Session thread only. */
     public int onStream() {
         return onStream;
     }

@@ -16,25 +16,25 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and the future that tells its outcome. It carries no sequence: that is its place in the outbox, and only a
- * request that was put on a stream has one.
+ * One request and the future for its outcome. It has no sequence field: once the request is sent, its position in the outbox determines its
+ * sequence.
  */
 public abstract sealed class PendingRequest {
-    /** Rough size of a request beside its body: names, tags, the future. Names and types have been checked to be short. */
+    /** The approximate size of a request without its body: names, tags and the future. Names and content types are known to be short. */
     private static final int OVERHEAD_BYTES = 64;
 
     private final long deadlineNanos;
-    /** Its place in the order of the calls. Guarded by the outbox. */
+    /** The request's position in call order. Guarded by the outbox. */
     private long number;
 
     private PendingRequest(long deadlineNanos) {
         this.deadlineNanos = deadlineNanos;
     }
 
-    /** Puts it behind what is in the frame, of which {@code before} is the last; null if it is the first. */
+    /** Appends this request to the frame. {@code before} is the frame's last request, or null if the frame is empty. */
     abstract void addTo(Requests.Builder frame, @Nullable PendingRequest before);
 
-    /** When its future fails, in the session's nanoseconds. */
+    /** Returns the time on the session's request clock at which the future fails. */
     public final long deadlineNanos() {
         return deadlineNanos;
     }
@@ -47,17 +47,17 @@ public abstract sealed class PendingRequest {
         number = inOrder;
     }
 
-    /** What it counts for in the window and in a frame. */
+    /** Returns the size that the request counts as in the send window and in a frame. */
     public int bytes() {
         return OVERHEAD_BYTES;
     }
 
-    /** Bytes in the body of one that is ready. */
+    /** Returns the size of the body. The request must be ready. */
     int bodyBytes() {
         return 0;
     }
 
-    /** Why a message cannot be sent whose body has {@code size} bytes. */
+    /** Returns the error for a body that exceeds the size limit. */
     public static PeerLinkException tooLarge(int size, int bytesMax) {
         return new PeerLinkException(
                 ErrorCode.BODY_TOO_LARGE,
@@ -66,7 +66,7 @@ public abstract sealed class PendingRequest {
                 false);
     }
 
-    /** Why nothing can be sent to, or asked about, whoever has a name that is too long. */
+    /** Returns the error for a name that is too long. */
     public static PeerLinkException badName() {
         return new PeerLinkException(
                 ErrorCode.BAD_NAME,
@@ -75,7 +75,7 @@ public abstract sealed class PendingRequest {
                 false);
     }
 
-    /** Why one was not taken. */
+    /** Returns the error for a full send window. */
     static PeerLinkException full(SendWindow window) {
         return new PeerLinkException(
                 ErrorCode.WINDOW_FULL,
@@ -86,51 +86,53 @@ public abstract sealed class PendingRequest {
                 true);
     }
 
-    /** Why one was not taken whose caller was interrupted. */
+    /** Returns the error for a caller that was interrupted while it waited for window space. */
     static PeerLinkException interrupted(InterruptedException e) {
         return new PeerLinkException(
                 ErrorCode.INTERRUPTED, "interrupted while waiting for the send window; nothing was sent", "", true, e);
     }
 
-    /** What one ends with that never went out. */
+    /** Returns the error for a request that timed out before it was sent. */
     static PeerLinkException unsent() {
         return new PeerLinkException(
                 ErrorCode.UNAVAILABLE, "not sent within the request timeout", "Try again later.", true);
     }
 
-    /** What one ends with that went out. */
+    /** Returns the error for a request that was sent but has no outcome. */
     static PeerLinkException unknown(String why) {
         return new PeerLinkException(
                 ErrorCode.OUTCOME_UNKNOWN, why, "Check the conversation's history before you send again.", false);
     }
 
-    /** The routers' words do not tell which name nobody has. */
+    /** Adds the name to an UNKNOWN_NAME error, because the router's message omits it. */
     private static PeerLinkException naming(String name, PeerLinkException error) {
         return error.code() == ErrorCode.UNKNOWN_NAME && !name.isEmpty()
                 ? new PeerLinkException(error.code(), error.getMessage() + ": " + name, error.hint(), error.retryable())
                 : error;
     }
 
-    /** Whether it can go out; until then it and all behind it wait. */
+    /** Returns true if the request can be sent. Until then, it blocks all later requests. */
     boolean isReady() {
         return true;
     }
 
-    /** True: a thread blocks on it, so it completes on the session thread; nobody else's code hangs on its future. */
+    /**
+     * Returns true if the future completes on the session thread. This is safe when a caller blocks on it and no application callback
+     * depends on it.
+     */
     public boolean isDirect() {
         return false;
     }
 
-    /** Whether {@code run}, of which this is number {@code index}, is an outcome that such a request can have. */
+    /** Returns true if the outcome at {@code index} in the run is valid for this kind of request. */
     public abstract boolean isAnsweredBy(OutcomeRun run, int index);
 
-    /** Completes the future from {@code run}, of which this is number {@code index}. */
+    /** Completes the future with the outcome at {@code index} in the run. */
     public abstract void accept(OutcomeRun run, int index);
 
-    /** Fails the future. */
     public abstract void fail(PeerLinkException error);
 
-    /** A message. */
+    /** A request to send a message. */
     public static final class Sending extends PendingRequest {
         /** The log format that added headers, replies and sends without receipts. */
         private static final int METADATA_FORMAT = 12;
@@ -145,13 +147,16 @@ public abstract sealed class PendingRequest {
         private volatile @Nullable ByteString body;
         private volatile boolean withheld;
 
-        /** {@code send}: without the body. {@code direct}: see {@link #isDirect}. */
+        /**
+         * @param send the request without its body
+         * @param direct see {@link #isDirect}
+         */
         public Sending(Send send, ByteString body, long deadlineNanos, boolean direct) {
             this(send, body.size(), deadlineNanos, direct);
             this.body = body;
         }
 
-        /** As above, but it keeps its place until {@link #provide}. {@code size}: the bytes for which it counts. */
+        /** Creates a placeholder whose body is supplied later by {@link #provide}. It counts as {@code size} bytes. */
         public Sending(Send send, int size, long deadlineNanos, boolean direct) {
             super(deadlineNanos);
             this.send = send;
@@ -159,7 +164,7 @@ public abstract sealed class PendingRequest {
             this.direct = direct;
         }
 
-        /** Gives it its body, once and for all: a resend has the same bytes. Any thread; wake the session then. */
+        /** Sets the body once, so that resends are identical. Thread-safe; the caller must wake the session afterwards. */
         public void provide(ByteString bytes) {
             body = bytes;
         }
@@ -211,7 +216,6 @@ public abstract sealed class PendingRequest {
             return super.bytes() + size + (hasMetadata() ? send.getSerializedSize() : 0);
         }
 
-        /** Tells the outcome. */
         public CompletableFuture<SendReceipt> future() {
             return future;
         }
@@ -256,13 +260,13 @@ public abstract sealed class PendingRequest {
         }
     }
 
-    /** What is settled by Done: a group to create, join or leave, a conversation to mark read. */
+    /** A request whose outcome is {@code Done}, such as a group change or a read mark. */
     public static final class Doing<T> extends PendingRequest {
         private final CompletableFuture<T> future = new CompletableFuture<>();
         private final Request request;
         private final BiFunction<String, Instant, T> outcome;
 
-        /** Not yet under way. {@code outcome}: from the subject and the time in Done. */
+        /** @param outcome builds the result from the subject and time in {@code Done} */
         public Doing(Request request, long deadlineNanos, BiFunction<String, Instant, T> outcome) {
             super(deadlineNanos);
             this.request = request;
@@ -279,7 +283,6 @@ public abstract sealed class PendingRequest {
             return super.bytes() + request.getSerializedSize();
         }
 
-        /** Tells the outcome. */
         public CompletableFuture<T> future() {
             return future;
         }
@@ -300,7 +303,7 @@ public abstract sealed class PendingRequest {
             future.completeExceptionally(naming(name(), error));
         }
 
-        /** The one name that it is about; empty if it is about none or two. */
+        /** Returns the name that the request refers to, or an empty string if it refers to none or two. */
         private String name() {
             return switch (request.getKindCase()) {
                 case JOIN_GROUP -> request.getJoinGroup().getGroup();

@@ -1,9 +1,9 @@
 package io.peerlink.client.outbox;
 
 /**
- * Counts what is under way against its limits: requests without an outcome, their bytes, and outcomes whose futures have not
- * completed yet. The last bound keeps a program with slow callbacks from piling them up; a callback whose thread they may need is
- * exempt from it, or it would wait for itself. Not thread-safe: guarded by the outbox.
+ * Limits the requests without an outcome, their bytes, and the outcomes whose futures have not completed yet. The last limit keeps outcomes
+ * from piling up behind slow callbacks. It does not apply to a caller whose thread may be needed to complete those futures, which would
+ * deadlock. Guarded by the outbox.
  */
 final class SendWindow {
     private final int requestsMax;

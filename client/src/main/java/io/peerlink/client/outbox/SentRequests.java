@@ -3,8 +3,8 @@ package io.peerlink.client.outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests that have a sequence and no outcome: a growing ring indexed by place, so that resending can walk it again. Its
- * owner bounds it by the window. Not thread-safe: session thread only.
+ * A growable ring buffer of the requests that have a sequence but no outcome. It is indexed so that they can be resent. The send window
+ * bounds its size. Session thread only.
  */
 final class SentRequests {
     private @Nullable PendingRequest[] ring = new PendingRequest[1024];
@@ -23,7 +23,7 @@ final class SentRequests {
         return found;
     }
 
-    /** Whether it has no request up to the one with this number. */
+    /** Returns true if the buffer has no request with this number or a lower one. */
     boolean isFreeUpTo(long number) {
         for (int i = 0; i < size; i++) {
             if (get(i).number() <= number) {

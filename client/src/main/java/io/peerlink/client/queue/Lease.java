@@ -44,7 +44,7 @@ final class Lease {
     private final long id;
     private final int maxAttempts;
     private final boolean afterTimeout;
-    /** The lease time, less a tenth for the difference between the clocks. */
+    /** The lease time minus 10% for clock drift. */
     private final long trustedNanos;
 
     private final long grantedAtMs;
@@ -144,7 +144,7 @@ final class Lease {
             return;
         }
         lost = true;
-        // Otherwise the lease may have ended because its last result was committed.
+        // With no unfinished jobs, the lease may simply have ended because its last result was committed.
         if (unfinished > 0 && failure instanceof PeerLinkException error && error.code() != ErrorCode.CLIENT_CLOSED) {
             reportLoss();
             // After another refusal, such as NOT_A_MEMBER, results still count until the lease ends.

@@ -78,7 +78,9 @@ final class LeasedJob implements Job {
         return finished;
     }
 
-    /** Called with the worker's lock. The callback executor may have no thread beside the handler's, so it is not used. */
+    /**
+     * Aborts the job. Called with the worker's lock held. It avoids the callback executor, whose only thread may be running the handler.
+     */
     void abort(PeerLinkException reason) {
         if (abortReason == null) {
             abortReason = reason;

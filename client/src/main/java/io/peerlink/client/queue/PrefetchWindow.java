@@ -2,7 +2,7 @@ package io.peerlink.client.queue;
 
 import java.util.concurrent.TimeUnit;
 
-/** How many jobs a worker prefetches at present: no more than it starts in about a second. The worker's lock guards it. */
+/** Adapts a worker's prefetch to the number of jobs that it starts in about a second. Guarded by the worker's lock. */
 final class PrefetchWindow {
     static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -19,7 +19,7 @@ final class PrefetchWindow {
         return size;
     }
 
-    /** Records the end of a job. A quick one that leaves the worker without work doubles the window. */
+    /** Records the end of a job. A short job that leaves the worker idle doubles the window. */
     void finished(long tookNanos, boolean noneWaits) {
         finishedInPeriod++;
         if (noneWaits && tookNanos < PERIOD_NANOS / 2) {
@@ -31,7 +31,7 @@ final class PrefetchWindow {
         finishedInPeriod = 0;
     }
 
-    /** Called at the end of a period through which one job has waited. */
+    /** Shrinks the window to the last period's throughput. Called when a job has waited for that whole period. */
     void shrink() {
         size = Math.min(size, finishedInPeriod);
     }

@@ -39,11 +39,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leases jobs as far as it has room, and runs the handler on them.
+ * Leases jobs up to its capacity, and runs the handler on them.
  *
- * <p>One LeaseJobs call is open at a time, and it overlaps the reports of earlier results. Responses and timers arrive on the
- * session thread, so busy handlers cannot delay an extension. Every change of state goes through {@link #update}. Guarded by
- * itself; application code runs without the lock.
+ * <p>One LeaseJobs call is open at a time, and it overlaps the reports of earlier results. Responses and timers arrive on the session
+ * thread, so busy handlers cannot delay an extension. Every change of state goes through {@link #update}. Guarded by itself; application
+ * code runs without the lock.
  */
 public final class QueueWorker implements Worker {
     private static final Logger LOGGER = LoggerFactory.getLogger(QueueWorker.class);
@@ -53,7 +53,7 @@ public final class QueueWorker implements Worker {
 
     private static final int LEASE_JOBS_MAX = 1_000;
     private static final long READY_BYTES_MAX = 8L << 20;
-    /** The worker stops leasing while this many times its capacity in results have no response. */
+    /** The worker stops leasing while its unacknowledged results reach this multiple of its capacity. */
     private static final int RESULTS_PER_SLOT_MAX = 4;
 
     private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
@@ -61,7 +61,7 @@ public final class QueueWorker implements Worker {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * What a worker needs from its client.
+     * A worker's dependencies on its client.
      *
      * @param callbacks runs each task independently of the others
      * @param errors called on the thread of a failed handler
@@ -118,7 +118,6 @@ public final class QueueWorker implements Worker {
         this.session = context.session();
     }
 
-    /** Starts a worker. */
     public static Worker start(String queue, WorkOptions options, JobHandler handler, Context context) {
         QueueWorker worker = new QueueWorker(queue, options, handler, context);
         worker.update(worker::stopWithSession);
@@ -133,7 +132,7 @@ public final class QueueWorker implements Worker {
                 }));
     }
 
-    /** Applies a change under the lock, and then starts whatever it has made possible. */
+    /** Applies a state change under the lock, and then starts any work that has become possible. */
     synchronized void update(Runnable change) {
         change.run();
         advance();
@@ -194,7 +193,7 @@ public final class QueueWorker implements Worker {
         }
     }
 
-    /** Shrinks the prefetch if a job waits for long, so that an idle worker can have it. */
+    /** Shrinks the prefetch if a job waits for a whole period, so that an idle worker can take it. */
     private void watchPrefetch() {
         if (watchingPrefetch || ready.isEmpty() || prefetch.size() == 0) {
             return;
@@ -217,8 +216,8 @@ public final class QueueWorker implements Worker {
     }
 
     /**
-     * A job whose lease is in doubt waits for the outcome of the extension, which is due by then. A job that may have crashed
-     * another worker waits for the earlier results, which a crash would lose.
+     * Returns true if the next job can start. A job whose lease may have expired waits for the pending extension. A job that may have
+     * crashed another worker waits until earlier results are committed, because a crash would lose them.
      */
     private boolean canStart() {
         return !ready.isEmpty()
@@ -256,7 +255,7 @@ public final class QueueWorker implements Worker {
         call.whenComplete((response, failure) -> update(() -> leased(response, failure)));
     }
 
-    /** On a slow link, the jobs can take longer to arrive than their lease lasts. */
+    /** Extends a lease whose response is still arriving. On a slow link, the download can outlast the lease. */
     private void extendArrivingLease() {
         if (extendingArrival) {
             return;
@@ -321,7 +320,7 @@ public final class QueueWorker implements Worker {
         }
     }
 
-    /** The routers may have granted the lease just before the call was cancelled. */
+    /** Returns the jobs of a cancelled lease call, because the routers may have granted the lease just before the cancellation. */
     private void returnCancelledLease() {
         SettleJobsRequest request = SettleJobsRequest.newBuilder()
                 .setQueue(queue)
