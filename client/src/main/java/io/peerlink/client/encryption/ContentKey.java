@@ -33,14 +33,12 @@ final class ContentKey {
         return new ContentKey(SecretBytes.randomBytes(BYTES));
     }
 
-    /**
-     * @throws GeneralSecurityException if these are no key
-     */
+    /** @throws GeneralSecurityException if the bytes are not a valid key */
     static ContentKey of(byte[] bytes) throws GeneralSecurityException {
         return new ContentKey(SecretBytes.copyFrom(bytes, InsecureSecretKeyAccess.get()));
     }
 
-    /** For wrapping. */
+    /** Returns the raw key, to be wrapped for each reader. */
     byte[] bytes() {
         return bytes.toByteArray(InsecureSecretKeyAccess.get());
     }
@@ -49,9 +47,7 @@ final class ContentKey {
         return aead.encrypt(plain, associated);
     }
 
-    /**
-     * @throws GeneralSecurityException if anything was changed
-     */
+    /** @throws GeneralSecurityException if the ciphertext or the associated data was modified */
     byte[] decrypt(byte[] encrypted, byte[] associated) throws GeneralSecurityException {
         return aead.decrypt(encrypted, associated);
     }

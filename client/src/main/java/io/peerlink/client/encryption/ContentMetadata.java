@@ -28,7 +28,7 @@ public record ContentMetadata(List<Header> headers, String inReplyTo) {
         return headers.isEmpty() && inReplyTo.isEmpty();
     }
 
-    /** An upper bound on its encoded size. */
+    /** Returns an upper bound on the encoded size. */
     public int bytes() {
         int bytes = inReplyTo.isEmpty() ? 0 : inReplyTo.length() + 3;
         for (Header header : headers) {

@@ -24,24 +24,24 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A peer's HPKE key pair (X25519, HKDF-SHA256, AES-256-GCM), kept beside its identity's key. Each identity key has one of its own, so
- * that a thief of both has lost both once the identity key is replaced; the former private keys stay, to open what was sealed for
- * them. Immutable, thread-safe.
+ * A peer's HPKE key pair (X25519, HKDF-SHA256, AES-256-GCM), stored next to its identity key. Each identity key has its own HPKE key, so
+ * rotating a stolen identity key also retires the HPKE key. Former private keys are kept to decrypt old messages. Immutable and
+ * thread-safe.
  */
 final class EncryptionKey {
     private static final String SUFFIX = ".hpke.json";
-    // Without Tink's prefix: the plain bytes of RFC 9180, for other languages.
+    // Omits Tink's key prefix, so that the output is plain RFC 9180 and other languages can read it.
     private static final HpkeParameters PARAMETERS = parameters();
 
-    /** Enough to tell the identity keys of one peer apart. */
+    /** Long enough to distinguish the identity keys of one peer. */
     private static final int TAG_BYTES = 8;
 
-    /** The present key's first. */
+    /** One decryptor per key, with the current key first. */
     private final List<HybridDecrypt> decrypts;
 
     private final byte[] publicKey;
 
-    // For its public part.
+    // Only the public key is extracted.
     @AccessesPartialKey
     private EncryptionKey(KeysetHandle keys, List<HybridDecrypt> decrypts) {
         this.decrypts = List.copyOf(decrypts);
@@ -52,10 +52,10 @@ final class EncryptionKey {
     }
 
     /**
-     * Reads {@code <directory>/keys/<name>.<tag of the identity key>.hpke.json}, or makes a new key and writes it, as with an
-     * identity's key. Files of the name with other tags, or with none, hold former keys.
+     * Loads {@code <directory>/keys/<name>.<tag of the identity key>.hpke.json}, generating the key if the file does not exist. The peer's
+     * files with another tag or without a tag hold former keys.
      *
-     * @throws io.peerlink.client.PeerLinkException BAD_IDENTITY if one is damaged, readable by others, or cannot be written
+     * @throws io.peerlink.client.PeerLinkException BAD_IDENTITY if a key file is corrupt, is readable by other users, or cannot be written
      */
     static EncryptionKey loadOrCreate(Path directory, Identity identity) {
         Path file = directory.resolve("keys").resolve(identity.name() + "." + tag(identity) + SUFFIX);
@@ -103,15 +103,15 @@ final class EncryptionKey {
         }
     }
 
-    /** 32 bytes. */
+    /** Returns the raw 32-byte public key. */
     byte[] publicKey() {
         return publicKey.clone();
     }
 
     /**
-     * What somebody encrypted for this key, or for a former one, with the same {@code info}.
+     * Decrypts with the current key or a former one.
      *
-     * @throws GeneralSecurityException if it was made for another key or with another info, or was changed
+     * @throws GeneralSecurityException if the ciphertext was made for another key or another {@code info}, or was modified
      */
     byte[] decrypt(byte[] encrypted, byte[] info) throws GeneralSecurityException {
         GeneralSecurityException failure = new GeneralSecurityException("no local key can decrypt the message");
@@ -128,7 +128,7 @@ final class EncryptionKey {
     /**
      * Encrypts for the owner of this public key.
      *
-     * @throws GeneralSecurityException if it is no public key
+     * @throws GeneralSecurityException if the public key is invalid
      */
     @AccessesPartialKey
     static byte[] encrypt(byte[] publicKey, byte[] plain, byte[] info) throws GeneralSecurityException {

@@ -23,15 +23,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * One client's end of end-to-end encryption: its keys, the peers that it remembers, and what routers say of others' keys.
- * Thread-safe. What touches files or computes, once an answer is here, runs on the JVM's common pool: answers come on the
- * session thread, which must not wait.
+ * One client's end-to-end encryption state: its own keys, the pinned keys of other peers, and a cache of the keys that routers report.
+ * Thread-safe. Key lookups complete on the session thread, which must not block, so the file access and cryptography that follow them run
+ * on the common pool.
  */
 public final class EndToEnd {
-    /** Beyond the plain body, in bytes, for what a sealed one counts in the window: padding, header, keys, signature. */
+    /** The bytes that sealing adds to a message in the send window's accounting: padding, header, wrapped keys and signature. */
     public static final int OVERHEAD_BYTES = 1_024;
 
-    /** What a router said of a recipient is asked again after this time, for the case that it published another key. */
+    /** How long a recipient's keys are cached. They are then fetched again, in case the recipient has published a new key. */
     private static final long FRESH_NANOS = 60_000_000_000L;
 
     private static final int RECIPIENTS_MAX = 1_000;
@@ -43,7 +43,7 @@ public final class EndToEnd {
     private final Sealer sealer;
     private final Opener opener;
     private final Surroundings surroundings;
-    /** In the order of their use; guarded by itself. */
+    /** An LRU cache. Guarded by itself. */
     private final Map<String, Recipient> recipients = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Recipient> eldest) {
@@ -52,12 +52,12 @@ public final class EndToEnd {
     };
 
     /**
-     * What this needs of the client around it.
+     * The dependencies on the enclosing client.
      *
-     * @param directory where keys and lists are kept
-     * @param lookup asks a router for a peer's keys; answers on a thread that must not wait
-     * @param cluster the cluster's id; asked only once attached
-     * @param nanoTime the time
+     * @param directory stores the keys and the lists of pinned peers and seen messages
+     * @param lookup fetches a peer's keys from a router; completes on a thread that must not block
+     * @param cluster returns the cluster's id; called only after the client has attached
+     * @param nanoTime the monotonic clock
      */
     public record Surroundings(
             Path directory,
@@ -68,9 +68,9 @@ public final class EndToEnd {
     private record Recipient(CompletableFuture<PublishedKeys> keys, long askedNanos) {}
 
     /**
-     * Reads this identity's encryption key, or makes one; and the former ones of its name.
+     * Loads or generates this identity's encryption key, and loads the peer's former keys.
      *
-     * @throws PeerLinkException BAD_IDENTITY if that cannot be done
+     * @throws PeerLinkException BAD_IDENTITY if a key cannot be read or written
      */
     public EndToEnd(Identity identity, Surroundings surroundings) {
         this.identity = identity;
@@ -86,14 +86,15 @@ public final class EndToEnd {
                 surroundings.cluster());
     }
 
-    /** Opens what comes in. */
+    /** Returns the decryptor for received messages. */
     public Opener opener() {
         return opener;
     }
 
     /**
-     * The body of a sealed message. Fails with PEER_KEY_CHANGED, NO_ENCRYPTION_KEY, FORGED_KEY, with UNKNOWN_NAME or NOT_A_PEER,
-     * with BAD_CONTENT_TYPE, which routers cannot see here, or as a query does. Completes here and now if the recipient's key is known.
+     * Seals a message and returns its body. Completes synchronously if the recipient's key is cached. Fails with PEER_KEY_CHANGED,
+     * NO_ENCRYPTION_KEY, FORGED_KEY, UNKNOWN_NAME, NOT_A_PEER or a query error, or with BAD_CONTENT_TYPE, because routers cannot check an
+     * encrypted content type.
      */
     public CompletableFuture<ByteString> seal(
             String to, String contentType, ByteString body, ContentMetadata metadata) {
@@ -123,7 +124,7 @@ public final class EndToEnd {
             }
             CompletableFuture<PublishedKeys> keys = ask(peer).thenApply(this::trusted);
             recipients.put(peer, new Recipient(keys, now));
-            // A failure is told to those who waited for it, and asked about again by the next.
+            // Do not cache failures. Current waiters get the error, and the next caller retries the lookup.
             keys.whenComplete((done, failure) -> {
                 if (failure != null) {
                     forget(peer, keys);
@@ -133,7 +134,7 @@ public final class EndToEnd {
         }
     }
 
-    /** Another process may have accepted another key, because somebody stole this one. */
+    /** Returns true if the cached key is still pinned. Another process may have replaced the pin, for example after the key was stolen. */
     private boolean isStillTrusted(Recipient known) {
         if (!known.keys().isDone() || known.keys().isCompletedExceptionally()) {
             return true;
@@ -169,7 +170,7 @@ public final class EndToEnd {
                         WORK);
     }
 
-    /** The keys with one to encrypt with, if they are the peer's as far as one can tell; remembers a peer that is new. */
+    /** Verifies the published keys against the pinned key and their signature, and pins the key of a new peer. */
     private PublishedKeys trusted(PublishedKeys published) {
         String peer = published.peer();
         String cluster = surroundings.cluster().get();
@@ -191,7 +192,7 @@ public final class EndToEnd {
                     "This may be an attempt to intercept messages. Nothing was sent.",
                     false);
         }
-        // Somebody else may have met another one under this name meanwhile.
+        // Another thread or process may have pinned a different key for this peer in the meantime.
         if (peers.rememberIfNew(peer, published.identityKey()) != Standing.KNOWN) {
             throw changed(published);
         }
@@ -208,7 +209,7 @@ public final class EndToEnd {
                 false);
     }
 
-    /** What the routers show of a peer, beside what is remembered. Changes nothing. */
+    /** Returns the keys that the routers report for a peer, together with the pinned key. Pins nothing. */
     public CompletableFuture<PeerKeys> keys(String peer) {
         return ask(peer).thenApply(this::described);
     }
@@ -229,9 +230,9 @@ public final class EndToEnd {
     }
 
     /**
-     * Remembers the key that the routers show of a peer, in place of the one before.
+     * Pins the key that the routers report for a peer, replacing the previous pin.
      *
-     * @param fingerprint the key that the user compared; if another one is shown now: PEER_KEY_CHANGED
+     * @param fingerprint the fingerprint that the user verified; a mismatch fails with PEER_KEY_CHANGED
      */
     public CompletableFuture<PeerKeys> accept(String peer, String fingerprint) {
         return ask(peer).thenApply(published -> {
@@ -252,10 +253,10 @@ public final class EndToEnd {
     }
 
     /**
-     * The request that publishes this client's key; empty if the routers have it. Notes this identity's own key too, so that a
-     * later one finds its former messages.
+     * Returns the request that publishes this client's key, or empty if none is needed. Also pins this identity's own key, so that its
+     * messages can still be verified after a key rotation.
      *
-     * @param replaces whether this key takes the place of another one of the same identity; else it is published only if there is none
+     * @param replaces whether to replace another encryption key of the same identity; if false, the key is published only if there is none
      */
     public CompletableFuture<Optional<PublishKeys>> unpublished(boolean replaces) {
         return ask(identity.name()).thenApply(published -> {

@@ -5,16 +5,16 @@ import io.peerlink.client.Encryption;
 import io.peerlink.text.BodyCharset;
 
 /**
- * A message's content, as far as it could be read.
+ * A message's content after decryption was attempted.
  *
- * @param encryption whether it was sealed, or why it cannot be opened
- * @param contentType as the sender gave it; empty stands for UTF-8 text
- * @param body what the sender wrote, or the bytes as they came if it cannot be read
- * @param again whether it was delivered and opened before, at this place; of sealed messages only
+ * @param encryption whether the message was sealed, or why it cannot be decrypted
+ * @param contentType the sender's content type; empty for UTF-8 text
+ * @param body the plaintext, or the raw bytes if the message cannot be decrypted
+ * @param again whether this sealed message was already delivered and decrypted at the same sequence
  */
 public record Opened(
         Encryption encryption, String contentType, ByteString body, boolean again, ContentMetadata metadata) {
-    /** As text in the declared charset, or else as UTF-8; empty if it cannot be read. */
+    /** Decodes the body in its declared charset, or else as UTF-8. Returns an empty string if it was not decrypted. */
     public String text() {
         return encryption.isReadable() ? BodyCharset.decode(contentType, body.toByteArray()) : "";
     }

@@ -4,32 +4,32 @@ import com.google.protobuf.ByteString;
 import io.peerlink.client.Encryption;
 import io.peerlink.protocol.v1.Messages;
 
-/** Opens what comes in. Thread-safe. */
+/** Decrypts and verifies received messages. Thread-safe. */
 public interface Opener {
     /** The content type of a sealed message. */
     String SEALED = "application/peerlink-e2ee";
 
-    /** Where a message comes from. */
+    /** The origin of a message. */
     enum Source {
-        /** The inbox. */
+        /** A delivery from the inbox. */
         DELIVERY,
-        /** A question for what was sent earlier. */
+        /** A history query. */
         HISTORY
     }
 
-    /** The content of message number {@code place} of the run, whatever can be said of it. */
+    /** Returns the content of the message at offset {@code offset} in the run. Failures are reported in the result. */
     Opened open(Messages run, int place, Source source);
 
-    /** Of a client that opens nothing. */
+    /** Returns the opener for a client without end-to-end encryption. */
     static Opener none() {
         return (run, place, source) -> unopened(run, place, Encryption.NOT_OPENED);
     }
 
-    /** The bytes as they came: plain text, or sealed and not to be opened for this reason. */
+    /** Returns the message as received. If it is sealed, the result carries the reason why it was not decrypted. */
     static Opened unopened(Messages run, int place, Encryption why) {
         ByteString body = run.getBodies(place);
         boolean sealed = run.getContentType().equals(SEALED);
-        // The sender did not sign what lies outside the ciphertext.
+        // Ignore a sealed message's outer metadata, because the sender did not sign it.
         ContentMetadata metadata =
                 sealed ? ContentMetadata.NONE : new ContentMetadata(run.getHeadersList(), run.getInReplyTo());
         return new Opened(sealed ? why : Encryption.NONE, run.getContentType(), body, false, metadata);

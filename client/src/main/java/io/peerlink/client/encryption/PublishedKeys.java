@@ -8,16 +8,11 @@ import io.peerlink.protocol.v1.GetPeerKeysResponse;
 import io.peerlink.protocol.v1.PublishKeys;
 import java.nio.charset.StandardCharsets;
 
-/**
- * What a router says of a peer's keys. Not to be believed before it was checked.
- *
- * @param peer whose
- * @param keys as they came
- */
+/** A peer's keys as reported by a router. They are untrusted until verified. */
 record PublishedKeys(String peer, GetPeerKeysResponse keys) {
     private static final String PURPOSE = "peerlink-encryption-key-v1";
 
-    /** The request that publishes this key. */
+    /** Builds the signed request that publishes this encryption key. */
     static PublishKeys request(Identity identity, String cluster, byte[] encryptionKey) {
         return PublishKeys.newBuilder()
                 .setEncryptionKey(ByteString.copyFrom(encryptionKey))
@@ -37,7 +32,7 @@ record PublishedKeys(String peer, GetPeerKeysResponse keys) {
         return !keys.getEncryptionKey().isEmpty();
     }
 
-    /** Whether the owner of the identity key published the encryption key. */
+    /** Returns true if the encryption key is signed with the identity key. */
     boolean isSigned(String cluster) {
         return hasEncryptionKey()
                 && Identity.verify(

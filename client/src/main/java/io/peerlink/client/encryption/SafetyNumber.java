@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What two people read to each other to find out whether somebody sits between them: digits over both names and keys. */
+/** A number derived from two peers' names and keys. The two users compare it to detect a man in the middle. */
 final class SafetyNumber {
     private static final String PURPOSE = "peerlink-safety-number-v1";
     private static final int GROUPS = 12;
@@ -19,7 +19,7 @@ final class SafetyNumber {
 
     private SafetyNumber() {}
 
-    /** The same whoever of the two is first: 60 digits of SHA-512, in groups of five. */
+    /** Returns 60 digits derived from a SHA-512 hash, in groups of five. The order of the peers does not matter. */
     static String of(Map<String, byte[]> keysByName) {
         List<byte[]> fields = new ArrayList<>(List.of(PURPOSE.getBytes(StandardCharsets.US_ASCII)));
         new TreeMap<>(keysByName).forEach((name, key) -> {

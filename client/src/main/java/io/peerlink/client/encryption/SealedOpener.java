@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens one peer's sealed messages, or says why not. Thread-safe. */
+/** Decrypts and verifies one peer's sealed messages, or reports why it cannot. Thread-safe. */
 final class SealedOpener implements Opener {
     private static final Logger LOGGER = LoggerFactory.getLogger(SealedOpener.class);
 
@@ -50,7 +50,7 @@ final class SealedOpener implements Opener {
         } catch (InvalidProtocolBufferException e) {
             return Opener.unopened(run, place, Encryption.UNREADABLE);
         } catch (RuntimeException e) {
-            // Files that cannot be used, or a fault of ours: in any case what comes behind must not wait for it.
+            // An unusable file or a bug. Report the message as not opened, so that it does not block later messages.
             LOGGER.warn("cannot verify a sealed message from {}", run.getSender(), e);
             return Opener.unopened(run, place, Encryption.NOT_OPENED);
         }
@@ -94,7 +94,7 @@ final class SealedOpener implements Opener {
         if (!Sealer.isContentType(plain.getContentType()) || metadata.fault().isPresent()) {
             return Opener.unopened(run, place, Encryption.UNREADABLE);
         }
-        // Somebody else may have met another one under this name meanwhile.
+        // Another thread or process may have pinned a different key for this sender in the meantime.
         standing = peers.rememberIfNew(header.getSender(), senderKey);
         if (isRefused(standing, source)) {
             return Opener.unopened(run, place, Encryption.KEY_CHANGED);
@@ -108,17 +108,17 @@ final class SealedOpener implements Opener {
         return new Opened(how, plain.getContentType(), plain.getBody(), again, metadata);
     }
 
-    /** Others are believed at first sight; one's own key one has. */
+    /** Returns true if a message claims to be from this peer but uses another key. Trust on first use applies only to other peers. */
     private boolean isForeign(String sender, byte[] key) {
         return sender.equals(name) && !Arrays.equals(key, identity.publicKey());
     }
 
-    /** What was signed with a former key belongs to the past: who delivers it now may have stolen it. */
+    /** Returns true if the sender's key is unacceptable. A former key is valid only in history, because it may have been stolen since. */
     private static boolean isRefused(Standing standing, Source source) {
         return standing == Standing.OTHER || (standing == Standing.FORMER && source == Source.DELIVERY);
     }
 
-    /** Whether it can be remembered as seen: what one message leaves here has a bound. */
+    /** Returns true if the header fields have valid sizes, which bounds the message's line in the list of seen messages. */
     private static boolean isWellFormed(SealedHeader header) {
         return Identity.isToldName(header.getSender())
                 && header.getSenderKey().size() == Identity.PUBLIC_KEY_BYTES
@@ -126,7 +126,10 @@ final class SealedOpener implements Opener {
                 && header.getSequence() != 0;
     }
 
-    /** Whether the message came where its sender wanted it. What this peer sent itself comes back in a history only. */
+    /**
+     * Returns true if the signed header matches the actual cluster, conversation, sender and recipient. This peer's own messages are
+     * accepted only from history.
+     */
     private boolean fits(SealedHeader header, Messages run, Source source) {
         boolean forMe = header.getRecipient().equals(name)
                 || (source == Source.HISTORY && header.getSender().equals(name));

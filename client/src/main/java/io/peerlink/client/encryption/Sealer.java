@@ -42,11 +42,11 @@ final class Sealer {
     }
 
     /**
-     * The body of a sealed message; each call gives another one.
+     * Returns the body of a sealed message. Each call produces a different ciphertext.
      *
-     * @param recipientKey what the recipient published to encrypt with
+     * @param recipientKey the recipient's published encryption key
      * @param contentType as in {@code Send}
-     * @throws GeneralSecurityException if that is no key
+     * @throws GeneralSecurityException if the recipient's key is invalid
      */
     ByteString seal(
             String cluster,
@@ -84,7 +84,7 @@ final class Sealer {
                 .toByteString();
     }
 
-    /** Of what length a text is should not be seen to the byte. */
+    /** Pads the content to a multiple of 256 bytes, which hides its exact length. */
     private static SealedContent padded(String contentType, ByteString body, ContentMetadata metadata) {
         SealedContent content = SealedContent.newBuilder()
                 .setContentType(contentType)
@@ -102,12 +102,12 @@ final class Sealer {
                 .build();
     }
 
-    /** Bytes that the padding takes with its tag and its length; an empty one is left out. */
+    /** Returns the encoded size of the padding field, including its tag and length. An empty field is omitted. */
     private static int encoded(int padding) {
         return padding == 0 ? 0 : 1 + CodedOutputStream.computeUInt32SizeNoTag(padding) + padding;
     }
 
-    /** As routers want it of a plain message; and a sealed message's content is no sealed message. */
+    /** Returns true if routers would accept the content type on a plain message, and it is not the sealed type. */
     static boolean isContentType(String text) {
         return text.length() <= CONTENT_TYPE_LENGTH_MAX
                 && text.chars().allMatch(c -> c >= ' ' && c <= '~')
@@ -130,7 +130,7 @@ final class Sealer {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** As routers name a pair's conversation. */
+    /** Returns the id of a direct conversation, as the routers compute it. */
     static String conversation(String one, String other) {
         return one.compareTo(other) <= 0 ? one + "~" + other : other + "~" + one;
     }

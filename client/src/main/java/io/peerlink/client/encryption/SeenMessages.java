@@ -14,12 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which sealed messages were opened, and at which place of their conversation. Kept in a file of lines
- * {@code sender session.sequence place}, with {@code history} behind it if the place is known from a history only, so that it
- * survives the process. Other processes of the peer write the file too: what they added is read before each look. A line that a
- * crash loses means at worst that a replay goes unnoticed, so the file is not synced; one that cannot be used is set aside.
+ * Records the conversation sequence of each decrypted message, to detect replays. Thread-safe.
  *
- * <p>Bound: the newest {@value #MESSAGES_MAX}, of at most 150 bytes each; twice as many lines in the file. Thread-safe.
+ * <p>The records survive restarts in a file of {@code sender session.sequence place} lines. The suffix {@code history} marks a message that
+ * was seen only in history. Other processes of the peer also append to the file, so new lines are read before each lookup. The file is not
+ * fsynced, because a lost line at worst lets one replay go undetected. An unusable file is moved aside.
+ *
+ * <p>The newest {@value #MESSAGES_MAX} records are kept, each of at most 150 bytes. The file holds up to twice as many lines.
  */
 final class SeenMessages {
     static final int MESSAGES_MAX = 100_000;
@@ -39,19 +40,19 @@ final class SeenMessages {
     private Extent read = Extent.NONE;
     private int lines;
 
-    /** How a message stands to what was seen. */
+    /** The result of comparing a message with the records. */
     enum Sight {
-        /** It was not here before, or in a history only. */
+        /** The message is new, or was seen only in history. */
         NEW,
-        /** It was here before, at this place. */
+        /** The message was already delivered at this sequence. */
         AGAIN,
-        /** It belongs to another place: a replay. */
+        /** The message was seen at another sequence, so this is a replay. */
         ELSEWHERE
     }
 
     /**
-     * @param sequence in the conversation
-     * @param source the better one of those that the place is known from
+     * @param sequence the message's sequence in the conversation
+     * @param source DELIVERY if the message was ever delivered at this sequence, and otherwise HISTORY
      */
     private record Place(long sequence, Source source) {
         String line(String message) {
@@ -59,16 +60,16 @@ final class SeenMessages {
         }
     }
 
-    /** Of this peer. The file is read when it is needed first. */
+    /** Creates the list for this peer. The file is read on first use. */
     SeenMessages(Path directory, String peer) {
         this.file = new LineFile(directory.resolve("seen").resolve(peer), "opened messages", BYTES_MAX);
     }
 
     /**
-     * Remembers that a message stands at this place, unless it belongs to another one. A place where it was delivered stays. One
-     * that is known from histories, which are read backwards, may still turn out to be a copy's: then the lower one counts.
+     * Records that a message is at this sequence, unless it is known at another one. The sequence of a delivery is final. History is read
+     * backwards, so a sequence learned from history may turn out to be a copy, and the lower sequence then wins.
      *
-     * @param header of a legal sender's name and a session of 16 bytes
+     * @param header must have a valid sender name and a 16-byte session id
      * @throws PeerLinkException BAD_IDENTITY if the file cannot be locked or written
      */
     synchronized Sight see(SealedHeader header, long sequence, Source source) {
@@ -116,7 +117,7 @@ final class SeenMessages {
         read = file.extent();
     }
 
-    /** Takes in what was written since; all of it if the file is another one. */
+    /** Reads the lines appended since the last call, or the whole file if it was replaced. */
     private void readOn() {
         try {
             readOn(file.extent());
@@ -141,7 +142,7 @@ final class SeenMessages {
         read = now;
     }
 
-    /** Skips what a crash left half-written. */
+    /** Parses one line, skipping it if a crash truncated it. */
     private void read(String line) {
         Matcher parts = LINE.matcher(line);
         if (parts.matches()) {
@@ -149,7 +150,7 @@ final class SeenMessages {
                 Source source = parts.group(3) == null ? Source.DELIVERY : Source.HISTORY;
                 places.put(parts.group(1), new Place(Long.parseLong(parts.group(2)), source));
             } catch (NumberFormatException e) {
-                // Beyond any place: half-written, too.
+                // An overflowing sequence also indicates a corrupt line.
                 return;
             }
         }

@@ -18,7 +18,7 @@ public final class UserDirectories {
         this.userHome = userHome;
     }
 
-    /** The directories of the user who runs this process. */
+    /** Returns the directories of the user who runs this process. */
     public static UserDirectories ofProcess() {
         return new UserDirectories(System.getenv(), System.getProperty("user.home", ""));
     }

@@ -58,7 +58,7 @@ public record Fingerprint(ByteString bytes) {
         }
     }
 
-    /** Whether a text is one, as {@link #text} writes it. */
+    /** Returns true if the text has the format that {@link #text} produces. */
     static boolean isText(String text) {
         return TEXT.matcher(text).matches();
     }

@@ -168,7 +168,7 @@ public final class Identity {
             verifier.update(bytes);
             return verifier.verify(signature);
         } catch (GeneralSecurityException e) {
-            // Not a key, or not a signature.
+            // The key or the signature is malformed.
             return false;
         }
     }
@@ -178,7 +178,7 @@ public final class Identity {
     }
 
     private static String checkedName(String name) {
-        // Before it is folded: other letters than ASCII's have lower-case forms in ASCII, too.
+        // Validate before folding the case, because some non-ASCII letters have ASCII lower-case forms.
         if (!NAME.matcher(name).matches()) {
             throw new PeerLinkException(
                     ErrorCode.BAD_NAME,

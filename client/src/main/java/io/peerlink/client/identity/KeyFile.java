@@ -8,8 +8,8 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
 /**
- * A key file: the private key as PKCS#8, then the public key, both PEM. The public one is there because the JDK does not
- * derive it from a private Ed25519 key.
+ * Reads and writes a key file: the PKCS#8 private key followed by the public key, both in PEM. The public key is stored because the JDK
+ * cannot derive it from an Ed25519 private key.
  */
 final class KeyFile {
     private static final String PRIVATE = "PRIVATE KEY";

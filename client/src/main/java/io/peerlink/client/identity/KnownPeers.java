@@ -19,11 +19,11 @@ import java.util.Optional;
  * <p>Keys are not scoped by cluster id. Routers report that id, so they could otherwise reset all pins by changing it.
  */
 public final class KnownPeers {
-    /** Some 100,000 peers; a file beyond it is not ours. */
+    /** Enough for about 100,000 peers. A larger file is rejected. */
     private static final long BYTES_MAX = 16 << 20;
 
     private final LineFile file;
-    /** Peer to keys, the newest last; guarded by this. */
+    /** Each peer's keys, oldest first. Guarded by this. */
     private final Map<String, List<String>> keys = new HashMap<>();
 
     private long bytesRead;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * lookup reads it again. Thread-safe.
  */
 public final class KnownRouters {
-    /** Much more than any user has; a file beyond it is not ours. */
+    /** Far more than any user needs. A larger file is rejected. */
     private static final long BYTES_MAX = 1 << 20;
 
     private final LineFile file;

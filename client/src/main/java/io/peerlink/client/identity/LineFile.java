@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LineFile {
     private static final Logger LOGGER = LoggerFactory.getLogger(LineFile.class);
-    /** The system's file locks are between processes only. */
+    /** Excludes other threads, because file locks only exclude other processes. */
     private static final Object JVM_LOCK = new Object();
 
     private final Path file;
@@ -159,7 +159,8 @@ public final class LineFile {
             boolean interrupted = false;
             try {
                 while (true) {
-                    // Only a channel locks. It has to wait for its turn all the same.
+                    // Locking needs a channel, which an interrupt would close. Clear the interrupt, wait for the lock, and restore it
+                    // later.
                     interrupted |= Thread.interrupted();
                     try (FileChannel channel = open(beside("lock"), true).getChannel()) {
                         channel.lock();
@@ -178,7 +179,7 @@ public final class LineFile {
         }
     }
 
-    // No legal name starts with a dot: what is beside one peer's file is not another's.
+    // Returns the path of a hidden sibling file. No valid name starts with a dot, so it cannot collide with another peer's file.
     private Path beside(String suffix) {
         return file.resolveSibling("." + file.getFileName() + "." + suffix);
     }
@@ -231,7 +232,7 @@ public final class LineFile {
         }
     }
 
-    /** Makes it, for its owner only, if there is none. */
+    /** Opens a file for writing, creating it with mode 0600 if necessary. */
     private FileOutputStream open(Path path, boolean append) throws IOException {
         SecretFile.createDirectory(Objects.requireNonNull(file.getParent(), "an absolute path"));
         Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -239,7 +240,7 @@ public final class LineFile {
         return new FileOutputStream(path.toFile(), append);
     }
 
-    /** What to say of a list with this problem. */
+    /** Returns the exception for a problem with this file. */
     PeerLinkException bad(String problem, Exception e) {
         return new PeerLinkException(
                 ErrorCode.BAD_IDENTITY,

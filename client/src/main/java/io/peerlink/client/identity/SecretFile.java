@@ -70,9 +70,9 @@ public final class SecretFile {
     }
 
     /**
-     * Links a complete, synced file into place: a crash leaves all or nothing, and the first of two writers wins.
+     * Creates a file atomically by hard-linking a fsynced temporary file. If two writers race, the first one wins.
      *
-     * @throws PeerLinkException BAD_IDENTITY if it cannot be written
+     * @throws PeerLinkException BAD_IDENTITY if the file cannot be written
      */
     public static void writeIfAbsent(Path file, String text) {
         Path directory = Objects.requireNonNull(file.getParent(), "a key file must have a parent directory");
@@ -84,7 +84,7 @@ public final class SecretFile {
                 writeSynced(temporary, text.getBytes(StandardCharsets.US_ASCII));
                 Files.createLink(file, temporary);
             } catch (FileAlreadyExistsException e) {
-                // Another process was first; its key counts.
+                // Another process created the file first, so its key is used.
                 return;
             } finally {
                 Files.deleteIfExists(temporary);
@@ -113,11 +113,11 @@ public final class SecretFile {
         }
     }
 
-    /** Puts a key file in the place of another, at once or not at all. */
+    /** Atomically replaces one key file with another. */
     static void replace(Path from, Path to) {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            // The new place first: after a power cut the key may be in both, but not in none.
+            // Sync the target directory first, so that a power failure can leave the key in both places but never in neither.
             sync(Objects.requireNonNull(to.getParent(), "a key file must have a parent directory"));
             sync(Objects.requireNonNull(from.getParent(), "a key file must have a parent directory"));
         } catch (IOException e) {
@@ -145,7 +145,7 @@ public final class SecretFile {
         }
     }
 
-    /** After this a new file in the directory is there after a power cut, too. */
+    /** Fsyncs a directory, which makes its new entries durable. */
     static void sync(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
@@ -169,7 +169,7 @@ public final class SecretFile {
         }
     }
 
-    /** What makes a new file its owner's alone, where there are such rights. */
+    /** Returns the attributes for mode 0600, or none on a file system without POSIX permissions. */
     static FileAttribute<?>[] ownerOnly(Path file) {
         return posix(file)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER_ONLY)}
