@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * Writes a backup as it arrives, reads back what is on disk, and only then writes {@code backup.json}: a directory without it
- * is no backup.
+ * Writes a backup to disk as it arrives, verifies the written files, and writes {@code backup.json} last. A directory without that file is
+ * an incomplete backup.
  */
 final class BackupDownload {
     private static final String MANIFEST = "backup.json";
@@ -44,7 +44,7 @@ final class BackupDownload {
             throw broken("the router sent no data");
         }
         BackupInfo info = info(parts.next().getHeader());
-        // Everybody's messages are in it.
+        // The backup contains all peers' messages, so only the owner may read it.
         SecretFile.createDirectory(directory);
         for (BackupInfo.File file : info.files()) {
             receive(file);
@@ -82,7 +82,7 @@ final class BackupDownload {
                 Instant.ofEpochMilli(header.getTakenAtMs()));
     }
 
-    /** The router is not trusted with where files go. */
+    /** Rejects names that could escape the directory. The router is not trusted to choose paths. */
     private static void requirePlain(String name) {
         if (!PLAIN_NAME.matcher(name).matches() || name.equals(MANIFEST)) {
             throw broken("the header contains an invalid file name, cluster id or router id");

@@ -47,7 +47,7 @@ public record BackupInfo(
         return files.stream().mapToLong(File::sizeBytes).sum();
     }
 
-    /** Ids and names are checked plain words, so nothing needs escaping. */
+    /** Formats {@code backup.json}. Ids and names were validated on download, so they need no escaping. */
     String json() {
         String list = files.stream()
                 .map(file -> String.format(

@@ -50,9 +50,9 @@ import java.util.function.Function;
 public final class ClusterAdmin {
     private static final long POLL_MS = 100;
     private static final int INVITES_PAGE = 5_000;
-    /** A new router first copies all of the state. */
+    /** The minimum timeout of a membership change. It is long because a new router must first copy the whole state. */
     private static final Duration CHANGE_TIMEOUT_MIN = Duration.ofMinutes(10);
-    /** Longer than any disk takes; that a router falls silent is noticed long before. */
+    /** Long enough for any backup. Keepalive pings detect an unresponsive router much earlier. */
     private static final Duration BACKUP_TIMEOUT = Duration.ofHours(12);
 
     /** Once a router has named the leader, the remaining servers get this long each to answer. */
@@ -230,7 +230,7 @@ public final class ClusterAdmin {
         return invites(INVITES_PAGE);
     }
 
-    /** As {@link #invites()}, asked for so many at a time. */
+    /** Like {@link #invites()}, with an explicit page size. */
     List<InviteInfo> invites(int pageSize) {
         List<InviteInfo> all = new ArrayList<>();
         ByteString after = ByteString.EMPTY;
@@ -241,7 +241,7 @@ public final class ClusterAdmin {
                     .build();
             ListInvitesResponse page = onLeader(leader -> call(leader, timeout, router -> router.listInvites(request)));
             int size = page.getInvitesCount();
-            // A router that knows no pages would answer with the same one for ever.
+            // A router without paging support returns the same page every time.
             if (size == 0 || page.getInvites(size - 1).getCodeHash().equals(after)) {
                 return List.copyOf(all);
             }
@@ -392,7 +392,7 @@ public final class ClusterAdmin {
         return awaitLeader().route().toString();
     }
 
-    /** The leader's own address, and the preferred way to reach it. */
+    /** The leader's own address, and the preferred route to it. */
     private record Found(String address, Route route) {}
 
     private Found awaitLeader() {
@@ -452,7 +452,7 @@ public final class ClusterAdmin {
         }
     }
 
-    /** Runs a task with the leader's address, again with another one as long as those asked say that they do not lead. */
+    /** Runs a task against the leader. Retries with a newly discovered leader after NOT_LEADER, until the timeout. */
     private <T> T onLeader(Function<String, T> task) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
@@ -467,7 +467,7 @@ public final class ClusterAdmin {
         }
     }
 
-    /** A call that changes something: without an answer nobody knows whether it did. */
+    /** Makes a call that changes state. If there is no response, the outcome is unknown. */
     private <T> T decide(String leader, Duration patience, Function<AdministrationBlockingStub, T> task) {
         try {
             return call(leader, patience, task);

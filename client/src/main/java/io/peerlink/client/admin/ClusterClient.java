@@ -35,7 +35,7 @@ import java.util.function.Function;
  * to the router with that id, so one load balancer's address reaches all routers.
  */
 public final class ClusterClient implements AutoCloseable {
-    /** The log format of a router that reports none. */
+    /** The log format assumed for a router that reports none. */
     private static final int UNREPORTED_FORMAT = 10;
 
     private final Duration timeout;

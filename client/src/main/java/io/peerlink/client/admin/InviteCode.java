@@ -16,20 +16,20 @@ import java.util.regex.Pattern;
  * @param expiresAt the time at which the code expires
  */
 public record InviteCode(String code, Instant expiresAt) {
-    /** For tools that look for leaked secrets. */
+    /** Lets secret scanners recognize leaked codes. */
     private static final String PREFIX = "plinv_";
 
     private static final int RANDOM_BYTES = 20;
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
-    /** A code that nobody can guess. */
+    /** Generates an unguessable code. */
     static String random() {
         byte[] bytes = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(bytes);
         return PREFIX + HexFormat.of().formatHex(bytes);
     }
 
-    /** By which routers know a code. */
+    /** Returns the hash under which routers store a code. */
     static ByteString hash(String code) {
         return ByteString.copyFrom(OperatorProofs.sha256(code.getBytes(StandardCharsets.UTF_8)));
     }

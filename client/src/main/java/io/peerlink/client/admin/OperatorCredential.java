@@ -8,7 +8,7 @@ import io.peerlink.client.identity.Identity;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How an administrative call authenticates: with a key, with a token, or not at all. */
+/** The credential of an administrative call: a key, a token or neither. */
 record OperatorCredential(Optional<Identity> key, Optional<OperatorToken> token) {
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Proves to a router that an operator calls: see {@code OperatorProof} in cluster.proto. For one call on one channel. */
+/** Authenticates one call on one channel as an operator. See {@code OperatorProof} in cluster.proto. */
 final class OperatorProofs implements ClientInterceptor {
     private static final String PURPOSE = "peerlink-operator-v1";
     private static final Metadata.Key<byte[]> METADATA =
@@ -43,7 +43,7 @@ final class OperatorProofs implements ClientInterceptor {
         this.certificate = certificate;
     }
 
-    /** Asks the router for a challenge; blocks. What it returns proves the next call on this channel. */
+    /** Fetches a challenge from the router, blocking. The returned interceptor authenticates the next call on this channel. */
     static OperatorProofs challenged(Identity operator, Channel channel, Duration timeout) {
         AtomicReference<@Nullable SSLSession> shown = new AtomicReference<>();
         GetChallengeResponse challenge = AdministrationGrpc.newBlockingStub(channel)
@@ -84,7 +84,7 @@ final class OperatorProofs implements ClientInterceptor {
         }
     }
 
-    /** Starts only when the request is known, which the proof covers. Used by one thread at a time, as every call. */
+    /** Delays the start of the call until the request is sent, because the proof signs the request. Like any gRPC call, not thread-safe. */
     private final class Proven<Q, R> extends SimpleForwardingClientCall<Q, R> {
         private final MethodDescriptor<Q, R> method;
         private @Nullable Listener<R> listener;
@@ -124,7 +124,7 @@ final class OperatorProofs implements ClientInterceptor {
         }
     }
 
-    /** Notes the TLS session of the connection that a call took. */
+    /** Captures the TLS session of the connection that carries a call. */
     private static final class Certificates implements ClientInterceptor {
         private final AtomicReference<@Nullable SSLSession> shown;
 

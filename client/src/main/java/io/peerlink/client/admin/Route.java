@@ -4,8 +4,7 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 
 /**
- * The way to one router: {@code host:port}, or {@code host:port/ID} for the router with that id, reached through whichever
- * router responds at the address.
+ * The route to one router: {@code host:port}, or {@code host:port/ID} to reach the router with that id through any router at the address.
  *
  * @param routerId empty for the router at the address
  */
@@ -15,7 +14,7 @@ record Route(String address, String routerId) {
         return slash < 0 ? new Route(text, "") : new Route(text.substring(0, slash), text.substring(slash + 1));
     }
 
-    /** A router of release 0.1.0 does not relay, and responds for itself. */
+    /** Checks that the intended router responded. A router of release 0.1.0 does not relay calls, and responds itself. */
     void requireResponder(String responder) {
         if (!routerId.isEmpty() && !routerId.equals(responder)) {
             throw new PeerLinkException(

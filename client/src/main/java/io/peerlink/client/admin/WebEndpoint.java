@@ -3,7 +3,7 @@ package io.peerlink.client.admin;
 import java.util.Optional;
 
 /**
- * Where a browser reaches a router's HTTP API and console.
+ * The address of a router's HTTP API and console.
  *
  * @param url the base URL, without a final slash; empty if the router's web port is disabled
  * @param operatorTokenNeeded whether the router refuses administrative calls without an operator's key or token
