@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the program's code runs: three lanes, so that a handler may wait for a send, and a listener for either. Within a lane
- * everything is in order. Answers need no order. Thread-safe.
+ * Runs the application's callbacks on three serial executors, called lanes: completions, deliveries and notices. Separate lanes let a
+ * handler wait for a send, and a listener wait for either. Query responses are unordered and use no shared lane. Thread-safe.
  */
 final class Callbacks implements SessionListener {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeerLinkClient.class);
 
-    /** Of all clients of the JVM. */
+    /** The default executor, shared by all clients in the JVM. */
     private static final Executor SHARED = new CallbackThreads();
 
     private final Executor executor;
@@ -58,7 +58,10 @@ final class Callbacks implements SessionListener {
         return new SerialExecutor(executor);
     }
 
-    /** Where questions are answered: each on a lane of its own, as code on any other may wait for it. */
+    /**
+     * Returns the executor for query responses. Each response gets its own lane, because a callback on any other lane may be waiting for
+     * it.
+     */
     Executor answers() {
         return task -> new SerialExecutor(executor).execute(task);
     }

@@ -24,15 +24,15 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 /**
- * What a chat needs beyond sending, receiving, {@link PeerLinkClient#markRead} and {@link PeerLinkClient#history}: the
- * conversation list, presence, typing, this peer's other devices and the directory. Obtain it from {@link PeerLinkClient#chat}.
+ * Chat features: the conversation list, presence, typing indicators, activity on this peer's other devices, and the directory. They
+ * complement {@link PeerLinkClient#markRead} and {@link PeerLinkClient#history}. Obtain an instance from {@link PeerLinkClient#chat}.
  * Thread-safe.
  *
  * <p>Paged methods take an empty cursor for the first page, and a limit of up to 1,000, where 0 means 100.
  */
 public final class Chat {
     private static final int WATCHED_MAX = 1_000;
-    /** Above any valid profile. An oversized frame would end the stream instead of failing the request. */
+    /** Larger than any valid profile. An oversized frame would end the stream instead of failing the request. */
     private static final int PROFILE_BYTES_MAX = 16 << 10;
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the router repeat each presence and signal a catch-up. Guarded by itself.
  */
 final class ChatSignals {
-    /** Leaves room beside the first presence of 1,000 watched peers. */
+    /** Large enough for the initial presence signals of 1,000 watched peers, plus other signals. */
     private static final int QUEUED_MAX = 4_096;
 
     private static final long QUEUED_BYTES_MAX = 8L << 20;

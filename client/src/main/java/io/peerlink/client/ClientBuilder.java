@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * the value is positive. The builder is not thread-safe.
  */
 public final class ClientBuilder {
-    /** See {@code Subscribe.credit} in the protocol. Given back in quarters, a larger one would never be, and deliveries stop. */
+    /** The routers' maximum for {@code Subscribe.credit}. Credit is returned in quarters, so a much larger value would stall deliveries. */
     private static final int CREDIT_MAX = 1_000_000;
 
     private List<String> servers = List.of("localhost:7401", "localhost:7402", "localhost:7403");
@@ -117,13 +117,13 @@ public final class ClientBuilder {
     }
 
     /**
-     * Authenticates with a JWT from an issuer that the routers trust. The name is registered on first use. Scopes and
-     * end-to-end encryption are as for {@link #token}.
+     * Authenticates with a JWT from an issuer that the routers trust. The name is registered on first use. Scopes and end-to-end encryption
+     * are as for {@link #token}.
      *
-     * <p>The client calls the supplier on the callback executor before every attach. When the JWT expires, the router
-     * ends the session, and the client resumes it with the supplier's next JWT; no message is lost or doubled. If the
-     * supplier throws or the routers reject its JWT, the client keeps trying, with a backoff of up to 5 seconds. The third
-     * rejection in a row goes to the {@link ErrorListener}, and {@link PeerLinkClient#connect} fails with it after its timeout.
+     * <p>The client calls the supplier on the callback executor before every attach. When the JWT expires, the router ends the session, and
+     * the client resumes it with the supplier's next JWT; no message is lost or duplicated. If the supplier throws or the routers reject
+     * its JWT, the client keeps trying, with a backoff of up to 5 seconds. The third consecutive rejection is reported to the {@link
+     * ErrorListener}, and {@link PeerLinkClient#connect} fails with it after its timeout.
      *
      * @param name the peer's name; {@link io.peerlink.client.identity.JwtNames} computes it from the JWT's name claim
      * @param supplier returns a valid JWT; it may block

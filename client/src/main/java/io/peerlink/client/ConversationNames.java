@@ -16,7 +16,7 @@ final class ConversationNames {
     private static final int RESOLVED_MAX = 1_024;
 
     private final String self;
-    /** The ids that recent names stood for, oldest first. Guarded by this. */
+    /** Maps recently used names to their conversation ids, oldest first. Guarded by this. */
     private final Map<String, String> resolved = new LinkedHashMap<>();
 
     ConversationNames(String self) {
@@ -35,8 +35,8 @@ final class ConversationNames {
     }
 
     /**
-     * Submits a request. For a name that is not resolved yet, it submits both readings at once and the router refuses one.
-     * A retry after the refusal would lose its place among the caller's other requests, and drain would not wait for it.
+     * Submits a request. For an unresolved name, it submits the group and the direct variant together, and the router rejects one. Retrying
+     * after the rejection instead would reorder the caller's requests, and drain would not wait for the retry.
      */
     <T> CompletableFuture<T> request(String name, Function<String, CompletableFuture<T>> request) {
         if (isId(name)) {
@@ -57,7 +57,10 @@ final class ConversationNames {
         return outcome;
     }
 
-    /** Passes a failure on as it is. CompletableFuture's own combinators would wrap it in a CompletionException. */
+    /**
+     * Falls back to {@code second} if the conversation is unknown. CompletableFuture's combinators are avoided, because they would wrap a
+     * failure in a CompletionException.
+     */
     private static <T> CompletableFuture<T> ifUnknown(
             CompletableFuture<T> first, Supplier<CompletableFuture<T>> second) {
         CompletableFuture<T> result = new CompletableFuture<>();

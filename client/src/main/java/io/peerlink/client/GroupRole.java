@@ -11,7 +11,7 @@ public enum GroupRole {
     /** Can perform any operation on any member. */
     OWNER;
 
-    /** As the public protocol has it. */
+    /** Converts this role to its protocol value. */
     io.peerlink.protocol.v1.GroupRole protocol() {
         return switch (this) {
             case READER -> io.peerlink.protocol.v1.GroupRole.READER;
@@ -21,7 +21,7 @@ public enum GroupRole {
         };
     }
 
-    /** A role that this version does not know may at least what a reader may. */
+    /** Converts a protocol value. An unknown role maps to READER, the least privileged one. */
     static GroupRole of(io.peerlink.protocol.v1.GroupRole role) {
         return switch (role) {
             case MEMBER -> MEMBER;

@@ -20,7 +20,7 @@ public final class HistoryMessage {
     private final Messages run;
     private final int place;
     private final Opener opener;
-    /** Only once somebody looks: it costs more than all the rest of a page. Guarded by this. */
+    /** Decrypted lazily, because decryption costs more than all other processing of a page. Guarded by this. */
     private @Nullable Opened opened;
 
     private HistoryMessage(Messages run, int place, Opener opener) {
@@ -29,7 +29,7 @@ public final class HistoryMessage {
         this.opener = opener;
     }
 
-    /** Each message of a run, in order. */
+    /** Returns the messages of a run in order. */
     static Stream<HistoryMessage> of(Messages run, Opener opener) {
         return IntStream.range(0, run.getBodiesCount()).mapToObj(place -> new HistoryMessage(run, place, opener));
     }

@@ -34,13 +34,13 @@ public record JobStatus(State state, int attempts, List<Attempt> history, Option
         DELAYED,
         /** Held by a worker. */
         LEASED,
-        /** Done. */
+        /** Completed by a worker. */
         CONFIRMED,
         /** Failed, and kept as a dead letter. */
         DEAD,
         /** Failed, and purged or dropped with its queue. */
         FAILED,
-        /** Its time to live ended first. */
+        /** The job's time to live ended before a worker confirmed it. */
         EXPIRED
     }
 

@@ -201,7 +201,8 @@ public final class OutgoingMessage {
     }
 
     /**
-     * Why no router takes it. Not left to them: they end a stream on which a frame is too large, and it would come again on the next.
+     * Returns the validation error, if any. The client must check this itself: a router closes the stream on an oversized frame, and the
+     * client would resend that frame on every reconnect.
      */
     Optional<PeerLinkException> fault(int bodyBytesMax) {
         if (to.length() > NAME_LENGTH_MAX) {
@@ -224,12 +225,12 @@ public final class OutgoingMessage {
         return metadata;
     }
 
-    /** The body itself; nobody may change it. */
+    /** Returns the body without copying it. Callers must not modify it. */
     byte[] sharedBody() {
         return body;
     }
 
-    /** The content type as given; empty for text. */
+    /** Returns the content type as it is sent, which is empty for the default. */
     String givenContentType() {
         return contentType;
     }

@@ -51,7 +51,7 @@ public sealed class PeerLinkException extends RuntimeException permits NoReplyEx
 
     /** Includes the code and the hint, so that they appear in stack traces. */
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // The message stays alone for who shows code and hint beside it.
+    @SuppressWarnings("OverrideThrowableToString") // getMessage stays plain for callers that display the code and hint separately.
     public String toString() {
         return getClass().getName() + ": " + code + " " + getMessage()
                 + (hint.isEmpty() ? "" : " (hint: " + hint + ")");

@@ -30,7 +30,7 @@ final class PendingReplies {
     private static final int CALLS_MAX = 64;
     private static final int PENDING_MAX = 10_000;
     private static final int RECENT_MAX = 10_000;
-    /** Short, because a request that finds all calls open must wait for one to end. */
+    /** The long-poll duration. It is short because a request must wait for a free slot when all calls are in use. */
     private static final long WAIT_MILLIS = 1_000;
 
     private static final long CONTENDED_WAIT_MILLIS = 100;
@@ -103,7 +103,7 @@ final class PendingReplies {
                 && new ContentMetadata(List.of(), run.getInReplyTo())
                         .replyTarget()
                         .filter(id -> awaited.contains(id) || recent.contains(id))
-                        // Only the recipient can answer a direct message.
+                        // Only the recipient can reply to a direct message.
                         .filter(id -> id.conversation().indexOf('~') < 0
                                 || id.conversation().equals(run.getConversation()))
                         .isPresent();
@@ -198,7 +198,7 @@ final class PendingReplies {
 
     private void polled(Pending pending, MessageId id, AwaitReplyResponse response) {
         if (response.hasReply()) {
-            // Acknowledged first, so that an application which exits after the reply leaves nothing in its inbox.
+            // Acknowledge first, so that an application that exits after the reply leaves nothing in its inbox.
             Reply reply = new Reply(id, response.getReply());
             pending.reply = reply;
             call(

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Whether a peer is connected.
+ * A peer's connection status.
  *
  * @param peer the peer's name
  * @param state its presence

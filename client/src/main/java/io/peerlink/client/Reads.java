@@ -27,10 +27,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Queries as the program sees them: pages joined, protocol messages turned into records. Stateless but for what opens. */
+/** Implements the client's queries: joins pages and converts protocol messages to SDK records. */
 final class Reads {
     private static final int PAGE = 1_000;
-    /** A bound on what one answer may gather in memory: a hundred thousand lines. */
+    /** The maximum number of items that one result accumulates in memory. */
     private static final int LINES_MAX = 100 * PAGE;
 
     private final Queries queries;
@@ -137,7 +137,7 @@ final class Reads {
                 .thenApply(this::history);
     }
 
-    /** Peers and groups share one table of names, so a name is a conversation's id only if it is a group's. */
+    /** Resolves a name to a conversation id. Peers and groups share one namespace, so the name is itself an id only if it is a group. */
     CompletableFuture<String> conversation(String self, String with) {
         if (with.indexOf('~') >= 0) {
             return CompletableFuture.completedFuture(with);
@@ -241,7 +241,7 @@ final class Reads {
 
     private record Rows<L>(List<L> lines, boolean more) {}
 
-    /** Asks for page after page, each behind the name of the last line before. */
+    /** Fetches all pages. Each request starts after the name of the previous page's last item. */
     private static <R, L> CompletableFuture<List<L>> pages(
             String after,
             Function<String, CompletableFuture<R>> ask,
@@ -261,7 +261,7 @@ final class Reads {
         });
     }
 
-    /** An empty page that promises more would be asked for ever. */
+    /** Returns true if another page should be fetched. An empty page ends the loop even if it reports more, to prevent an endless loop. */
     private static boolean goesOn(boolean more, int pageLines, List<?> lines) {
         return more && pageLines > 0 && lines.size() < LINES_MAX;
     }

@@ -46,7 +46,7 @@ final class RequestReply implements Replies {
         return result;
     }
 
-    /** Needs no callback thread, so a handler can call it. */
+    /** Sends a request and blocks for its reply. It needs no callback thread, so a handler can call it. */
     HistoryMessage request(OutgoingMessage message, Duration timeout) {
         return open(message, SessionClient.await(start(message, timeout)));
     }
@@ -97,7 +97,7 @@ final class RequestReply implements Replies {
                 client.submit(sealed ? reply.sealed() : reply, true, session.requestDeadline(), true));
     }
 
-    /** Fits a time into the range that the routers accept. */
+    /** Clamps a time to live to the range that the routers accept. */
     private Duration ttl(Duration wanted) {
         Duration capped = session.attachment()
                 .map(known -> known.limits().ttlMax())

@@ -15,8 +15,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client with end-to-end encryption does beyond the others: seals messages in their place in the outbox, publishes its key
- * once it is attached, shows and accepts keys. Thread-safe.
+ * The client operations for end-to-end encryption: seals outgoing messages without reordering them, publishes the client's key after the
+ * first attach, and looks up and accepts peer keys. Thread-safe.
  */
 final class SealedSends {
     private final EndToEnd endToEnd;
@@ -36,7 +36,7 @@ final class SealedSends {
         return endToEnd.opener();
     }
 
-    /** A request that holds its place until the recipient's key is known and the message is sealed. */
+    /** Creates a placeholder request, which keeps its position in the outbox until the message is sealed. */
     PendingRequest.Sending sending(OutgoingMessage message, Send.Builder send, long deadlineNanos, boolean direct) {
         return new PendingRequest.Sending(
                 send.setContentType(Opener.SEALED).build(),
@@ -45,7 +45,7 @@ final class SealedSends {
                 direct);
     }
 
-    /** Seals what was put into the outbox. */
+    /** Seals the message and supplies the result to its placeholder in the outbox. */
     void seal(OutgoingMessage message, PendingRequest.Sending sending) {
         endToEnd.seal(
                         message.to(),
@@ -63,9 +63,9 @@ final class SealedSends {
     }
 
     /**
-     * Publishes this client's key once it is attached for the first time, unless the routers have it.
+     * Publishes this client's key after the first attach, unless the routers already have it.
      *
-     * @param replaces whether it takes the place of one from another machine
+     * @param replaces whether to replace a key that was published from another machine
      */
     void publishWhenAttached(boolean replaces) {
         session.attached()
@@ -78,7 +78,7 @@ final class SealedSends {
     private CompletableFuture<Void> publish(PublishKeys request) {
         PendingRequest.Doing<Void> publishing = new PendingRequest.Doing<>(
                 Request.newBuilder().setPublishKeys(request).build(), session.requestDeadline(), (peer, at) -> null);
-        // Not in the window's queue: nobody's thread may wait for room on account of this.
+        // Bypass the send window, so that publishing the key never blocks a thread.
         outbox.addAfter(publishing, 0);
         session.wake();
         return publishing.future();

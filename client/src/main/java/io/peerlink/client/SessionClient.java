@@ -27,9 +27,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The facade over a session: builds requests, hands them to the outbox, wakes the session. No state of its own. */
+/** Implements {@link PeerLinkClient} as a facade: it builds requests, adds them to the outbox and wakes the session. */
 final class SessionClient implements PeerLinkClient {
-    /** Two names of 64 characters and all around them take less; of shorter ones the routers judge. */
+    /** A request with two 64-character names is smaller than this. The routers validate the names of smaller requests. */
     private static final int CHANGE_BYTES_MAX = 256;
 
     private static final int CONVERSATION_LENGTH_MAX = 129;
@@ -48,14 +48,14 @@ final class SessionClient implements PeerLinkClient {
     private final Chat chat;
 
     /**
-     * What a client is made of.
+     * The components of a client.
      *
-     * @param session the connection
-     * @param outbox the way out
-     * @param inbox the way in
-     * @param receipts what became of sends
-     * @param callbacks where the program's code runs
-     * @param sealed end-to-end encryption, if it is on
+     * @param session the connection to the cluster
+     * @param outbox the send path
+     * @param inbox the receive path
+     * @param receipts the delivery state of sent messages
+     * @param callbacks the executors for application code
+     * @param sealed end-to-end encryption, if enabled
      */
     record Parts(
             Session session,
@@ -100,7 +100,7 @@ final class SessionClient implements PeerLinkClient {
             return this;
         } catch (PeerLinkException e) {
             if (state() != ConnectionState.REFUSED) {
-                // After build().connect() nobody else could: it would attach once a leader is back, and stay.
+                // After build().connect() fails, the caller has no reference to close. The client would otherwise attach later and leak.
                 close();
             }
             throw e;
@@ -507,7 +507,7 @@ final class SessionClient implements PeerLinkClient {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** With the caller's stack beside the original one. */
+    /** Converts an asynchronous failure to an exception with the caller's stack trace. */
     private static PeerLinkException rethrown(ExecutionException e) {
         if (e.getCause() instanceof NoReplyException noReply) {
             noReply.fillInStackTrace();

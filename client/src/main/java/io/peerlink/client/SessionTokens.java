@@ -18,7 +18,7 @@ record SessionTokens(Queries queries) implements Tokens {
     public CompletableFuture<Created> create(Set<TokenScope> scopes, Optional<Duration> ttl, String label) {
         CreateTokenRequest.Builder request = CreateTokenRequest.newBuilder().setLabel(label);
         scopes.forEach(scope -> request.addScopes(wire(scope)));
-        // 0 would mean no expiry.
+        // Round up to 1 ms, because 0 means no expiry.
         ttl.ifPresent(given -> request.setTtlMs(Math.max(1, given.toMillis())));
         return queries.createToken(request.build())
                 .thenApply(response -> new Created(ApiToken.of(response.getToken()), info(response.getInfo())));

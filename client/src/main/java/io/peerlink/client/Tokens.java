@@ -22,8 +22,8 @@ public interface Tokens {
     record Created(ApiToken token, TokenInfo info) {}
 
     /**
-     * Creates a token. It cannot have more scopes (NOT_PERMITTED) or expire later than this client's own token. A
-     * failover during the call can leave an extra token whose secret nobody has; {@link #list} shows it.
+     * Creates a token. It cannot have more scopes (NOT_PERMITTED) or expire later than this client's own token. A failover during the call
+     * can leave an extra token whose secret was lost; {@link #list} shows it.
      *
      * @param scopes empty for all scopes of this client
      * @param ttl at least one second; empty for as long as this client's credential is valid

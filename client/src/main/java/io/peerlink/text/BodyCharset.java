@@ -19,7 +19,7 @@ public final class BodyCharset {
             + "|iso-?8859-([1-9]|1[35])|(windows-|cp)125[0-8]|windows-(874|31j)|koi8-[ru]|ibm866|tis-620"
             + "|shift_jis|sjis|euc-(jp|kr)|iso-2022-jp|gbk|gb2312|gb18030|big5");
 
-    /** What {@code file --mime} reports for data that is not text. */
+    /** The charset that {@code file --mime} reports for binary data. */
     private static final String BINARY = "binary";
 
     private BodyCharset() {}
@@ -44,7 +44,7 @@ public final class BodyCharset {
                 .map(Charset::forName);
     }
 
-    /** False if the content type declares a charset that some reader could not decode. */
+    /** Returns false if the content type declares a charset that not all clients can decode. */
     public static boolean isSupported(String contentType) {
         return declared(contentType)
                 .filter(label -> !label.equals(BINARY) && !isKnown(label))
@@ -72,7 +72,7 @@ public final class BodyCharset {
         }
     }
 
-    /** A message from before routers checked the charset can have an unknown one. */
+    /** Selects the charset, falling back to UTF-8. Messages stored before routers validated the charset can have an unknown one. */
     private static Charset charset(String contentType, byte[] body) {
         if (contentType.isEmpty() || contentType.equals("text/plain; charset=utf-8")) {
             return StandardCharsets.UTF_8;

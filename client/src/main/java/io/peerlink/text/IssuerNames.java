@@ -17,12 +17,12 @@ public final class IssuerNames {
 
     private static final int HASH_BYTES = 16;
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{32}");
-    /** What a name of 64 characters has left beside the dot and the hash. */
+    /** The characters that remain of a 64-character name after the dot and the hash. */
     private static final int ISSUER_LENGTH_MAX = 31;
 
     private IssuerNames() {}
 
-    /** Whether the claim is a peer name as it stands. */
+    /** Returns true if the claim is a valid peer name without any change. */
     public static boolean isPlain(String claim) {
         return NAME.matcher(claim).matches();
     }
@@ -42,7 +42,7 @@ public final class IssuerNames {
         }
     }
 
-    /** Whether {@link #derive} could return the name for this issuer. */
+    /** Returns true if {@link #derive} could return the name for this issuer. */
     public static boolean hasDerivedForm(String issuer, String name) {
         String prefix = prefix(issuer);
         return name.startsWith(prefix)

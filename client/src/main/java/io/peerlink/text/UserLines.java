@@ -21,7 +21,6 @@ public final class UserLines {
     private @Nullable Charset charset;
     private boolean afterCarriageReturn;
 
-    /** Reads nothing yet. */
     public UserLines(InputStream input) {
         this.input = new BufferedInputStream(input);
     }

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 
 /**
- * Text as an editor or a shell saved it: UTF-8, UTF-16 or UTF-32, with or without a byte order mark, and with LF, CRLF
- * or CR line ends. Other encodings cannot be told apart reliably, so their bytes are reported as malformed.
+ * Decoded text from a user's file or pipe: UTF-8, UTF-16 or UTF-32, with or without a byte order mark, and with LF, CRLF or CR line ends.
+ * Other encodings cannot be detected reliably, so their bytes are reported as malformed.
  *
  * @param content the text with its own line ends and without the byte order mark; U+FFFD stands for malformed bytes
  * @param charset the detected encoding
@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  * @param malformedLine the first line with malformed bytes, counted from 1
  */
 public record UserText(String content, Charset charset, boolean byteOrderMark, OptionalInt malformedLine) {
-    /** What {@link #content} holds in place of malformed bytes. */
+    /** The character that replaces malformed bytes in {@link #content}. */
     public static final char REPLACEMENT = '\uFFFD';
 
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
@@ -80,7 +80,7 @@ public record UserText(String content, Charset charset, boolean byteOrderMark, O
         return content.replace("\r\n", "\n").replace('\r', '\n');
     }
 
-    /** The predicate of a message about malformed bytes, to follow a subject such as "line 3". */
+    /** Returns the end of an error message about malformed bytes, to follow a subject such as "line 3". */
     public String notValid() {
         return "is not valid " + charset.name()
                 + (charset.equals(StandardCharsets.UTF_8) ? " (it may be Latin-1 or Windows-1252)" : "");
