@@ -61,7 +61,7 @@ class AttachTest extends ClientFixture {
         assertThat(unrelated.frames(ClientFrame.KindCase.ATTACH)).isEmpty();
     }
 
-    /** During an election, the router behind a load balancer redirects to an address that means nothing here. */
+    /** During an election, a router behind a load balancer may redirect to an address that leads to an unrelated server. */
     @Test
     void aBadRedirectIsNotFinalOnceTheGivenAddressHasWorked() {
         FakeRouter unrelated = router("other");
@@ -92,7 +92,7 @@ class AttachTest extends ClientFixture {
         assertThat(client.awaitAttached(Duration.ofSeconds(20)).term()).isEqualTo(2);
     }
 
-    /** Who retries {@code build().connect()} has no hold of those that failed. */
+    /** A caller that retries {@code build().connect()} has no reference to the failed clients, so it cannot close them. */
     @Test
     void aConnectThatFailsLeavesNothingThatAttachesLater() {
         FakeRouter router = router("r1");
@@ -130,7 +130,7 @@ class AttachTest extends ClientFixture {
         assertThat(errorOf(impostor.sendAsync(text("x")))).isEqualTo(ErrorCode.WRONG_KEY);
     }
 
-    /** It would throw the new key away otherwise, and with it the name. */
+    /** If the call reported a rejection, the application would discard the new key and lose its name. */
     @Test
     void aKeyThatCountsThoughNobodySaidSoIsNotCalledRefused() {
         FakeRouter router = router("r1");
@@ -150,7 +150,7 @@ class AttachTest extends ClientFixture {
                 .isEqualTo(ErrorCode.OUTCOME_UNKNOWN);
     }
 
-    /** One leader by two addresses: the Attach on the connection that was given up came first. */
+    /** If one leader is reachable at two addresses, the Attach on the abandoned connection can arrive first. */
     @Test
     void attachesAgainWhenItsOwnEarlierAttemptOvertookIt() {
         FakeRouter router = router("r1");
@@ -207,7 +207,7 @@ class AttachTest extends ClientFixture {
                 assertThat(client.attachment().orElseThrow().term()).isEqualTo(8));
     }
 
-    /** Its disk stalls: it settles nothing, and is the leader all the same. */
+    /** A leader with a stalled disk settles no requests, but is still the leader. */
     @Test
     void aProbeThatFindsTheSameRouterByAnotherNameLeavesItsStreamAlone() {
         FakeRouter router = router("r1");
@@ -225,7 +225,7 @@ class AttachTest extends ClientFixture {
         assertThat(send).isNotDone();
     }
 
-    /** Its terms may be lower than before: it would be taken for a leader of the past, and asked without end. */
+    /** A restored cluster may have lower terms. Without the epoch, the client would treat its leader as deposed and retry forever. */
     @Test
     void endsWithAClusterThatWasRestored() {
         FakeRouter router = router("r1");

@@ -12,7 +12,7 @@ import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 
-/** Routers and clients that end with the test. */
+/** Creates routers and clients, and closes them after each test. */
 abstract class ClientFixture {
     static final Identity ALICE = Identity.generate("alice");
 
@@ -72,14 +72,14 @@ abstract class ClientFixture {
         }
     }
 
-    /** To alice, from bob. */
+    /** Adds messages from bob to alice's inbox. */
     void addMessages(int count) {
         for (int i = 0; i < count; i++) {
             cluster.addMessage("bob", "m" + i);
         }
     }
 
-    /** Of these messages. */
+    /** Returns the bodies that {@link #addMessages} creates for this range. */
     static List<String> texts(int from, int to) {
         return IntStream.range(from, to).mapToObj(i -> "m" + i).toList();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.protocol.v1.ClientFrame;
 import org.junit.jupiter.api.Test;
 
-/** A running client ends with CLUSTER_CHANGED when the routers return to an earlier state under the same epoch. */
+/** A running client must fail with CLUSTER_CHANGED when the routers are rolled back without a new epoch. */
 class ClusterHistoryTest extends ClientFixture {
     private final FakeRouter router = router("r1");
 

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a client remembers of its inbox across restarts. */
+/** Tests the inbox position that a client persists across restarts. */
 class CursorStoreTest extends ClientFixture {
     private final FakeRouter router = router("r1");
     private final List<String> handled = new CopyOnWriteArrayList<>();
@@ -28,7 +28,7 @@ class CursorStoreTest extends ClientFixture {
         before.subscribe(message -> handled.add(message.text()));
         await().until(() -> handled.size() == 5);
         before.close();
-        // The router lost the confirmations with its client.
+        // Simulate acks that never reached the router.
         cluster.cursor = 0;
         cluster.addMessage("bob", "m5");
 
@@ -70,7 +70,7 @@ class CursorStoreTest extends ClientFixture {
         assertThat(store.load(cursorScope(), "alice")).isEqualTo(2);
     }
 
-    /** Sequences are of this cluster since it was set up. */
+    /** Returns the id under which the cursor is stored. It includes the epoch, because a new epoch reuses inbox sequences. */
     private String cursorScope() {
         return FakeCluster.ID + "@" + router.epoch;
     }
@@ -173,7 +173,7 @@ class CursorStoreTest extends ClientFixture {
         assertThat(CursorStore.file(file).load("another", "alice")).isZero();
     }
 
-    /** It would be taken for messages that were handled, the next time. */
+    /** The next session would treat a stored cursor as proof that the skipped messages were handled. */
     @Test
     void aSessionForReceiptsAloneConfirmsThemAndStoresNothing() {
         addMessages(1);

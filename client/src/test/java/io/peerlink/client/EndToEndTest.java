@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sealed messages through a client, against a scripted router. */
+/** Tests sealed messages through a real client and a scripted router. */
 class EndToEndTest extends ClientFixture {
     private static final Identity BOB = Identity.generate("bob");
     private static final String SEALED = "application/peerlink-e2ee";

@@ -57,7 +57,7 @@ class FailoverTest extends ClientFixture {
         assertThat(client.attachment().orElseThrow().router()).isEqualTo("r2");
     }
 
-    /** Docker Compose makes such names, and gRPC calls none with an underscore. */
+    /** Docker Compose generates host names with underscores, which gRPC rejects. */
     @Test
     void searchesOnWhenItIsPointedToWhereNobodyCanConnect() {
         connect(first);
@@ -68,7 +68,7 @@ class FailoverTest extends ClientFixture {
         await().until(() -> first.frames(ClientFrame.KindCase.ATTACH).size() == 2);
     }
 
-    /** Thousands that ask again and again keep the routers from electing one, and each other from getting through. */
+    /** If thousands of clients kept retrying, they would delay the election and each other. */
     @Test
     void waitsWhereItIsToldWhoLeadsInsteadOfAskingAgain() {
         FakeRouter third = router("r3").follows(first);
@@ -124,7 +124,7 @@ class FailoverTest extends ClientFixture {
         String goneAddress = gone.address();
         gone.close();
 
-        // The quickest of some, since this machine may be slow for a moment.
+        // Use the fastest of several runs, because the machine may stall briefly.
         List<Duration> moves = new ArrayList<>();
         FakeRouter now = first;
         for (int i = 0; i < 5; i++) {
@@ -198,8 +198,7 @@ class FailoverTest extends ClientFixture {
         await().until(() -> System.nanoTime() - begun > Duration.ofSeconds(1).toNanos());
         int hellos = first.frames(ClientFrame.KindCase.HELLO).size()
                 + second.frames(ClientFrame.KindCase.HELLO).size();
-        // In a second there are some 30 rounds, 37 if chance has it so, and each asks both at most once.
-        // It was 137 before an address that refused had to wait for the next round.
+        // One second has about 30 rounds, or up to 37 with jitter, and each round contacts each router at most once.
         assertThat(hellos).isBetween(2, 80);
     }
 
@@ -223,7 +222,7 @@ class FailoverTest extends ClientFixture {
                 start(builder(first, second).ackTimeout(Duration.ofMillis(400))).connect();
         second.undecided = true;
         int hellos = second.frames(ClientFrame.KindCase.HELLO).size();
-        // It answers Pings and settles nothing, which is worth a look at the others.
+        // The leader answers Pings but settles no requests, which starts a probe of the other routers.
         first.mute = true;
         CompletableFuture<SendReceipt> sent = client.sendAsync(text("x"));
 

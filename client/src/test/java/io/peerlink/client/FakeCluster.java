@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The committed state that scripted routers share: what a real cluster replicates. Guarded by itself. */
+/** The committed state that the scripted routers share, in place of Raft replication. Guarded by itself. */
 final class FakeCluster {
     static final String ID = "cluster-1";
 
@@ -29,7 +29,7 @@ final class FakeCluster {
     final List<Request> carriedOut = new ArrayList<>();
     final List<Delivery> inbox = new ArrayList<>();
     long cursor;
-    /** So many requests behind the first of an incarnation get SEQUENCE_GAP, whether there is a hole or not. */
+    /** The number of upcoming requests that get a spurious SEQUENCE_GAP. An incarnation's first request is exempt. */
     int gaps;
 
     private long incarnations;
@@ -53,7 +53,7 @@ final class FakeCluster {
         return outcomes.getOrDefault(incarnation, List.of()).size();
     }
 
-    /** Carries a request out once; again: the first outcome. */
+    /** Executes a request once. A retry gets the first outcome. */
     synchronized OutcomeRun carryOut(long incarnation, long sequence, Request request) {
         List<OutcomeRun> known = outcomes.computeIfAbsent(incarnation, number -> new ArrayList<>());
         if (sequence <= known.size()) {
@@ -85,7 +85,7 @@ final class FakeCluster {
         return run.build();
     }
 
-    /** A request for each sequence that they take. */
+    /** Splits a frame into one request per sequence. */
     static List<Request> single(Requests requests) {
         List<Request> single = new ArrayList<>();
         for (Request request : requests.getRequestsList()) {
@@ -130,7 +130,7 @@ final class FakeCluster {
         return sequence;
     }
 
-    /** To whoever subscribes. */
+    /** Adds messages to the inbox, which all subscribers share. */
     synchronized void add(Messages messages) {
         inbox.add(Delivery.newBuilder()
                 .setInboxSequence(inbox.size() + 1L)

@@ -40,7 +40,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A router over a real socket whose behaviour a test scripts. Its knobs may be turned at any time. */
+/** A scripted router on a real socket. A test may change its flags at any time. */
 final class FakeRouter implements AutoCloseable {
     private static final Context.Key<String> TOKEN = Context.key("token");
 
@@ -48,24 +48,24 @@ final class FakeRouter implements AutoCloseable {
     final String id;
     final List<ClientFrame> frames = new CopyOnWriteArrayList<>();
     final List<FakeStream> streams = new CopyOnWriteArrayList<>();
-    /** By the address at the other end: on which calls came. */
+    /** The remote addresses of the connections on which calls arrived. */
     final Set<String> connections = ConcurrentHashMap.newKeySet();
 
     final List<String> queryTokens = new CopyOnWriteArrayList<>();
     final List<String> keyQuestions = new CopyOnWriteArrayList<>();
     final RouterGrpc.RouterImplBase service;
     volatile boolean leader = true;
-    /** Takes everything, answers nothing: a stopped process whose sockets stay open. */
+    /** If set, the router receives frames but never responds, like a suspended process with open sockets. */
     volatile boolean frozen;
-    /** Carries requests out but keeps the outcomes to itself. */
+    /** If set, the router executes requests but sends no outcomes. */
     volatile boolean mute;
-    /** Does not even carry out. */
+    /** If set, the router drops requests without executing them. */
     volatile boolean ignoresRequests;
 
-    /** Challenges although it does not lead, and keeps the answer to Attach to itself until {@link #decide}. */
+    /** If set, the router sends an undecided Challenge, and delays its response to Attach until {@link #decide}. */
     volatile boolean undecided;
 
-    /** Questions for peers' keys wait for it. */
+    /** Key lookups do not respond until this future completes. */
     volatile CompletableFuture<Void> keysShown = CompletableFuture.completedFuture(null);
 
     volatile String leaderAddress = "";
@@ -121,19 +121,19 @@ final class FakeRouter implements AutoCloseable {
         leader = true;
     }
 
-    /** Knows now whether it leads or follows: whoever waits is told. */
+    /** Ends the undecided state, and responds to the waiting Attach frames. */
     void decide() {
         undecided = false;
         streams.forEach(FakeStream::decided);
     }
 
-    /** Breaks all streams without a word. */
+    /** Fails all streams without a GoingAway frame. */
     void breakStreams() {
         streams.forEach(stream -> stream.fail(Status.UNAVAILABLE.withDescription("broken by the test")));
         streams.clear();
     }
 
-    /** Lets the inbox flow to subscribers. */
+    /** Pushes new inbox entries to the subscribers. */
     void pump() {
         streams.forEach(FakeStream::pump);
     }
@@ -184,7 +184,7 @@ final class FakeRouter implements AutoCloseable {
         };
     }
 
-    /** Changes keys and keeps the answers to itself. */
+    /** Returns a service that rotates keys but never responds. */
     private AccountsGrpc.AccountsImplBase accounts() {
         return new AccountsGrpc.AccountsImplBase() {
             @Override

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** One stream at a scripted router. Guarded by itself. */
+/** One session stream of a scripted router. Guarded by itself. */
 final class FakeStream implements StreamObserver<ClientFrame> {
     private final FakeRouter router;
     private final StreamObserver<RouterFrame> out;
@@ -37,7 +37,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
     private long position;
     private int credit;
     private boolean ended;
-    /** Whether the only leader that the router knows is the one that the client has lost. */
+    /** Whether the router's known leader is the one that the client reported as lost. */
     private boolean lostLeaderWith;
 
     private @Nullable Attach waiting;

@@ -7,12 +7,12 @@ import io.peerlink.protocol.v1.ClientFrame;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Memory that runs out at one place, once: the client goes on. */
+/** Tests that the client recovers from a single OutOfMemoryError. */
 class FaultTest extends ClientFixture {
     private final FakeRouter router = router("r1");
     private volatile String failing = "";
 
-    /** Its clock has no memory for the method of the session that is named, once. */
+    /** Returns a client whose clock throws OutOfMemoryError once, when called from the method named in {@code failing}. */
     private PeerLinkClient client() {
         Platform system = Platform.system(RouterTrust.plainText(), true);
         return builder(router)

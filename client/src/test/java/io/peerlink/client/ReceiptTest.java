@@ -45,7 +45,7 @@ class ReceiptTest extends ClientFixture {
         await().untilAsserted(() -> assertThat(changes).containsExactly(Receipt.Kind.DELIVERED, Receipt.Kind.READ));
     }
 
-    /** An Error too, as a failed assertion or a class that is missing. */
+    /** This includes Errors, such as a failed assertion or a missing class. */
     @Test
     void listenersThatThrowDoNotStopTheInbox() {
         cluster.addReceipt(ReceiptKind.DELIVERED, "bob", 1, 1);

@@ -118,7 +118,7 @@ class ReceivingTest extends ClientFixture {
                 .allMatch(frame -> frame.getCredit().getDeliveries() >= 25);
     }
 
-    /** They would send a million messages and then wait for credit that is given back in quarters of the larger number. */
+    /** Routers cap the credit at one million. A client that returned credit in quarters of a larger value would stall. */
     @Test
     void asksForNoMoreCreditThanRoutersTake() {
         start(builder(router).credit(5_000_000)).connect().subscribe(message -> {});

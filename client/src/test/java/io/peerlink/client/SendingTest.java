@@ -165,7 +165,7 @@ class SendingTest extends ClientFixture {
         assertThat(through).isTrue();
     }
 
-    /** What was sent and is overdue keeps its place until its outcome comes, which in an outage may take hours. */
+    /** A sent request occupies the window until its outcome arrives, even after its timeout. In an outage, that may take hours. */
     @Test
     void waitsForRoomNoLongerThanTheRequestTimeout() {
         FakeRouter router = router("r1");
@@ -239,7 +239,7 @@ class SendingTest extends ClientFixture {
         assertThat(errorOf(send)).isEqualTo(ErrorCode.BODY_TOO_LARGE);
     }
 
-    /** Routers end a stream on which a frame is too large; without an outcome, it would come again on each. */
+    /** A router closes the stream on an oversized frame. The request would have no outcome, and be resent on every reconnect. */
     @Test
     void refusesNamesAndTypesThatMakeAFrameTooLarge() {
         PeerLinkClient client = connect(router("r1"));
@@ -289,7 +289,7 @@ class SendingTest extends ClientFixture {
         FakeRouter router = router("r1");
         router.mute = true;
         PeerLinkClient client =
-                // Long enough for the second send, which has to connect again first.
+                // The timeout must be long enough for the second send, which first has to reconnect.
                 start(builder(router).requestTimeout(Duration.ofSeconds(2))).connect();
 
         CompletableFuture<SendReceipt> send = client.sendAsync(text("x"));

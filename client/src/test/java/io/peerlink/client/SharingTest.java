@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Clients of one process on the same connections: one on each network thread. */
+/** Tests connection sharing between the clients of one process. There is one connection per network thread. */
 class SharingTest extends ClientFixture {
     private final int threads = Runtime.getRuntime().availableProcessors();
     private final FakeRouter router = router("r1");

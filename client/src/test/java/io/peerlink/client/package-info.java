@@ -1,4 +1,4 @@
-/** The SDK against scripted routers over real sockets. */
+/** Tests of the SDK against scripted routers on real sockets. */
 @NullMarked
 package io.peerlink.client;
 

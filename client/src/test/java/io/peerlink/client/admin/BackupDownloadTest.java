@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A router that sends a backup does not decide where files go. */
+/** Tests that the client validates a backup stream, including the file names that the router sends. */
 final class BackupDownloadTest {
     private static final int CRC_OF_X = crc("x");
 
@@ -65,7 +65,7 @@ final class BackupDownloadTest {
         assertThat(directory).isEmptyDirectory();
     }
 
-    /** Everybody's messages are in it, also where the directory is open to all. */
+    /** A backup contains all peers' messages, so its files must be private even in a world-readable directory. */
     @Test
     void nobodyElseMayReadIt() throws IOException {
         Path open = Files.createDirectory(directory.resolve("open"));

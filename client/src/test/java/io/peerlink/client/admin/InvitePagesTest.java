@@ -71,7 +71,7 @@ final class InvitePagesTest {
         }
     }
 
-    /** Seven invites. */
+    /** Serves seven invites. */
     private static final class Invites extends AdministrationGrpc.AdministrationImplBase {
         private final List<ListInvitesRequest> asked = new ArrayList<>();
         private boolean knowPages = true;

@@ -1,4 +1,4 @@
-/** Tests of {@code admin} alone. */
+/** Unit tests of the {@code admin} package. */
 @NullMarked
 package io.peerlink.client.admin;
 

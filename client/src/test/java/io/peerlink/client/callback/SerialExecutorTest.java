@@ -18,7 +18,7 @@ class SerialExecutorTest {
     private final List<Integer> ran = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> last = new CompletableFuture<>();
 
-    /** As of a pool that cannot create its thread: the next task may never come. */
+    /** Simulates a pool that cannot create a thread. The retry must not depend on another task being submitted. */
     @Test
     void goesOnByItselfAfterItsExecutorFailed() throws Exception {
         Executor failsFirst = task -> {
@@ -31,7 +31,7 @@ class SerialExecutorTest {
         runThree(new SerialExecutor(failsFirst));
     }
 
-    /** As {@link java.util.concurrent.ThreadPoolExecutor}, which puts a task into its queue before it makes a thread. */
+    /** Simulates {@link java.util.concurrent.ThreadPoolExecutor}, which can queue a task and then fail to create a thread. */
     @Test
     void runsOneTaskAtATimeThoughItsExecutorKeptWhatItRefused() throws Exception {
         CompletableFuture<Runnable> kept = new CompletableFuture<>();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a router, or anybody else who has the bytes, may do with a sealed message. */
+/** Tests sealed messages against tampering and replay by a router or another attacker. */
 final class SealingTest {
     private static final String CLUSTER = "cluster-1";
 
@@ -36,7 +36,7 @@ final class SealingTest {
     private Party bob;
     private Party carol;
 
-    /** One peer's end. */
+    /** One peer's keys and encryption state. */
     private static final class Party {
         final Identity identity;
         final Path directory;
@@ -62,7 +62,7 @@ final class SealingTest {
                     ContentMetadata.NONE);
         }
 
-        /** A process of its own each time: what it remembers is in files. */
+        /** Opens a message with a new opener, like a new process. Only the files carry state between calls. */
         Opened open(Messages message, Source source) {
             return new SealedOpener(
                             identity,
@@ -128,7 +128,7 @@ final class SealingTest {
                 .isEqualTo(ContentMetadata.NONE);
     }
 
-    /** As by the shutdownNow of the program's executor: what is not opened now is confirmed all the same. */
+    /** An executor's shutdownNow interrupts the handler thread. A message that fails to open then would still be acknowledged. */
     @Test
     void anInterruptedThreadOpensWhatCameIn() throws Exception {
         Thread.currentThread().interrupt();
@@ -142,7 +142,7 @@ final class SealingTest {
     @Test
     void senderReadsItsOwnInTheHistoryButIsNotSentThem() throws Exception {
         ByteString sealed = alice.seal(bob, "mine");
-        // Others are believed at first sight; one's own key one has.
+        // Trust on first use does not apply to the peer's own name, because it knows its own key.
         ByteString forged = new Party(directory.resolve("d"), Identity.generate("alice")).seal(bob, "not mine");
         assertThat(alice.open(fromAlice(1, forged), Source.HISTORY).encryption())
                 .isEqualTo(Encryption.KEY_CHANGED);

@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What of opened messages is remembered, in files and across processes. */
+/** Tests that the replay records persist in their file and are shared between processes. */
 final class SeenMessagesTest {
     @TempDir
     private Path directory;

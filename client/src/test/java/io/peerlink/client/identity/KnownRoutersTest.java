@@ -59,7 +59,7 @@ class KnownRoutersTest {
                         PeerLinkException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_IDENTITY));
     }
 
-    /** Wherever a crash cut it: it is never taken for a fingerprint, and swallows nobody else's. */
+    /** A line truncated at any position must not be accepted as a fingerprint or corrupt the next line. */
     @Test
     void ofALineThatIsCutOffNothingIsBelieved() throws IOException {
         Path file = directory.resolve("known_routers");

@@ -1,4 +1,4 @@
-/** Tests of {@code identity} alone. */
+/** Unit tests of the {@code identity} package. */
 @NullMarked
 package io.peerlink.client.identity;
 

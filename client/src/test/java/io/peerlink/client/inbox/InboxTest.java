@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An inbox alone, on one thread, with a session that the test plays. */
+/** Tests an inbox on a single thread, with a fake session. */
 class InboxTest {
     private final List<String> handled = new ArrayList<>();
     private final List<PeerLinkException> errors = new ArrayList<>();
@@ -78,7 +78,7 @@ class InboxTest {
                 .build());
     }
 
-    /** People see the sender beside marks that only this client may set, and take a message for the group's that is shown. */
+    /** Applications display the sender and group next to verification marks, so a router must not be able to spoof them. */
     @Test
     void aRouterCannotWriteMarksOfOursOrMoveAMessageToAGroup() {
         inbox.subscribe(SubscribeOptions.auto(), message -> handled.add(message.text()));
@@ -218,7 +218,7 @@ class InboxTest {
         assertThat(inbox.takeCredit().orElseThrow().getBytes()).isEqualTo(8);
     }
 
-    /** Messages m1, m2, ... with these expiry times. */
+    /** Returns a frame of messages m1, m2, ... with these expiry times. */
     private static Deliveries.Builder expiringAt(long... timesMs) {
         Deliveries.Builder frame = Deliveries.newBuilder().setUpToInboxSequence(timesMs.length);
         for (int sequence = 1; sequence <= timesMs.length; sequence++) {

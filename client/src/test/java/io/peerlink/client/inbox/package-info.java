@@ -1,4 +1,4 @@
-/** Tests of {@code inbox} alone. */
+/** Unit tests of the {@code inbox} package. */
 @NullMarked
 package io.peerlink.client.inbox;
 

@@ -1,4 +1,4 @@
-/** Tests of {@code outbox} alone. */
+/** Unit tests of the {@code outbox} package. */
 @NullMarked
 package io.peerlink.client.outbox;
 

@@ -20,7 +20,7 @@ class ConnectionTest {
     private final List<Long> handled = new CopyOnWriteArrayList<>();
     private final List<ErrorCode> ends = new CopyOnWriteArrayList<>();
 
-    /** The one behind it would move the cursor past messages that nobody has seen. */
+    /** Processing the next frame would advance the cursor past messages that were never handled. */
     @Test
     void afterAFrameThatCouldNotBeHandledComesNoOther() throws Exception {
         Wire wire = new Wire();

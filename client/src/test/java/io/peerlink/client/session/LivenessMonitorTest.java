@@ -12,7 +12,7 @@ class LivenessMonitorTest {
     private final LivenessMonitor liveness = new LivenessMonitor(TIMEOUT, TIMEOUT, 0);
     private long now;
 
-    /** Ticks until a verdict other than FINE; answers it, at {@link #now}. */
+    /** Advances the clock until the verdict is not HEALTHY, and returns that verdict. */
     private Verdict next(long heard, boolean owed) {
         for (int i = 0; i < 100; i++) {
             now += TICK;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that leads nowhere: the test is the router. */
+/** A fake channel without a network connection. The test acts as the router. */
 final class Wire extends ManagedChannel {
     final List<Call> calls = new ArrayList<>();
     private boolean shutdown;
@@ -47,14 +47,14 @@ final class Wire extends ManagedChannel {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the test gives what the method has
+    @SuppressWarnings("unchecked") // The test supplies messages of the method's types.
     public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
         Call call = new Call();
         calls.add(call);
         return (ClientCall<Q, R>) call;
     }
 
-    /** Whatever is sent on it is lost. */
+    /** A call that discards all sent messages. */
     static final class Call extends ClientCall<Object, Object> {
         @Nullable Listener<Object> listener;
 

@@ -1,4 +1,4 @@
-/** Tests of {@code session} alone. */
+/** Unit tests of the {@code session} package. */
 @NullMarked
 package io.peerlink.client.session;
 
