@@ -101,7 +101,8 @@ public final class StateMachine implements AutoCloseable {
             decided.accept(List.copyOf(outcomes));
         }
         List<Effect> effects = state.commit();
-        // Peer keys and the backlog are read from flushed data only. Flushing on every tick also exposes a disk fault promptly.
+        // Peer keys and the backlog are read from flushed data only. Flushing on every tick also exposes a disk fault
+        // promptly.
         if (ticked || tokensChanged || transaction.hasChanged(Tables.PEERS)) {
             store.flush();
         }
@@ -149,8 +150,8 @@ public final class StateMachine implements AutoCloseable {
      * @param parent the directory of published checkpoints; only read
      * @param staging the staging directory, on the same file system; existing content is deleted
      */
-    public Checkpoint prepareCheckpoint(Path parent, Path place) {
-        return checkpoints.prepare(parent, place);
+    public Checkpoint prepareCheckpoint(Path parent, Path staging) {
+        return checkpoints.prepare(parent, staging);
     }
 
     @Override

@@ -37,10 +37,10 @@ final class BacklogTest {
     }
 
     @Test
-    void countsWhatIsNotConfirmedReceiptsIncluded() {
+    void countsUnconfirmedMessagesAndReceipts() {
         assertThat(afterTick(ALL)).isEqualTo(new Backlog(0, 0, true));
 
-        scenario.ask("alice", send("bob", "1", TTL_MS), send("bob", "2", TTL_MS), send("carol", "3", TTL_MS));
+        scenario.execute("alice", send("bob", "1", TTL_MS), send("bob", "2", TTL_MS), send("carol", "3", TTL_MS));
         assertThat(afterTick(ALL)).isEqualTo(new Backlog(3, 2, true));
 
         scenario.apply(advance("bob", 2));
@@ -48,15 +48,15 @@ final class BacklogTest {
     }
 
     @Test
-    void looksAtNoMorePeersThanAllowed() {
-        scenario.ask("alice", send("bob", "1", TTL_MS), send("carol", "2", TTL_MS));
+    void stopsAtThePeerLimit() {
+        scenario.execute("alice", send("bob", "1", TTL_MS), send("carol", "2", TTL_MS));
 
         assertThat(afterTick(2)).isEqualTo(new Backlog(1, 1, false));
     }
 
     @Test
-    void theTablesTakeRoom() {
-        scenario.ask("alice", send("bob", "1", TTL_MS));
+    void reportsStoreUsage() {
+        scenario.execute("alice", send("bob", "1", TTL_MS));
 
         assertThat(scenario.machine.storeUse().rows()).isPositive();
         assertThat(scenario.machine.storeUse().memtableBytes()).isPositive();

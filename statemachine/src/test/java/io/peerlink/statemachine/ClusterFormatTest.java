@@ -16,7 +16,7 @@ final class ClusterFormatTest {
             .build();
 
     @Test
-    void beforeTheRaiseACheckpointHoldsNothingNew(@TempDir Path directory) {
+    void checkpointKeepsTheOldFormatUntilTheFormatIsRaised(@TempDir Path directory) {
         try (Scenario scenario = new Scenario(directory)) {
             scenario.format = Formats.BASELINE;
             scenario.peers("alice");
@@ -30,7 +30,7 @@ final class ClusterFormatTest {
     }
 
     @Test
-    void theRaiseSurvivesAnOlderEntryAndACheckpoint(@TempDir Path directory) {
+    void raisedFormatSurvivesAnOlderEntryAndACheckpoint(@TempDir Path directory) {
         Checkpoint checkpoint;
         try (Scenario scenario = new Scenario(directory)) {
             assertThat(scenario.one(RAISE)).isEqualTo(new Outcome.FormatRaised());

@@ -26,7 +26,7 @@ final class ContentDigestTest {
     @BeforeEach
     void openMachine() {
         scenario = new Scenario(directory).peers("alice", "bob", "mallory");
-        scenario.ask("alice", createPrivateGroup("closed"));
+        scenario.execute("alice", createPrivateGroup("closed"));
         before = scenario.view().digest();
     }
 
@@ -42,25 +42,25 @@ final class ContentDigestTest {
     }
 
     @Test
-    void aRefusalLeavesTheContentAsItWas() {
+    void rejectionDoesNotChangeTheContentDigest() {
         // Advance the clock far enough for the request to update the session's last-use time.
         scenario.timeMs += 60_000;
-        assertThat(scenario.askOne("mallory", send("closed", "let me in", TTL_MS)))
+        assertThat(scenario.executeOne("mallory", send("closed", "let me in", TTL_MS)))
                 .isInstanceOf(RequestResult.Refused.class);
         assertThat(scenario.one(register("alice", key("mallory")))).isInstanceOf(Outcome.Refused.class);
         assertOnlyBookkeepingChanged();
     }
 
     @Test
-    void sessionsAndTicksAreNoContent() {
+    void sessionsAndTicksDoNotChangeTheContentDigest() {
         scenario.apply(open("bob", key("bob"), 0));
         scenario.tick();
         assertOnlyBookkeepingChanged();
     }
 
     @Test
-    void whatPeersDoIsContent() {
-        scenario.ask("alice", send("bob", "hello", TTL_MS));
+    void sendsAndConfirmationsChangeTheContentDigest() {
+        scenario.execute("alice", send("bob", "hello", TTL_MS));
         StateDigest sent = scenario.view().digest();
         assertThat(sent.content()).isNotEqualTo(before.content());
         scenario.confirmAll("bob");

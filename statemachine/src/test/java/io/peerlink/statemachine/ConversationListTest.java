@@ -30,24 +30,24 @@ final class ConversationListTest {
     void conversationsOfTheReleasedFormatAreListedInOrder() {
         scenario.format = Formats.BASELINE;
         scenario.peers("alice", "gone");
-        scenario.ask("gone", Commands.send("alice", "trimmed", TTL_MS));
+        scenario.execute("gone", Commands.send("alice", "trimmed", TTL_MS));
         scenario.confirmAll("alice");
         scenario.tickAfter(Scenario.RETENTION_MS);
         List<String> expected = new ArrayList<>(List.of("alice~gone"));
         for (int i = 0; i < 450; i++) {
             String peer = "p" + (i * 7 % 450);
             scenario.peers(peer)
-                    .ask(peer, Commands.send("alice", "one", TTL_MS), Commands.send("alice", "two", TTL_MS));
+                    .execute(peer, Commands.send("alice", "one", TTL_MS), Commands.send("alice", "two", TTL_MS));
             expected.add(0, "alice~" + peer);
         }
-        scenario.ask("alice", Commands.createGroup("team"), Commands.send("team", "mine", TTL_MS));
+        scenario.execute("alice", Commands.createGroup("team"), Commands.send("team", "mine", TTL_MS));
         expected.add(0, "team");
         assertThat(scenario.rows()).containsEntry(ColumnFamily.CONVERSATION_LISTS, 0);
 
         scenario.format = Formats.NEWEST;
         // One of these is listed by the entry that raises the format, and the other is not.
         for (String peer : List.of("p0", "p99")) {
-            scenario.ask(peer, Commands.send("alice", "three", TTL_MS));
+            scenario.execute(peer, Commands.send("alice", "three", TTL_MS));
             expected.remove("alice~" + peer);
             expected.add(0, "alice~" + peer);
         }
@@ -78,7 +78,7 @@ final class ConversationListTest {
             scenario.apply(
                     scenario.next("bob", Commands.send("alice", "b", TTL_MS)),
                     scenario.next("alice", Commands.send("bob", "a", TTL_MS)));
-            scenario.ask("carol", Commands.send("alice", "c", TTL_MS));
+            scenario.execute("carol", Commands.send("alice", "c", TTL_MS));
         }
 
         List<ChatView.Conversation> listed = page("alice", 10).conversations();
@@ -93,7 +93,7 @@ final class ConversationListTest {
     void aPageEndsAfterOneMebibyteOfBodies() {
         scenario.peers("alice");
         for (int i = 0; i < 8; i++) {
-            scenario.peers("p" + i).ask("p" + i, Commands.send("alice", "x".repeat(256 * 1024), TTL_MS));
+            scenario.peers("p" + i).execute("p" + i, Commands.send("alice", "x".repeat(256 * 1024), TTL_MS));
         }
 
         assertThat(page("alice", 100).conversations()).hasSize(4);

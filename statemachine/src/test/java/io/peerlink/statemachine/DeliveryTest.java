@@ -44,28 +44,29 @@ final class DeliveryTest {
 
     @Test
     void rejectsSendToUnknownPeer() {
-        assertThat(scenario.askOne("alice", send("nobody", "x", TTL_MS))).isEqualTo(refused(Rejection.UNKNOWN_NAME));
+        assertThat(scenario.executeOne("alice", send("nobody", "x", TTL_MS)))
+                .isEqualTo(refused(Rejection.UNKNOWN_NAME));
     }
 
     @Test
-    void numbersAConversationFromBothSides() {
-        scenario.ask("alice", send("bob", "a", TTL_MS));
-        RequestResult answer = scenario.askOne("bob", send("alice", "b", TTL_MS));
+    void bothPeersShareOneConversationSequence() {
+        scenario.execute("alice", send("bob", "a", TTL_MS));
+        RequestResult answer = scenario.executeOne("bob", send("alice", "b", TTL_MS));
 
         assertThat(answer).isEqualTo(new RequestResult.Sent("alice~bob", 2, scenario.timeMs, 1));
     }
 
     /** Otherwise a peer that only sends could never confirm its receipts. */
     @Test
-    void confirmsReceiptsAloneUpToTheFirstMessageThatIsOwed() {
-        scenario.ask("alice", send("bob", "a", TTL_MS));
+    void receiptsOnlyAckStopsAtTheFirstPendingMessage() {
+        scenario.execute("alice", send("bob", "a", TTL_MS));
         scenario.confirmAll("bob");
-        scenario.ask("bob", send("alice", "expires", 100));
+        scenario.execute("bob", send("alice", "expires", 100));
         scenario.tickAfter(200);
-        scenario.ask("alice", send("bob", "b", TTL_MS));
+        scenario.execute("alice", send("bob", "b", TTL_MS));
         scenario.confirmAll("bob");
-        scenario.ask("bob", send("alice", "waits", TTL_MS));
-        scenario.ask("alice", send("bob", "c", TTL_MS));
+        scenario.execute("bob", send("alice", "waits", TTL_MS));
+        scenario.execute("alice", send("bob", "c", TTL_MS));
         scenario.confirmAll("bob");
 
         assertThat(scenario.one(advanceReceipts("alice", 5))).isEqualTo(new Outcome.CursorAdvanced(3));
@@ -76,7 +77,7 @@ final class DeliveryTest {
     }
 
     @Test
-    void tellsEachPeerOncePerEntryThatItsInboxGrew() {
+    void emitsOneInboxEffectPerPeerAndEntry() {
         ApplyResult result = scenario.apply(
                 scenario.next("alice", send("bob", "a", TTL_MS), send("carol", "b", TTL_MS), send("bob", "c", TTL_MS)),
                 advance("bob", 1));
@@ -90,9 +91,9 @@ final class DeliveryTest {
     }
 
     @Test
-    void tellsTheSenderOfDeliveryOncePerConversation() {
-        scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
-        scenario.ask("alice", send("bob", "c", TTL_MS));
+    void sendsOneDeliveryReceiptPerConversation() {
+        scenario.execute("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
+        scenario.execute("alice", send("bob", "c", TTL_MS));
 
         scenario.confirmAll("bob");
 
@@ -101,8 +102,8 @@ final class DeliveryTest {
     }
 
     @Test
-    void causesNoReceiptsByConfirmingReceipts() {
-        scenario.ask("alice", send("bob", "a", TTL_MS));
+    void confirmingReceiptsGeneratesNoReceipts() {
+        scenario.execute("alice", send("bob", "a", TTL_MS));
         scenario.confirmAll("bob");
 
         scenario.confirmAll("alice");
@@ -113,7 +114,7 @@ final class DeliveryTest {
 
     @Test
     void trimsInboxRowsOnlyWhenWhollyConfirmed() {
-        scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS), send("bob", "c", TTL_MS));
+        scenario.execute("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS), send("bob", "c", TTL_MS));
 
         scenario.apply(advance("bob", 2));
 
@@ -123,8 +124,8 @@ final class DeliveryTest {
     }
 
     @Test
-    void keepsTheDeliveryTimeOfEachStep() {
-        scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
+    void keepsTheDeliveryTimeOfEachAck() {
+        scenario.execute("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
         scenario.apply(advance("bob", 1));
         long firstAtMs = scenario.timeMs;
         scenario.timeMs += 500;
@@ -138,14 +139,14 @@ final class DeliveryTest {
     }
 
     @Test
-    void remembersWhereAMessageStandsInTheLogAndWhatHappenedWhen() {
-        scenario.ask("alice", send("bob", "a", TTL_MS));
+    void statusReportsLogPositionAndTimestamps() {
+        scenario.execute("alice", send("bob", "a", TTL_MS));
         LogPosition sent = scenario.view().applied();
         scenario.timeMs += 500;
         scenario.apply(advance("bob", 1));
         long deliveredAtMs = scenario.timeMs;
         scenario.timeMs += 500;
-        scenario.ask("bob", Commands.markRead("alice~bob", 1));
+        scenario.execute("bob", Commands.markRead("alice~bob", 1));
 
         var status =
                 scenario.view().status("alice", "alice~bob", 1, false, "", 10).orElseThrow();
@@ -158,7 +159,7 @@ final class DeliveryTest {
 
     @Test
     void neverMovesACursorBackOrBeyondTheHead() {
-        scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
+        scenario.execute("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
         scenario.apply(advance("bob", 2));
 
         assertThat(scenario.one(advance("bob", 1))).isEqualTo(new Outcome.CursorAdvanced(2));
@@ -168,10 +169,10 @@ final class DeliveryTest {
 
     @Test
     void letsAPeerSendToItself() {
-        assertThat(scenario.askOne("alice", send("alice", "note", TTL_MS)))
+        assertThat(scenario.executeOne("alice", send("alice", "note", TTL_MS)))
                 .isEqualTo(new RequestResult.Sent("alice~alice", 1, scenario.timeMs, 1));
         scenario.apply(advance("alice", 1));
-        scenario.ask("alice", markRead("alice~alice", 0));
+        scenario.execute("alice", markRead("alice~alice", 0));
 
         assertThat(scenario.receipts("alice"))
                 .containsExactly("DELIVERED alice alice~alice 1..1", "READ alice alice~alice 1..1");
@@ -179,40 +180,41 @@ final class DeliveryTest {
 
     @Test
     void anOlderEntryRefusesAReadMarkOnAnUnconfirmedMessage() {
-        scenario.ask("alice", send("bob", "a", TTL_MS));
+        scenario.execute("alice", send("bob", "a", TTL_MS));
         scenario.format = Formats.QUEUES_AND_CHAT;
 
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 1))).isEqualTo(refused(Rejection.NOT_DELIVERED));
+        assertThat(scenario.executeOne("bob", markRead("alice~bob", 1))).isEqualTo(refused(Rejection.NOT_DELIVERED));
     }
 
     @Test
-    void marksReadOnlyWhatWasDelivered() {
-        scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
-        scenario.ask("bob", send("alice", "own", TTL_MS));
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 1))).isInstanceOf(RequestResult.Done.class);
+    void marksOnlyDeliveredMessagesAsRead() {
+        scenario.execute("alice", send("bob", "a", TTL_MS), send("bob", "b", TTL_MS));
+        scenario.execute("bob", send("alice", "own", TTL_MS));
+        assertThat(scenario.executeOne("bob", markRead("alice~bob", 1))).isInstanceOf(RequestResult.Done.class);
         assertThat(scenario.receipts("alice")).isEmpty();
         scenario.apply(advance("bob", 1));
 
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 4))).isEqualTo(refused(Rejection.NOT_DELIVERED));
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 3))).isInstanceOf(RequestResult.Done.class);
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 0))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("bob", markRead("alice~bob", 4))).isEqualTo(refused(Rejection.NOT_DELIVERED));
+        assertThat(scenario.executeOne("bob", markRead("alice~bob", 3))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("bob", markRead("alice~bob", 0))).isInstanceOf(RequestResult.Done.class);
         assertThat(scenario.receipts("alice"))
                 .containsExactly("DELIVERED bob alice~bob 1..1", "READ bob alice~bob 1..1");
-        assertThat(scenario.askOne("carol", markRead("alice~bob", 1)))
+        assertThat(scenario.executeOne("carol", markRead("alice~bob", 1)))
                 .isEqualTo(refused(Rejection.UNKNOWN_CONVERSATION));
-        assertThat(scenario.askOne("carol", markRead("alice~carol", 0)))
+        assertThat(scenario.executeOne("carol", markRead("alice~carol", 0)))
                 .isEqualTo(refused(Rejection.UNKNOWN_CONVERSATION));
-        assertThat(scenario.askOne("carol", markRead("nothing", 0))).isEqualTo(refused(Rejection.UNKNOWN_CONVERSATION));
+        assertThat(scenario.executeOne("carol", markRead("nothing", 0)))
+                .isEqualTo(refused(Rejection.UNKNOWN_CONVERSATION));
     }
 
     @Test
-    void givesGroupMessagesToMembersAtTheirPlace() {
-        scenario.ask("alice", createGroup("team"), send("team", "alone", TTL_MS));
-        scenario.ask("bob", joinGroup("team"));
-        scenario.ask("alice", send("team", "two", TTL_MS));
-        scenario.ask("carol", joinGroup("team"));
+    void deliversGroupMessagesToTheMembersAtSendTime() {
+        scenario.execute("alice", createGroup("team"), send("team", "alone", TTL_MS));
+        scenario.execute("bob", joinGroup("team"));
+        scenario.execute("alice", send("team", "two", TTL_MS));
+        scenario.execute("carol", joinGroup("team"));
 
-        assertThat(scenario.askOne("alice", send("team", "three", TTL_MS)))
+        assertThat(scenario.executeOne("alice", send("team", "three", TTL_MS)))
                 .isEqualTo(new RequestResult.Sent("team", 3, scenario.timeMs, 2));
         assertThat(scenario.bodies("bob")).containsExactly("two", "three");
         assertThat(scenario.bodies("carol")).containsExactly("three");
@@ -221,24 +223,24 @@ final class DeliveryTest {
     }
 
     @Test
-    void refusesWhatAGroupDoesNotAllow() {
-        scenario.ask("alice", createGroup("team"));
+    void rejectsInvalidGroupRequests() {
+        scenario.execute("alice", createGroup("team"));
 
-        assertThat(scenario.askOne("bob", createGroup("team"))).isEqualTo(refused(Rejection.GROUP_EXISTS));
-        assertThat(scenario.askOne("bob", createGroup("alice"))).isEqualTo(refused(Rejection.NAME_TAKEN));
-        assertThat(scenario.askOne("bob", send("team", "x", TTL_MS))).isEqualTo(refused(Rejection.NOT_A_MEMBER));
-        assertThat(scenario.askOne("bob", leaveGroup("team"))).isEqualTo(refused(Rejection.NOT_A_MEMBER));
-        assertThat(scenario.askOne("alice", joinGroup("team"))).isEqualTo(refused(Rejection.ALREADY_A_MEMBER));
-        assertThat(scenario.askOne("alice", joinGroup("bob"))).isEqualTo(refused(Rejection.NOT_A_GROUP));
-        assertThat(scenario.askOne("alice", leaveGroup("bob"))).isEqualTo(refused(Rejection.NOT_A_GROUP));
-        assertThat(scenario.askOne("alice", joinGroup("nothing"))).isEqualTo(refused(Rejection.UNKNOWN_NAME));
-        assertThat(scenario.askOne("alice", leaveGroup("nothing"))).isEqualTo(refused(Rejection.UNKNOWN_NAME));
+        assertThat(scenario.executeOne("bob", createGroup("team"))).isEqualTo(refused(Rejection.GROUP_EXISTS));
+        assertThat(scenario.executeOne("bob", createGroup("alice"))).isEqualTo(refused(Rejection.NAME_TAKEN));
+        assertThat(scenario.executeOne("bob", send("team", "x", TTL_MS))).isEqualTo(refused(Rejection.NOT_A_MEMBER));
+        assertThat(scenario.executeOne("bob", leaveGroup("team"))).isEqualTo(refused(Rejection.NOT_A_MEMBER));
+        assertThat(scenario.executeOne("alice", joinGroup("team"))).isEqualTo(refused(Rejection.ALREADY_A_MEMBER));
+        assertThat(scenario.executeOne("alice", joinGroup("bob"))).isEqualTo(refused(Rejection.NOT_A_GROUP));
+        assertThat(scenario.executeOne("alice", leaveGroup("bob"))).isEqualTo(refused(Rejection.NOT_A_GROUP));
+        assertThat(scenario.executeOne("alice", joinGroup("nothing"))).isEqualTo(refused(Rejection.UNKNOWN_NAME));
+        assertThat(scenario.executeOne("alice", leaveGroup("nothing"))).isEqualTo(refused(Rejection.UNKNOWN_NAME));
     }
 
     @Test
     void sendsGroupReceiptsPerRecipient() {
         team();
-        scenario.ask("alice", send("team", "a", TTL_MS));
+        scenario.execute("alice", send("team", "a", TTL_MS));
 
         scenario.confirmAll("bob");
         scenario.confirmAll("carol");
@@ -247,15 +249,15 @@ final class DeliveryTest {
     }
 
     @Test
-    void owesALeaverNothingAndTellsTheSenders() {
+    void leavingEndsPendingMessagesAndSendsLeftReceipts() {
         team();
-        scenario.ask("alice", send("team", "a1", TTL_MS));
+        scenario.execute("alice", send("team", "a1", TTL_MS));
         scenario.confirmAll("bob");
-        scenario.ask("alice", send("team", "a2", TTL_MS));
-        scenario.ask("carol", send("team", "c3", TTL_MS));
-        scenario.ask("alice", send("team", "a4", TTL_MS), send("bob", "direct", TTL_MS));
+        scenario.execute("alice", send("team", "a2", TTL_MS));
+        scenario.execute("carol", send("team", "c3", TTL_MS));
+        scenario.execute("alice", send("team", "a4", TTL_MS), send("bob", "direct", TTL_MS));
 
-        scenario.ask("bob", leaveGroup("team"));
+        scenario.execute("bob", leaveGroup("team"));
 
         assertThat(scenario.bodies("bob")).containsExactly("direct");
         assertThat(scenario.receipts("alice")).containsExactly("DELIVERED bob team 1..1", "LEFT bob team 2..4");
@@ -267,27 +269,27 @@ final class DeliveryTest {
     }
 
     @Test
-    void letsALeaverMarkReadOnlyWhatItHad() {
+    void formerMemberMarksOnlyDeliveredMessagesAsRead() {
         team();
-        scenario.ask("alice", send("team", "had", TTL_MS));
+        scenario.execute("alice", send("team", "had", TTL_MS));
         scenario.confirmAll("bob");
-        scenario.ask("alice", send("team", "not had", TTL_MS));
-        scenario.ask("bob", leaveGroup("team"));
-        scenario.ask("alice", send("team", "not for him", TTL_MS));
+        scenario.execute("alice", send("team", "not had", TTL_MS));
+        scenario.execute("bob", leaveGroup("team"));
+        scenario.execute("alice", send("team", "not for him", TTL_MS));
 
-        assertThat(scenario.askOne("bob", markRead("team", 3))).isEqualTo(refused(Rejection.NOT_DELIVERED));
-        assertThat(scenario.askOne("bob", markRead("team", 2))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("bob", markRead("team", 3))).isEqualTo(refused(Rejection.NOT_DELIVERED));
+        assertThat(scenario.executeOne("bob", markRead("team", 2))).isInstanceOf(RequestResult.Done.class);
         assertThat(scenario.receipts("alice")).endsWith("READ bob team 1..1");
     }
 
     @Test
-    void entitlesARejoinerOnlyToItsMemberships() {
+    void rejoinedMemberSeesOnlyMessagesFromItsMemberships() {
         team();
-        scenario.ask("alice", send("team", "a1", TTL_MS));
-        scenario.ask("bob", leaveGroup("team"));
-        scenario.ask("alice", send("team", "a2", TTL_MS));
-        scenario.ask("bob", joinGroup("team"));
-        scenario.ask("alice", send("team", "a3", TTL_MS));
+        scenario.execute("alice", send("team", "a1", TTL_MS));
+        scenario.execute("bob", leaveGroup("team"));
+        scenario.execute("alice", send("team", "a2", TTL_MS));
+        scenario.execute("bob", joinGroup("team"));
+        scenario.execute("alice", send("team", "a3", TTL_MS));
         scenario.confirmAll("bob");
 
         var history = scenario.view().history("bob", "team", 0, 10).orElseThrow();
@@ -305,8 +307,8 @@ final class DeliveryTest {
     }
 
     @Test
-    void expiresWhatWaitedTooLongAndTellsTheSender() {
-        scenario.ask("alice", send("bob", "a", 100), send("bob", "b", 5_000), send("bob", "c", 100));
+    void expiresOverdueMessagesAndSendsReceipts() {
+        scenario.execute("alice", send("bob", "a", 100), send("bob", "b", 5_000), send("bob", "c", 100));
         scenario.tickAfter(200);
 
         assertThat(scenario.bodies("bob")).containsExactly("b");
@@ -319,9 +321,9 @@ final class DeliveryTest {
     }
 
     @Test
-    void doesNotExpireWhatWasDelivered() {
+    void doesNotExpireDeliveredMessages() {
         team();
-        scenario.ask("alice", send("team", "a", 100));
+        scenario.execute("alice", send("team", "a", 100));
         scenario.confirmAll("bob");
         scenario.tickAfter(200);
 
@@ -329,9 +331,9 @@ final class DeliveryTest {
     }
 
     @Test
-    void deletesHistoryOnlyLongAfterEverybodyHadIt() {
+    void trimsHistoryOneRetentionTimeAfterTheLastDelivery() {
         team();
-        scenario.ask("alice", send("team", "a", Long.MAX_VALUE / 4));
+        scenario.execute("alice", send("team", "a", Long.MAX_VALUE / 4));
         scenario.confirmAll("bob");
         scenario.tickAfter(RETENTION_MS + 10);
         assertThat(scenario.view().status("alice", "team", 1, false, "", 10)).isPresent();
@@ -344,13 +346,13 @@ final class DeliveryTest {
         assertThat(scenario.view().status("alice", "team", 1, false, "", 10)).isEmpty();
         assertThat(scenario.view().history("alice", "team", 0, 10).orElseThrow().messages())
                 .isEmpty();
-        assertThat(scenario.askOne("alice", send("team", "next", TTL_MS)))
+        assertThat(scenario.executeOne("alice", send("team", "next", TTL_MS)))
                 .isEqualTo(new RequestResult.Sent("team", 2, scenario.timeMs, 2));
     }
 
     @Test
-    void stillOwesNothingForATrimmedMessageThatExpired() {
-        scenario.ask("alice", send("bob", "gone", 100));
+    void expiredMessageStaysEndedAfterTrimming() {
+        scenario.execute("alice", send("bob", "gone", 100));
         scenario.tickAfter(200);
         scenario.tickAfter(RETENTION_MS + 10);
         assertThat(scenario.view().status("alice", "alice~bob", 1, false, "", 10))
@@ -363,9 +365,9 @@ final class DeliveryTest {
     }
 
     @Test
-    void stopsATickAtItsBoundAndSaysSo() {
+    void tickStopsAtItsBudgetAndReportsRemainingWork() {
         for (int i = 0; i < 5; i++) {
-            scenario.ask("alice", send("bob", "a" + i, 100));
+            scenario.execute("alice", send("bob", "a" + i, 100));
         }
         scenario.timeMs += 500;
 
@@ -378,17 +380,17 @@ final class DeliveryTest {
     }
 
     private void team() {
-        scenario.ask("alice", createGroup("team"));
-        scenario.ask("bob", joinGroup("team"));
-        scenario.ask("carol", joinGroup("team"));
+        scenario.execute("alice", createGroup("team"));
+        scenario.execute("bob", joinGroup("team"));
+        scenario.execute("carol", joinGroup("team"));
     }
 
     /** Scanning the inbox on each leave would read 12 million rows and block the apply thread for seconds. */
     @Test
-    void whoComesAndGoesInAGroupCostsNothingHoweverMuchWaits() {
-        scenario.ask("alice", createGroup("team"));
+    void repeatedJoinAndLeaveDoesNotScanTheInbox() {
+        scenario.execute("alice", createGroup("team"));
         for (int i = 0; i < 4_000; i++) {
-            scenario.ask("bob", send("bob", "x", TTL_MS));
+            scenario.execute("bob", send("bob", "x", TTL_MS));
         }
         Request[] requests = Stream.generate(() -> Stream.of(joinGroup("team"), leaveGroup("team")))
                 .limit(3_000)
@@ -396,7 +398,7 @@ final class DeliveryTest {
                 .toArray(Request[]::new);
 
         long begin = System.nanoTime();
-        assertThat(scenario.ask("bob", requests)).hasOnlyElementsOfType(RequestResult.Done.class);
+        assertThat(scenario.execute("bob", requests)).hasOnlyElementsOfType(RequestResult.Done.class);
         assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(4));
     }
 }

@@ -29,9 +29,9 @@ final class DirectoryTest {
     @BeforeEach
     void publish() {
         scenario.peers("viewer", "ann", "anton", "bob");
-        scenario.ask("ann", profile(List.of("ann", "anna anders", "anders"), "ops"));
-        scenario.ask("anton", profile(List.of("anton"), "ops", "dev"));
-        scenario.ask("bob", profile(List.of("bob", "bob andrews", "andrews"), "dev"));
+        scenario.execute("ann", profile(List.of("ann", "anna anders", "anders"), "ops"));
+        scenario.execute("anton", profile(List.of("anton"), "ops", "dev"));
+        scenario.execute("bob", profile(List.of("bob", "bob andrews", "andrews"), "dev"));
     }
 
     @Test
@@ -46,9 +46,9 @@ final class DirectoryTest {
 
     @Test
     void omitsPeersThatBlockTheViewerAndReplacedEntries() {
-        scenario.ask("ann", Commands.setBlocked("viewer", true));
-        scenario.ask("bob", profile(List.of("bob")));
-        scenario.ask("anton", profile(List.of()));
+        scenario.execute("ann", Commands.setBlocked("viewer", true));
+        scenario.execute("bob", profile(List.of("bob")));
+        scenario.execute("anton", profile(List.of()));
 
         assertThat(search("an", "")).isEmpty();
         assertThat(search("", "")).containsExactly("bob");

@@ -25,32 +25,32 @@ final class DueWorkTest {
     Path directory;
 
     @Test
-    void aTickThatMayDoLittleDoesThatAndTheNextGoesOn() {
+    void nextTickResumesAPartlyProcessedTaskRow() {
         try (Scenario scenario = new Scenario(directory.resolve("one")).peers("a", "b", "c", "d", "e", "f")) {
             LogPosition sent = sendToAll(scenario.machine);
             long now = scenario.view().clockMs() + TTL;
 
             // Each task costs eight rows: its own, the message's, and the reads and writes for two peers.
-            List<Set<String>> told = new ArrayList<>();
+            List<Set<String>> expired = new ArrayList<>();
             LogPosition position = next(sent);
             scenario.machine.apply(position, batch(now, tick(LONG, LONG, 11)));
-            told.add(told(scenario.machine));
+            expired.add(expiredRecipients(scenario.machine));
             Checkpoint checkpoint = scenario.machine.checkpoint(directory.resolve("checkpoints"), position);
             try (StateMachine restored = StateMachine.open(directory.resolve("two"), checkpoint)) {
                 for (int i = 0; i < 2; i++) {
                     position = next(position);
                     restored.apply(position, batch(now, tick(LONG, LONG, 11)));
-                    told.add(told(restored));
+                    expired.add(expiredRecipients(restored));
                 }
             }
-            assertThat(told.get(0)).containsExactly("b", "c");
-            assertThat(told.get(1)).containsExactly("b", "c", "d", "e");
-            assertThat(told.get(2)).containsExactly("b", "c", "d", "e", "f");
+            assertThat(expired.get(0)).containsExactly("b", "c");
+            assertThat(expired.get(1)).containsExactly("b", "c", "d", "e");
+            assertThat(expired.get(2)).containsExactly("b", "c", "d", "e", "f");
         }
     }
 
     @Test
-    void aTickSeesWhatCameBeforeItInItsEntryAndWhatComesBehindItStays() {
+    void tasksScheduledBeforeAndAfterATickInOneEntryAreKept() {
         try (Scenario scenario = new Scenario(directory.resolve("one")).peers("a", "b", "c", "d")) {
             StateMachine machine = scenario.machine;
             long now = scenario.view().clockMs();
@@ -65,7 +65,7 @@ final class DueWorkTest {
             position = next(position);
             machine.apply(position, batch(now + TTL, tick(LONG, LONG, 1_000)));
 
-            assertThat(told(machine)).containsExactly("b", "c", "d");
+            assertThat(expiredRecipients(machine)).containsExactly("b", "c", "d");
             assertThat(machine.view().inboxState("a").orElseThrow().head())
                     .as("two for b")
                     .isEqualTo(4);
@@ -73,7 +73,7 @@ final class DueWorkTest {
     }
 
     /** Returns the peers for which a's inbox has an expiry receipt. */
-    private static Set<String> told(StateMachine machine) {
+    private static Set<String> expiredRecipients(StateMachine machine) {
         Set<String> peers = new TreeSet<>();
         machine.view()
                 .readInbox("a", 0, StateView.InboxFilter.ALL, 1_000, 1 << 20)

@@ -33,11 +33,11 @@ final class EndedMessagesTest {
 
     /** A sender that missed the EXPIRED receipt would otherwise treat the message as delivered and read. */
     @Test
-    void noReceiptSpansWhatExpired() {
-        scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", 100), send("bob", "c", TTL_MS));
+    void noReceiptSpansAnExpiredMessage() {
+        scenario.execute("alice", send("bob", "a", TTL_MS), send("bob", "b", 100), send("bob", "c", TTL_MS));
         scenario.tickAfter(200);
         scenario.confirmAll("bob");
-        scenario.ask("bob", markRead("alice~bob", 0));
+        scenario.execute("bob", markRead("alice~bob", 0));
 
         assertThat(scenario.receipts("alice"))
                 .containsExactly(
@@ -49,19 +49,19 @@ final class EndedMessagesTest {
     }
 
     @Test
-    void whatExpiredWhileItWasShownMayBeMarkedAsRead() {
-        scenario.ask("alice", send("bob", "a", TTL_MS), send("bob", "b", 100));
+    void readMarkMayReferToAnExpiredMessage() {
+        scenario.execute("alice", send("bob", "a", TTL_MS), send("bob", "b", 100));
         scenario.tickAfter(200);
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 2)))
+        assertThat(scenario.executeOne("bob", markRead("alice~bob", 2)))
                 .as("not confirmed")
                 .isInstanceOf(RequestResult.Done.class);
         assertThat(scenario.state("alice", "alice~bob", 1, "bob")).isEqualTo(RecipientState.SENT);
         scenario.confirmAll("bob");
 
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 2))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("bob", markRead("alice~bob", 2))).isInstanceOf(RequestResult.Done.class);
 
         assertThat(scenario.receipts("alice")).endsWith("READ bob alice~bob 1..1");
         assertThat(scenario.state("alice", "alice~bob", 2, "bob")).isEqualTo(RecipientState.EXPIRED);
-        assertThat(scenario.askOne("bob", markRead("alice~bob", 3))).isEqualTo(refused(Rejection.NOT_DELIVERED));
+        assertThat(scenario.executeOne("bob", markRead("alice~bob", 3))).isEqualTo(refused(Rejection.NOT_DELIVERED));
     }
 }

@@ -21,7 +21,7 @@ final class ExpireDeliveriesTest {
     void sendFour(@TempDir Path directory) {
         scenario = new Scenario(directory).peers("alice", "bob");
         for (String body : new String[] {"1", "2", "3", "4"}) {
-            scenario.ask("alice", send("bob", body, Scenario.TTL_MS));
+            scenario.execute("alice", send("bob", body, Scenario.TTL_MS));
         }
     }
 
@@ -48,7 +48,7 @@ final class ExpireDeliveriesTest {
     void confirmedAndEndedMessagesAreNotAffected() {
         scenario.apply(advance("bob", 1));
 
-        scenario.ask("bob", expire(1, 2), expire(2, 3));
+        scenario.execute("bob", expire(1, 2), expire(2, 3));
 
         assertThat(scenario.state("alice", "alice~bob", 1, "bob")).isEqualTo(RecipientState.DELIVERED);
         assertThat(scenario.receipts("alice"))
@@ -58,7 +58,7 @@ final class ExpireDeliveriesTest {
 
     @Test
     void aRangeBeyondTheHeadIsRefused() {
-        assertThat(scenario.askOne("bob", expire(4, 5))).isEqualTo(Scenario.refused(Rejection.CURSOR_BEYOND_HEAD));
+        assertThat(scenario.executeOne("bob", expire(4, 5))).isEqualTo(Scenario.refused(Rejection.CURSOR_BEYOND_HEAD));
         assertThat(scenario.bodies("bob")).hasSize(4);
     }
 }

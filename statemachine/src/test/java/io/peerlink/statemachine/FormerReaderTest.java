@@ -48,34 +48,34 @@ final class FormerReaderTest {
     }
 
     @Test
-    void aReaderDoesNotGetItsVoiceBackByComingBack() {
+    void readerStaysReadOnlyAfterRejoining() {
         Request word = send("team", "x", TTL_MS);
         for (int i = 0; i < 2; i++) {
             done("bob", leaveGroup("team"));
             scenario.tickAfter(Scenario.RETENTION_MS * 2);
             done("bob", joinGroup("team"));
-            assertThat(scenario.askOne("bob", word)).isEqualTo(refused(Rejection.READ_ONLY));
+            assertThat(scenario.executeOne("bob", word)).isEqualTo(refused(Rejection.READ_ONLY));
         }
         done("alice", remove("team", "bob", true));
         done("alice", unban("team", "bob"));
         done("bob", joinGroup("team"));
-        assertThat(scenario.askOne("bob", word)).as("removed").isEqualTo(refused(Rejection.READ_ONLY));
+        assertThat(scenario.executeOne("bob", word)).as("removed").isEqualTo(refused(Rejection.READ_ONLY));
 
         done("alice", setRole("team", "bob", Role.ROLE_MEMBER, false));
         done("bob", leaveGroup("team"));
         done("bob", joinGroup("team"));
-        assertThat(scenario.askOne("bob", word)).as("a member again").isInstanceOf(RequestResult.Sent.class);
+        assertThat(scenario.executeOne("bob", word)).as("a member again").isInstanceOf(RequestResult.Sent.class);
 
         done("alice", setRole("team", "bob", Role.ROLE_READER, false));
         done("bob", leaveGroup("team"));
         done("alice", invite("team", "bob"));
         done("bob", joinGroup("team"));
-        assertThat(scenario.askOne("bob", word)).as("invited").isInstanceOf(RequestResult.Sent.class);
+        assertThat(scenario.executeOne("bob", word)).as("invited").isInstanceOf(RequestResult.Sent.class);
         assertThat(scenario.rows()).containsEntry(ColumnFamily.FORMER_READERS, 0);
     }
 
     @Test
-    void aDeletedGroupForgetsItsReaders() {
+    void deletingAGroupDeletesItsFormerReaders() {
         done("alice", setRole("team", "carol", Role.ROLE_READER, false));
         done("bob", leaveGroup("team"));
         assertThat(scenario.rows()).containsEntry(ColumnFamily.FORMER_READERS, 1);
@@ -85,7 +85,7 @@ final class FormerReaderTest {
     }
 
     @Test
-    void ofOneGroupSoManyAreKept() {
+    void formerReadersPerGroupAreLimited() {
         for (int i = 0; i < 11; i++) {
             List<Command> commands = new ArrayList<>();
             for (int j = 0; j < 1_000; j++) {
@@ -108,6 +108,6 @@ final class FormerReaderTest {
     }
 
     private void done(String peer, Request request) {
-        assertThat(scenario.askOne(peer, request)).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne(peer, request)).isInstanceOf(RequestResult.Done.class);
     }
 }

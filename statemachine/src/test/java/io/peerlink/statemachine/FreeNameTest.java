@@ -35,17 +35,17 @@ final class FreeNameTest {
 
     @Test
     void aPeerCanRegisterAFreedName() {
-        scenario.ask("mallory", Commands.createGroup("newhire"), Commands.delete("newhire"));
+        scenario.execute("mallory", Commands.createGroup("newhire"), Commands.delete("newhire"));
 
         assertThat(scenario.apply(free("newhire"), free("newhire")).outcomes()).containsOnly(FREED);
 
-        scenario.peers("newhire").ask("alice", Commands.send("newhire", "welcome", 60_000));
+        scenario.peers("newhire").execute("alice", Commands.send("newhire", "welcome", 60_000));
         assertThat(scenario.bodies("newhire")).containsExactly("welcome");
     }
 
     @Test
     void aNameThatIsInUseOrHeldAMessageStaysTaken() {
-        scenario.ask(
+        scenario.execute(
                 "alice",
                 Commands.createGroup("live"),
                 Commands.createGroup("used"),
@@ -58,35 +58,37 @@ final class FreeNameTest {
 
     @Test
     void theNextGroupInheritsNoInvitationBanOrMembership() {
-        scenario.ask(
+        scenario.execute(
                 "mallory",
                 Commands.createPrivateGroup("team"),
                 Commands.invite("team", "bob"),
                 Commands.remove("team", "carol", true),
                 Commands.delete("team"));
         scenario.one(free("team"));
-        scenario.ask("alice", Commands.createPrivateGroup("team"));
+        scenario.execute("alice", Commands.createPrivateGroup("team"));
 
-        assertThat(scenario.askOne("bob", Commands.joinGroup("team"))).isEqualTo(refused(Rejection.NOT_INVITED));
+        assertThat(scenario.executeOne("bob", Commands.joinGroup("team"))).isEqualTo(refused(Rejection.NOT_INVITED));
         assertThat(scenario.view().invitationsOf("bob", "", 10)).isEmpty();
-        assertThat(scenario.askOne("mallory", Commands.markRead("team", 0)))
+        assertThat(scenario.executeOne("mallory", Commands.markRead("team", 0)))
                 .isEqualTo(refused(Rejection.UNKNOWN_CONVERSATION));
         for (String peer : new String[] {"bob", "carol"}) {
-            scenario.ask("alice", Commands.invite("team", peer));
-            assertThat(scenario.askOne(peer, Commands.joinGroup("team"))).isInstanceOf(RequestResult.Done.class);
+            scenario.execute("alice", Commands.invite("team", peer));
+            assertThat(scenario.executeOne(peer, Commands.joinGroup("team"))).isInstanceOf(RequestResult.Done.class);
         }
         assertNoInvitationIsCounted("bob", "team");
     }
 
     @Test
-    void aVoidInvitationMakesRoomForANewOne() {
-        scenario.ask("mallory", Commands.createGroup("team"), Commands.invite("team", "bob"), Commands.delete("team"));
+    void staleInvitationDoesNotCountTowardsTheLimit() {
+        scenario.execute(
+                "mallory", Commands.createGroup("team"), Commands.invite("team", "bob"), Commands.delete("team"));
         scenario.one(free("team"));
-        scenario.ask("alice", Commands.createGroup("team"), Commands.createGroup("other"));
+        scenario.execute("alice", Commands.createGroup("team"), Commands.createGroup("other"));
 
-        assertThat(scenario.askOne("alice", Commands.invite("other", "bob", 1))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("alice", Commands.invite("other", "bob", 1)))
+                .isInstanceOf(RequestResult.Done.class);
 
-        scenario.ask("bob", Commands.joinGroup("other"));
+        scenario.execute("bob", Commands.joinGroup("other"));
         assertNoInvitationIsCounted("bob", "team");
     }
 
@@ -105,27 +107,27 @@ final class FreeNameTest {
                 scenario.next("bob", Commands.joinGroup("jobs")));
         scenario.tickAfter(1_000);
 
-        scenario.ask("alice", Commands.send("jobs", "for the group", 60_000));
+        scenario.execute("alice", Commands.send("jobs", "for the group", 60_000));
         scenario.confirmAll("bob");
         assertThat(scenario.state("alice", "jobs", 1, "bob")).isEqualTo(RecipientState.DELIVERED);
     }
 
     @Test
-    void manyRowsTakeSeveralCommands() {
+    void freeingAGroupWithManyRowsTakesSeveralCommands() {
         String[] names = IntStream.range(0, 1_200).mapToObj(i -> "p" + i).toArray(String[]::new);
         scenario.apply(IntStream.range(0, names.length)
                 .mapToObj(i -> Commands.register(names[i], Commands.key(names[i])))
                 .toArray(Command[]::new));
-        scenario.ask("mallory", Commands.createGroup("big"));
-        scenario.ask(
+        scenario.execute("mallory", Commands.createGroup("big"));
+        scenario.execute(
                 "mallory",
                 IntStream.range(0, names.length)
                         .mapToObj(i -> Commands.remove("big", names[i], true))
                         .toArray(Request[]::new));
-        scenario.ask("mallory", Commands.delete("big"));
+        scenario.execute("mallory", Commands.delete("big"));
 
         assertThat(scenario.one(free("big"))).isEqualTo(new Outcome.NameFreed(false));
-        assertThat(scenario.askOne("alice", Commands.createGroup("big"))).isEqualTo(refused(Rejection.NAME_TAKEN));
+        assertThat(scenario.executeOne("alice", Commands.createGroup("big"))).isEqualTo(refused(Rejection.NAME_TAKEN));
         assertThat(scenario.one(free("big"))).isEqualTo(FREED);
         assertThat(scenario.rows().getOrDefault(ColumnFamily.BANS, 0)).isZero();
     }

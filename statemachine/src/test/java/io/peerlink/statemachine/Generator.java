@@ -26,7 +26,8 @@ final class Generator {
     private final Model model;
     // The incarnation retention. For half of the seeds it exceeds USE_STEP_MS, so that busy incarnations survive.
     private final long incarnationsMs;
-    // For a third of the seeds, all bodies have the same length. Only then is the byte count of a partly confirmed inbox exact.
+    // For a third of the seeds, all bodies have the same length. Only then is the byte count of a partly confirmed
+    // inbox exact.
     private final boolean sameLength;
     private long inboxMax;
     private long inboxBytesMax;
@@ -80,7 +81,8 @@ final class Generator {
     private void addTicks(Batch.Builder batch) {
         long historyMs = random.nextInt(6) * 500L;
         long incarnationMs = incarnationsMs + random.nextInt(3_000);
-        // Skip the small ticks with zero retention: they would check a run before it expires, and delay its trimming by a tick.
+        // Skip the small ticks with zero retention: they would check a run before it expires, and delay its trimming by
+        // a tick.
         for (int i = historyMs == 0 ? 0 : random.nextInt(4); i > 0; i--) {
             batch.addCommands(Commands.tick(historyMs, incarnationMs, 1 + random.nextInt(8)));
         }

@@ -28,7 +28,7 @@ final class HistoryTest {
     @BeforeEach
     void openMachine() {
         scenario = new Scenario(directory).peers("alice");
-        scenario.ask("alice", createGroup("team"));
+        scenario.execute("alice", createGroup("team"));
     }
 
     @AfterEach
@@ -37,10 +37,10 @@ final class HistoryTest {
     }
 
     @Test
-    void cutsTheOldestOfAPageThatWouldBeTooLarge() {
+    void oversizedPageOmitsItsOldestMessages() {
         // Two entries create two rows. The page boundary falls inside the older row.
-        scenario.ask("alice", body(QUARTER), body(QUARTER), body(QUARTER));
-        scenario.ask("alice", body(QUARTER), body(QUARTER), body(QUARTER));
+        scenario.execute("alice", body(QUARTER), body(QUARTER), body(QUARTER));
+        scenario.execute("alice", body(QUARTER), body(QUARTER), body(QUARTER));
 
         assertThat(sequences(page(0))).containsExactly(3L, 4L, 5L, 6L);
         assertThat(page(0).more()).isTrue();
@@ -49,16 +49,16 @@ final class HistoryTest {
     }
 
     @Test
-    void isNotCutBeforeTheBoundIsExceeded() {
-        scenario.ask("alice", body(QUARTER), body(QUARTER), body(QUARTER), body(QUARTER), body(0));
+    void pageMayReachTheByteLimitExactly() {
+        scenario.execute("alice", body(QUARTER), body(QUARTER), body(QUARTER), body(QUARTER), body(0));
 
         assertThat(sequences(page(0))).containsExactly(1L, 2L, 3L, 4L, 5L);
         assertThat(page(0).more()).isFalse();
     }
 
     @Test
-    void holdsAMessageThatIsTooLargeAlone() {
-        scenario.ask("alice", body(1), body(5 * QUARTER), body(1));
+    void oversizedMessageGetsItsOwnPage() {
+        scenario.execute("alice", body(1), body(5 * QUARTER), body(1));
 
         List<List<Long>> pages = new ArrayList<>();
         HistoryPage page = page(0);
@@ -72,8 +72,8 @@ final class HistoryTest {
     }
 
     @Test
-    void isBoundedInMessagesToo() {
-        scenario.ask("alice", body(1), body(1), body(1));
+    void pageRespectsTheMessageLimit() {
+        scenario.execute("alice", body(1), body(1), body(1));
 
         HistoryPage page = scenario.view().history("alice", "team", 0, 2).orElseThrow();
 

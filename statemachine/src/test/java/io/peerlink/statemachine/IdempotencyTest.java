@@ -60,7 +60,7 @@ final class IdempotencyTest {
     }
 
     @Test
-    void aRejectedSendKeepsItsKeyAndAnAcceptedOneOutranksALaterRejection() {
+    void onlyAcceptedSendsAreRecordedUnderTheirKey() {
         assertThat(result(scenario.one(send("alice", "carol", 1, "hello")))).isEqualTo(refused(Rejection.UNKNOWN_NAME));
         scenario.peers("carol");
         Outcome accepted = scenario.one(send("alice", "carol", 1, "hello"));

@@ -35,11 +35,11 @@ final class InboxPageTest {
     }
 
     @Test
-    void readsReceiptsAloneAndSaysHowFarItGot() {
-        scenario.ask("bob", send("alice", "b", TTL_MS));
-        scenario.ask("alice", send("bob", "a", TTL_MS));
+    void receiptsOnlyPageReportsTheLastScannedSequence() {
+        scenario.execute("bob", send("alice", "b", TTL_MS));
+        scenario.execute("alice", send("bob", "a", TTL_MS));
         scenario.apply(advance("bob", 1));
-        scenario.ask("bob", send("alice", "c", TTL_MS));
+        scenario.execute("bob", send("alice", "c", TTL_MS));
 
         InboxPage page = scenario.view().readInbox("alice", 0, InboxFilter.RECEIPTS, 10, 1_000);
 
@@ -49,8 +49,8 @@ final class InboxPageTest {
     }
 
     @Test
-    void endsAPageAtItsBytes() {
-        scenario.ask("alice", send("bob", "1234", TTL_MS), send("bob", "5678", TTL_MS), send("bob", "9", TTL_MS));
+    void pageEndsAtTheByteLimit() {
+        scenario.execute("alice", send("bob", "1234", TTL_MS), send("bob", "5678", TTL_MS), send("bob", "9", TTL_MS));
 
         InboxPage page = scenario.view().readInbox("bob", 0, InboxFilter.ALL, 10, 5);
 
@@ -60,8 +60,8 @@ final class InboxPageTest {
     }
 
     @Test
-    void readsMessagesThatAreAlikeAsOneEntryAndOthersApart() {
-        scenario.ask(
+    void groupsMessagesWithEqualAttributesIntoOneEntry() {
+        scenario.execute(
                 "alice",
                 send("bob", "1", TTL_MS),
                 send("bob", "2", TTL_MS),
@@ -76,8 +76,8 @@ final class InboxPageTest {
     }
 
     @Test
-    void endsAPageWithinMessagesThatAreAlike() {
-        scenario.ask("alice", send("bob", "1", TTL_MS), send("bob", "2", TTL_MS), send("bob", "3", TTL_MS));
+    void pageCanEndInsideASpan() {
+        scenario.execute("alice", send("bob", "1", TTL_MS), send("bob", "2", TTL_MS), send("bob", "3", TTL_MS));
 
         InboxPage first = scenario.view().readInbox("bob", 0, InboxFilter.ALL, 2, 1_000);
         InboxPage rest = scenario.view().readInbox("bob", first.upToSequence(), InboxFilter.ALL, 2, 1_000);
@@ -89,11 +89,11 @@ final class InboxPageTest {
     }
 
     @Test
-    void aGapOfAPagesLengthWithinAnEntryIsPassed() {
+    void pageAdvancesPastExpiredMessagesAtTheSkipLimit() {
         Request[] oneEntry = new Request[10_001];
         Arrays.fill(oneEntry, send("bob", "x", 100));
         oneEntry[10_000] = send("bob", "alive", 1_000_000);
-        scenario.ask("alice", oneEntry);
+        scenario.execute("alice", oneEntry);
         scenario.tickAfter(500);
 
         InboxPage first = scenario.view().readInbox("bob", 0, InboxFilter.ALL, 500, 1_000);
@@ -106,11 +106,11 @@ final class InboxPageTest {
     }
 
     @Test
-    void boundsTheLookAtALongDeadStretch() {
+    void limitsTheScanOfManyExpiredMessages() {
         Request[] many = new Request[25_000];
         Arrays.fill(many, send("bob", "x", 100));
-        scenario.ask("alice", many);
-        scenario.ask("alice", send("bob", "alive", 1_000_000));
+        scenario.execute("alice", many);
+        scenario.execute("alice", send("bob", "alive", 1_000_000));
         scenario.tickAfter(500);
 
         InboxPage first = scenario.view().readInbox("bob", 0, InboxFilter.ALL, 10, 1_000);

@@ -39,8 +39,8 @@ final class InboxShareTest {
     @Test
     void groupMessagesCannotLockOutDirectOnes() {
         scenario.peers("bob", "flood", "alice");
-        scenario.ask("flood", Commands.createGroup("team"));
-        scenario.ask("bob", Commands.joinGroup("team"));
+        scenario.execute("flood", Commands.createGroup("team"));
+        scenario.execute("bob", Commands.joinGroup("team"));
 
         assertThat(accepted("flood", "team", 500)).isEqualTo(500);
         assertThat(accepted("alice", "bob", 3)).isEqualTo(3);
@@ -53,7 +53,7 @@ final class InboxShareTest {
                         .orElseThrow(),
                 100,
                 0);
-        return scenario.ask(sender, request).stream()
+        return scenario.execute(sender, request).stream()
                 .filter(Outcome.RequestResult.Sent.class::isInstance)
                 .count();
     }

@@ -37,14 +37,14 @@ final class InvitationTest {
     }
 
     @Test
-    void oneInviterHasATenthOfAPeersList() {
+    void oneInviterMayFillATenthOfTheInvitationList() {
         groups("alice", "a", 11);
         groups("carol", "c", 1);
         for (int i = 0; i < 10; i++) {
             done("alice", invite("a" + i, "bob", TEN_EACH));
         }
 
-        assertThat(scenario.askOne("alice", invite("a10", "bob", TEN_EACH)))
+        assertThat(scenario.executeOne("alice", invite("a10", "bob", TEN_EACH)))
                 .isEqualTo(refused(Rejection.TOO_MANY_INVITED));
         done("alice", invite("a9", "bob", TEN_EACH));
         done("carol", invite("c0", "bob", TEN_EACH));
@@ -54,17 +54,17 @@ final class InvitationTest {
     }
 
     @Test
-    void ofAShortListEachInviterHasOne() {
+    void eachInviterGetsAtLeastOneInvitation() {
         groups("alice", "a", 2);
         groups("carol", "c", 1);
         done("alice", invite("a0", "bob", 9));
-        assertThat(scenario.askOne("alice", invite("a1", "bob", 9))).isEqualTo(refused(Rejection.TOO_MANY_INVITED));
+        assertThat(scenario.executeOne("alice", invite("a1", "bob", 9))).isEqualTo(refused(Rejection.TOO_MANY_INVITED));
         done("carol", invite("c0", "bob", 9));
         done("alice", invite("a1", "bob", 0));
     }
 
     @Test
-    void groupsThatAreGoneAreNotToldAndMakeRoom() {
+    void invitationsToDeletedGroupsAreHiddenAndEvicted() {
         groups("alice", "a", 3);
         groups("carol", "c", 2);
         done("alice", invite("a0", "bob"));
@@ -73,13 +73,13 @@ final class InvitationTest {
         done("alice", delete("a0"));
         assertThat(waiting("bob")).containsExactly("a1", "c0");
         assertThat(scenario.view().invitationsOf("bob", "", 1))
-                .as("a page is full of what is told")
+                .as("hidden invitations do not shorten a page")
                 .hasSize(1);
 
-        assertThat(scenario.askOne("carol", invite("c1", "bob", 2))).isEqualTo(refused(Rejection.TOO_MANY_INVITED));
+        assertThat(scenario.executeOne("carol", invite("c1", "bob", 2))).isEqualTo(refused(Rejection.TOO_MANY_INVITED));
         done("bob", joinGroup("c0"));
         done("carol", invite("c1", "bob", 2));
-        assertThat(scenario.askOne("bob", leaveGroup("a0")))
+        assertThat(scenario.executeOne("bob", leaveGroup("a0")))
                 .as("it is not there any more")
                 .isEqualTo(refused(Rejection.NOT_A_MEMBER));
 
@@ -89,12 +89,12 @@ final class InvitationTest {
     }
 
     @Test
-    void whoIsAMemberIsNotInvited() {
+    void rejectsInvitingAMember() {
         groups("alice", "a", 1);
         done("alice", invite("a0", "bob"));
         done("alice", invite("a0", "bob"));
         done("bob", joinGroup("a0"));
-        assertThat(scenario.askOne("alice", invite("a0", "bob"))).isEqualTo(refused(Rejection.ALREADY_A_MEMBER));
+        assertThat(scenario.executeOne("alice", invite("a0", "bob"))).isEqualTo(refused(Rejection.ALREADY_A_MEMBER));
     }
 
     private void groups(String owner, String prefix, int count) {
@@ -110,6 +110,6 @@ final class InvitationTest {
     }
 
     private void done(String peer, Request request) {
-        assertThat(scenario.askOne(peer, request)).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne(peer, request)).isInstanceOf(RequestResult.Done.class);
     }
 }

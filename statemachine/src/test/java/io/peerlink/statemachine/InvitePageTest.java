@@ -17,7 +17,7 @@ final class InvitePageTest {
     Path directory;
 
     @Test
-    void goesOnBehindTheLastOneOfAPage() {
+    void nextPageStartsAfterTheLastInvite() {
         try (Scenario scenario = new Scenario(directory)) {
             for (String code : List.of("d", "a", "e", "c", "b")) {
                 scenario.one(createInvite(code, "", 10_000));

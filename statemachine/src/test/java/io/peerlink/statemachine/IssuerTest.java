@@ -45,7 +45,7 @@ final class IssuerTest {
     @Test
     void anIssuerActsOnlyAsItsOwnNames() {
         scenario.one(TokenCommands.register("dave", "t", Admission.ADMISSION_OPEN, ByteString.EMPTY));
-        scenario.ask("alice", Commands.createGroup("team"));
+        scenario.execute("alice", Commands.createGroup("team"));
 
         for (String name : List.of("alice", "carol", "dave", "team")) {
             assertThat(scenario.one(register(name, "forum", ByteString.EMPTY))).isEqualTo(NAME_TAKEN);
@@ -108,7 +108,7 @@ final class IssuerTest {
     }
 
     @Test
-    void theCodeReturnsANameOnlyToTheIssuerThatOwnedIt() {
+    void unlockCodeReturnsANameOnlyToItsIssuer() {
         scenario.apply(Commands.lock("carol", "c", 1_000), Commands.lock("alice", "a", 1_000));
 
         assertThat(scenario.one(register("alice", "shop", Commands.hash("a")))).isEqualTo(NAME_TAKEN);
@@ -184,7 +184,7 @@ final class IssuerTest {
     }
 
     @Test
-    void anOlderEntryNeitherBindsNorReserves(@TempDir Path directory) {
+    void olderFormatIgnoresSubjectsAndReservedNames(@TempDir Path directory) {
         Command.Builder reserved = login("dana", "1").toBuilder();
         reserved.getRegisterPeerBuilder().setReserved(true);
         try (Scenario older = new Scenario(directory)) {
@@ -198,7 +198,7 @@ final class IssuerTest {
 
     @Test
     void anOperatorGivesAPeersNameToAnIssuer() {
-        scenario.ask("alice", send("kept"));
+        scenario.execute("alice", send("kept"));
         scenario.apply(createToken(TokenCommands.byKey("bob"), "t", 7, 0), Commands.lock("alice", "code", 1_000));
 
         scenario.apply(assign("bob"), assign("alice"));

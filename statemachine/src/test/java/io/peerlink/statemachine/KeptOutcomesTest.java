@@ -42,7 +42,7 @@ final class KeptOutcomesTest {
     }
 
     @Test
-    void outcomesDoNotStayForWhoNeverSaysWhatIsSettled() {
+    void limitsStoredOutcomesOfAClientThatNeverSettles() {
         scenario.peers("alice", "bob");
         Request many = Commands.joined(Collections.nCopies(1_000, send("bob", "x", TTL_MS)))
                 .orElseThrow();
@@ -61,26 +61,30 @@ final class KeptOutcomesTest {
     /** Every retry gets its first result, regardless of the number of requests per entry and of when they are settled. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 8, 9, 20})
-    void repeatsAreAnsweredAlikeWhereverTheirOutcomesStand(int step) {
+    void retriesGetTheSameResultFromInlineAndSeparateRows(int step) {
         scenario.peers("alice", "bob");
         Map<Long, RequestResult> first = new TreeMap<>();
-        Map<Long, Request> asked = new TreeMap<>();
+        Map<Long, Request> submitted = new TreeMap<>();
         long next = 1;
         for (int round = 0; round < 12; round++) {
-            List<Request> some = new ArrayList<>();
+            List<Request> batch = new ArrayList<>();
             for (int i = 0; i < 1 + (round * step) % 11; i++) {
-                some.add(i % 3 == 2 ? joinGroup("nobody") : send("bob", "m" + (next + i), TTL_MS));
+                batch.add(i % 3 == 2 ? joinGroup("nobody") : send("bob", "m" + (next + i), TTL_MS));
             }
             long lowest = Math.max(1, next - step);
-            List<RequestResult> told = results(scenario.one(requests("alice", 1, next, lowest, some)));
-            for (int i = 0; i < told.size(); i++) {
-                first.put(next + i, told.get(i));
-                asked.put(next + i, some.get(i));
+            List<RequestResult> answers = results(scenario.one(requests("alice", 1, next, lowest, batch)));
+            for (int i = 0; i < answers.size(); i++) {
+                first.put(next + i, answers.get(i));
+                submitted.put(next + i, batch.get(i));
             }
-            next += some.size();
+            next += batch.size();
             for (long sequence = lowest; sequence < next; sequence++) {
                 assertThat(results(scenario.one(requests(
-                                "alice", 1, sequence, lowest, List.of(Objects.requireNonNull(asked.get(sequence)))))))
+                                "alice",
+                                1,
+                                sequence,
+                                lowest,
+                                List.of(Objects.requireNonNull(submitted.get(sequence)))))))
                         .as("sequence %d after round %d", sequence, round)
                         .containsExactly(first.get(sequence));
             }

@@ -39,9 +39,9 @@ final class LeaseTimeoutTest {
 
     private void queueOf(int count, int maxAttempts) {
         scenario.peers("boss", "w1", "w2");
-        scenario.ask("boss", QueueCommands.create("jobs", maxAttempts, LEASE_MS, 100), jobs("jobs", count, TTL_MS));
-        scenario.ask("w1", Commands.joinGroup("jobs"));
-        scenario.ask("w2", Commands.joinGroup("jobs"));
+        scenario.execute("boss", QueueCommands.create("jobs", maxAttempts, LEASE_MS, 100), jobs("jobs", count, TTL_MS));
+        scenario.execute("w1", Commands.joinGroup("jobs"));
+        scenario.execute("w2", Commands.joinGroup("jobs"));
     }
 
     private QueueView.Counts counts() {
@@ -95,7 +95,7 @@ final class LeaseTimeoutTest {
     }
 
     @Test
-    void aJobIsSparedTenTimes() {
+    void atMostTenTimeoutsOfAJobAreUncounted() {
         queueOf(12, 1);
 
         workUntilDone(Set.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L));
@@ -104,7 +104,7 @@ final class LeaseTimeoutTest {
     }
 
     @Test
-    void aRetriedDeadLetterIsSparedAgain() {
+    void retryingADeadLetterResetsItsUncountedTimeouts() {
         queueOf(12, 1);
         workUntilDone(Set.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L));
         scenario.one(QueueCommands.changeDead("boss", "jobs", 10, 12, false));
@@ -171,7 +171,7 @@ final class LeaseTimeoutTest {
     private RequestResult reply(String worker, long job) {
         Request.Builder reply = Commands.send("boss", "done", TTL_MS).toBuilder();
         reply.getSendMessageBuilder().setReplyToConversation("jobs").setReplyToSequence(job);
-        return scenario.askOne(worker, reply.build());
+        return scenario.executeOne(worker, reply.build());
     }
 
     @Test
@@ -186,7 +186,7 @@ final class LeaseTimeoutTest {
     }
 
     @Test
-    void theReleasedFormatChargesEveryJobAndEveryOutageAndTakesALateReply() {
+    void releasedFormatCountsEveryTimeoutAndAcceptsLateReplies() {
         scenario.format = Formats.QUEUES_AND_CHAT;
         queueOf(2, 2);
         scenario.one(lease("w1", "jobs", 1, 500));

@@ -34,72 +34,72 @@ final class LimitsTest {
     }
 
     @Test
-    void refusesMoreForAnInboxThatIsFullUntilItIsRead() {
-        assertThat(sent(scenario.ask("alice", limited("a", 2), limited("b", 2), limited("c", 2))))
+    void fullInboxRejectsMessagesUntilConfirmed() {
+        assertThat(sent(scenario.execute("alice", limited("a", 2), limited("b", 2), limited("c", 2))))
                 .containsExactly(true, true, false);
-        assertThat(scenario.askOne("carol", limited("d", 2))).isEqualTo(refused(Rejection.INBOX_FULL));
-        assertThat(scenario.askOne("alice", send("bob", "e", TTL_MS)))
+        assertThat(scenario.executeOne("carol", limited("d", 2))).isEqualTo(refused(Rejection.INBOX_FULL));
+        assertThat(scenario.executeOne("alice", send("bob", "e", TTL_MS)))
                 .as("0 is no limit")
                 .isInstanceOf(RequestResult.Sent.class);
 
         scenario.one(advance("bob", 2));
 
-        assertThat(scenario.askOne("alice", limited("f", 2))).isInstanceOf(RequestResult.Sent.class);
+        assertThat(scenario.executeOne("alice", limited("f", 2))).isInstanceOf(RequestResult.Sent.class);
         assertThat(scenario.bodies("bob")).containsExactly("e", "f");
     }
 
     @Test
-    void refusesMoreForAnInboxWithTooManyBytesUntilTheyAreRead() {
+    void inboxAtItsByteLimitRejectsMessagesUntilConfirmed() {
         Request tenBytes = send("bob", "0123456789", TTL_MS);
         Request limited = Commands.limited(tenBytes, 0, 30);
-        scenario.ask("alice", tenBytes, tenBytes, tenBytes);
+        scenario.execute("alice", tenBytes, tenBytes, tenBytes);
         assertThat(scenario.view().inboxState("bob").orElseThrow().waitingBytes())
                 .isEqualTo(30);
-        assertThat(scenario.askOne("alice", limited)).isEqualTo(refused(Rejection.INBOX_BYTES_FULL));
+        assertThat(scenario.executeOne("alice", limited)).isEqualTo(refused(Rejection.INBOX_BYTES_FULL));
 
         scenario.one(advance("bob", 1));
 
         assertThat(scenario.view().inboxState("bob").orElseThrow().waitingBytes())
                 .isEqualTo(20);
-        assertThat(scenario.askOne("alice", limited)).isInstanceOf(RequestResult.Sent.class);
+        assertThat(scenario.executeOne("alice", limited)).isInstanceOf(RequestResult.Sent.class);
         scenario.confirmAll("bob");
         assertThat(scenario.view().inboxState("bob").orElseThrow().waitingBytes())
                 .isZero();
     }
 
     @Test
-    void refusesNoGroupMessageOnAccountOfOneMember() {
-        scenario.ask("alice", Commands.createGroup("team"));
-        scenario.ask("bob", Commands.joinGroup("team"));
+    void inboxLimitDoesNotApplyToGroupMessages() {
+        scenario.execute("alice", Commands.createGroup("team"));
+        scenario.execute("bob", Commands.joinGroup("team"));
         Request toTeam = limitedTo("team", "x", 1);
-        assertThat(sent(scenario.ask("alice", toTeam, toTeam))).containsExactly(true, true);
+        assertThat(sent(scenario.execute("alice", toTeam, toTeam))).containsExactly(true, true);
     }
 
     @Test
-    void refusesAMembershipTooMany() {
-        assertThat(scenario.askOne("alice", create("one", 2))).isInstanceOf(RequestResult.Done.class);
-        assertThat(scenario.askOne("alice", create("two", 2))).isInstanceOf(RequestResult.Done.class);
-        assertThat(scenario.askOne("alice", create("three", 2))).isEqualTo(refused(Rejection.TOO_MANY_GROUPS));
-        scenario.askOne("bob", create("three", 0));
-        assertThat(scenario.askOne("alice", join("three", 2, 0))).isEqualTo(refused(Rejection.TOO_MANY_GROUPS));
+    void enforcesTheMembershipLimitPerPeer() {
+        assertThat(scenario.executeOne("alice", create("one", 2))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("alice", create("two", 2))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("alice", create("three", 2))).isEqualTo(refused(Rejection.TOO_MANY_GROUPS));
+        scenario.executeOne("bob", create("three", 0));
+        assertThat(scenario.executeOne("alice", join("three", 2, 0))).isEqualTo(refused(Rejection.TOO_MANY_GROUPS));
 
-        scenario.askOne("alice", Commands.delete("one"));
+        scenario.executeOne("alice", Commands.delete("one"));
 
-        assertThat(scenario.askOne("alice", join("three", 2, 0))).isInstanceOf(RequestResult.Done.class);
-        assertThat(scenario.askOne("alice", Commands.createGroup("four")))
+        assertThat(scenario.executeOne("alice", join("three", 2, 0))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("alice", Commands.createGroup("four")))
                 .as("0 is no limit")
                 .isInstanceOf(RequestResult.Done.class);
     }
 
     @Test
-    void refusesAMemberTooMany() {
-        scenario.askOne("alice", create("team", 0));
-        assertThat(scenario.askOne("bob", join("team", 0, 2))).isInstanceOf(RequestResult.Done.class);
-        assertThat(scenario.askOne("carol", join("team", 0, 2))).isEqualTo(refused(Rejection.GROUP_FULL));
+    void enforcesTheMemberLimitPerGroup() {
+        scenario.executeOne("alice", create("team", 0));
+        assertThat(scenario.executeOne("bob", join("team", 0, 2))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("carol", join("team", 0, 2))).isEqualTo(refused(Rejection.GROUP_FULL));
 
-        scenario.askOne("bob", Commands.leaveGroup("team"));
+        scenario.executeOne("bob", Commands.leaveGroup("team"));
 
-        assertThat(scenario.askOne("carol", join("team", 0, 2))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("carol", join("team", 0, 2))).isInstanceOf(RequestResult.Done.class);
     }
 
     private static List<Boolean> sent(List<RequestResult> results) {
@@ -127,19 +127,19 @@ final class LimitsTest {
     }
 
     @Test
-    void aBurstToTwoLargeGroupsInTurnsEndsBeforeItFillsTheMemory() {
+    void alternatingSendsToLargeGroupsHitTheFanOutLimit() {
         int members = 500;
-        scenario.ask("alice", Commands.createGroup("all"), Commands.createGroup("news"));
+        scenario.execute("alice", Commands.createGroup("all"), Commands.createGroup("news"));
         for (int i = 0; i < members; i++) {
-            scenario.peers("m" + i).ask("m" + i, Commands.joinGroup("all"), Commands.joinGroup("news"));
+            scenario.peers("m" + i).execute("m" + i, Commands.joinGroup("all"), Commands.joinGroup("news"));
         }
         Request[] burst = new Request[1_200];
         Arrays.setAll(burst, i -> send(i % 2 == 0 ? "all" : "news", "x", TTL_MS));
 
-        List<RequestResult> results = scenario.ask("alice", burst);
+        List<RequestResult> results = scenario.execute("alice", burst);
 
         assertThat(results.subList(0, 1_000)).allMatch(RequestResult.Sent.class::isInstance);
         assertThat(results.subList(1_000, 1_200)).containsOnly(refused(Rejection.FANOUT_LIMITED));
-        assertThat(scenario.askOne("alice", send("all", "later", TTL_MS))).isInstanceOf(RequestResult.Sent.class);
+        assertThat(scenario.executeOne("alice", send("all", "later", TTL_MS))).isInstanceOf(RequestResult.Sent.class);
     }
 }

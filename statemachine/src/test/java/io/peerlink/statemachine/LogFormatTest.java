@@ -48,16 +48,16 @@ final class LogFormatTest {
         try (Scenario scenario = new Scenario(directory)) {
             scenario.format = Formats.BASELINE;
             scenario.peers("alice", "bob", "carol");
-            scenario.ask("bob", Commands.send("alice", "waits", 1_000_000), Commands.createGroup("team"));
-            scenario.ask("carol", Commands.joinGroup("team"));
+            scenario.execute("bob", Commands.send("alice", "waits", 1_000_000), Commands.createGroup("team"));
+            scenario.execute("carol", Commands.joinGroup("team"));
             Request many = Commands.joined(Collections.nCopies(11_000, Commands.send("team", "news", 1_000_000)))
                     .orElseThrow();
             scenario.apply(
                     Commands.requests("alice", 1, 1, 0, List.of(Commands.joinGroup("team"))),
                     Commands.requests("alice", 1, 2, 0, List.of(many)));
-            scenario.ask("carol", Commands.leaveGroup("team"));
+            scenario.execute("carol", Commands.leaveGroup("team"));
             assertThat(scenario.one(Commands.advance("bob", 11_000))).isEqualTo(new Outcome.CursorAdvanced(10_000));
-            scenario.ask("bob", Commands.markRead("team", 0));
+            scenario.execute("bob", Commands.markRead("team", 0));
             for (int i = 0; i < 150; i++) {
                 scenario.apply(
                         Commands.requests("alice", 1, 11_002 + i, 0, List.of(Commands.send("bob", "news", 1_000_000))));
@@ -77,11 +77,11 @@ final class LogFormatTest {
         try (Scenario scenario = new Scenario(directory)) {
             scenario.format = Formats.BASELINE;
             scenario.peers("alice", "bob", "carol", "dave");
-            scenario.ask("alice", Commands.createGroup("team"));
+            scenario.execute("alice", Commands.createGroup("team"));
             for (int i = 0; i < 20; i++) {
-                scenario.ask("bob", i % 4 == 0 ? Commands.joinGroup("team") : Commands.leaveGroup("team"));
-                scenario.ask("carol", i % 3 == 0 ? Commands.joinGroup("team") : Commands.leaveGroup("team"));
-                scenario.ask(
+                scenario.execute("bob", i % 4 == 0 ? Commands.joinGroup("team") : Commands.leaveGroup("team"));
+                scenario.execute("carol", i % 3 == 0 ? Commands.joinGroup("team") : Commands.leaveGroup("team"));
+                scenario.execute(
                         "alice",
                         Commands.send("team", "a", 100),
                         Commands.send("team", "b", 100 + 10 * i),
@@ -103,11 +103,11 @@ final class LogFormatTest {
         try (Scenario scenario = new Scenario(directory)) {
             scenario.format = Formats.BASELINE;
             scenario.peers("alice", "bob", "carol");
-            scenario.ask("alice", Commands.createGroup("team"));
-            scenario.ask("bob", Commands.joinGroup("team"));
-            scenario.ask("carol", Commands.joinGroup("team"));
+            scenario.execute("alice", Commands.createGroup("team"));
+            scenario.execute("bob", Commands.joinGroup("team"));
+            scenario.execute("carol", Commands.joinGroup("team"));
             for (String to : List.of("bob", "team")) {
-                scenario.ask(
+                scenario.execute(
                         "alice",
                         Commands.send(to, "a", 1_000_000),
                         Commands.send(to, "b", 100),
@@ -116,9 +116,9 @@ final class LogFormatTest {
             }
             scenario.tickAfter(200);
             scenario.confirmAll("bob");
-            scenario.ask("bob", Commands.markRead("team", 4));
-            scenario.ask("bob", Commands.markRead("alice~bob", 0), Commands.markRead("team", 0));
-            scenario.ask("carol", Commands.leaveGroup("team"));
+            scenario.execute("bob", Commands.markRead("team", 4));
+            scenario.execute("bob", Commands.markRead("alice~bob", 0), Commands.markRead("team", 0));
+            scenario.execute("carol", Commands.leaveGroup("team"));
             for (int i = 0; i < 3; i++) {
                 scenario.timeMs += 1_000;
                 scenario.apply(Commands.tick(500, 1_000_000, 1_000));
@@ -134,14 +134,14 @@ final class LogFormatTest {
         try (Scenario scenario = new Scenario(directory)) {
             scenario.format = Formats.BASELINE;
             scenario.peers("alice", "bob");
-            scenario.ask(
+            scenario.execute(
                     "alice",
                     Commands.send("bob", "a", 100),
                     Commands.send("bob", "b", 100),
                     Commands.send("bob", "c", 100));
             scenario.tickAfter(200);
             scenario.apply(Commands.advance("bob", 1));
-            scenario.ask("bob", Commands.markRead("alice~bob", 1));
+            scenario.execute("bob", Commands.markRead("alice~bob", 1));
             scenario.apply(Commands.advance("bob", 2));
 
             assertThat(HexFormat.of().formatHex(scenario.view().digest().all().toByteArray()))

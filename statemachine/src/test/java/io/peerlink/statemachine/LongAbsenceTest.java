@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a large backlog is processed in bounded steps, so that no single entry handles all of it. */
 final class LongAbsenceTest {
-    private static final int TOGETHER = 1_000;
+    private static final int BATCH_SIZE = 1_000;
     private static final long LONG = 1_000_000;
 
     @TempDir
@@ -42,7 +42,7 @@ final class LongAbsenceTest {
     }
 
     @Test
-    void aCommandConfirmsSomeAndSaysHowFarItGot() {
+    void largeAckIsAppliedInPartAndReportsTheCursor() {
         send25Thousand("bob", 1);
 
         assertThat(scenario.one(advance("bob", 25_000))).isEqualTo(new Outcome.CursorAdvanced(10_000));
@@ -57,33 +57,33 @@ final class LongAbsenceTest {
     }
 
     @Test
-    void conversationThatSpellsTheKeyOfAnotherPeersMarkIsUnknown() {
+    void rejectsAConversationIdThatForgesAnotherPeersMarkKey() {
         scenario.peers("x");
-        scenario.ask("alice", createGroup("team"));
-        scenario.ask("bob", joinGroup("team"));
+        scenario.execute("alice", createGroup("team"));
+        scenario.execute("bob", joinGroup("team"));
         // The last two bytes of this sequence encode the name "x" and its terminator.
         int sequence = 'x' << Byte.SIZE;
-        scenario.ask(
+        scenario.execute(
                 "alice", Collections.nCopies(sequence, send("team", "", LONG)).toArray(Request[]::new));
         for (int confirmed = 0; confirmed < sequence; confirmed += 10_000) {
             scenario.confirmAll("bob");
         }
 
-        assertThat(scenario.askOne("x", markRead("team\0bob" + "\0".repeat(6), 0)))
+        assertThat(scenario.executeOne("x", markRead("team\0bob" + "\0".repeat(6), 0)))
                 .isEqualTo(Scenario.refused(Rejection.UNKNOWN_CONVERSATION));
     }
 
     @Test
-    void whoLeavesIsRidOfSomeAtOnceAndOfTheRestWithTicks() {
-        scenario.ask("alice", createGroup("team"));
-        scenario.ask("bob", joinGroup("team"));
+    void leaveEndsOneBatchAndTicksEndTheRest() {
+        scenario.execute("alice", createGroup("team"));
+        scenario.execute("bob", joinGroup("team"));
         send25Thousand("team", 2);
 
-        scenario.ask("bob", leaveGroup("team"));
+        scenario.execute("bob", leaveGroup("team"));
         assertThat(scenario.receipts("alice")).containsExactly("LEFT bob team 1..10000");
         assertThat(scenario.state("alice", "team", 25_000, "bob")).isEqualTo(RecipientState.SENT);
 
-        scenario.ask("bob", joinGroup("team"));
+        scenario.execute("bob", joinGroup("team"));
         scenario.apply(Commands.requests("alice", 1, 25_002, 0, List.of(send("team", "you again?", LONG))));
         scenario.tick();
         scenario.tick();
@@ -96,14 +96,14 @@ final class LongAbsenceTest {
     }
 
     @Test
-    void whatCameBeforeHeJoinedIsNotLookedThroughWhenHeLeaves() {
-        scenario.ask("alice", createGroup("team"));
+    void leaveDoesNotScanEntriesFromBeforeTheJoin() {
+        scenario.execute("alice", createGroup("team"));
         send25Thousand("bob", 2);
-        scenario.ask("bob", joinGroup("team"));
+        scenario.execute("bob", joinGroup("team"));
         scenario.apply(Commands.requests("alice", 1, 25_002, 0, List.of(send("team", "welcome", LONG))));
         int work = scenario.rows().getOrDefault(ColumnFamily.DUE, 0);
 
-        scenario.ask("bob", leaveGroup("team"));
+        scenario.execute("bob", leaveGroup("team"));
 
         assertThat(scenario.receipts("alice")).containsExactly("LEFT bob team 1..1");
         assertThat(scenario.rows())
@@ -112,13 +112,13 @@ final class LongAbsenceTest {
     }
 
     @Test
-    void whoLeavesManyGroupsAtOnceHasHisInboxLookedThroughOnce() {
-        scenario.ask("alice", createGroup("team"), createGroup("other"));
-        scenario.ask("bob", joinGroup("team"), joinGroup("other"));
-        scenario.ask("alice", send("other", "first", LONG));
+    void leavesInOneEntryShareOneScanBudget() {
+        scenario.execute("alice", createGroup("team"), createGroup("other"));
+        scenario.execute("bob", joinGroup("team"), joinGroup("other"));
+        scenario.execute("alice", send("other", "first", LONG));
         send25Thousand("team", 4);
 
-        scenario.ask("bob", leaveGroup("team"), leaveGroup("other"));
+        scenario.execute("bob", leaveGroup("team"), leaveGroup("other"));
         assertThat(scenario.receipts("alice")).containsExactly("LEFT bob team 1..9999");
 
         for (int i = 0; i < 5; i++) {
@@ -134,17 +134,17 @@ final class LongAbsenceTest {
 
     /** Reading the inbox takes three ticks. Reading it once per group would take 300. */
     @Test
-    void ticksReadTheInboxOfWhoLeftManyGroupsOnceForAll() {
+    void ticksScanTheInboxOnceForAllLeftGroups() {
         String[] groups =
                 IntStream.range(0, 100).mapToObj(number -> "g" + number).toArray(String[]::new);
-        scenario.ask("alice", Stream.of(groups).map(Commands::createGroup).toArray(Request[]::new));
-        scenario.ask("bob", Stream.of(groups).map(Commands::joinGroup).toArray(Request[]::new));
+        scenario.execute("alice", Stream.of(groups).map(Commands::createGroup).toArray(Request[]::new));
+        scenario.execute("bob", Stream.of(groups).map(Commands::joinGroup).toArray(Request[]::new));
         send25Thousand("bob", 101);
         List<Request> last =
                 Stream.of(groups).map(group -> send(group, "last", LONG)).toList();
         scenario.apply(Commands.requests("alice", 1, 25_101, 0, last));
 
-        Stream.of(groups).forEach(group -> scenario.ask("bob", leaveGroup(group)));
+        Stream.of(groups).forEach(group -> scenario.execute("bob", leaveGroup(group)));
 
         assertThat(scenario.receipts("alice")).isEmpty();
         for (int i = 0; i < 6; i++) {
@@ -154,11 +154,11 @@ final class LongAbsenceTest {
     }
 
     @Test
-    void whatIsConfirmedBeforeItsTickWasDelivered() {
-        scenario.ask("alice", createGroup("team"));
-        scenario.ask("bob", joinGroup("team"));
+    void messagesConfirmedBeforeTheLeaveTaskCountAsDelivered() {
+        scenario.execute("alice", createGroup("team"));
+        scenario.execute("bob", joinGroup("team"));
         send25Thousand("team", 2);
-        scenario.ask("bob", leaveGroup("team"));
+        scenario.execute("bob", leaveGroup("team"));
 
         scenario.apply(advance("bob", 10_000), advance("bob", 20_000), advance("bob", 22_000));
         scenario.tick();
@@ -173,13 +173,13 @@ final class LongAbsenceTest {
     }
 
     @Test
-    void noReceiptSpansWhatWasSentBetweenTwoMemberships() {
-        scenario.ask("alice", createGroup("team"));
-        scenario.ask("bob", joinGroup("team"));
+    void noReceiptSpansMessagesBetweenTwoMemberships() {
+        scenario.execute("alice", createGroup("team"));
+        scenario.execute("bob", joinGroup("team"));
         send25Thousand("team", 2);
-        scenario.ask("bob", leaveGroup("team"));
+        scenario.execute("bob", leaveGroup("team"));
         scenario.apply(Commands.requests("alice", 1, 25_002, 0, List.of(send("team", "without bob", LONG))));
-        scenario.ask("bob", joinGroup("team"));
+        scenario.execute("bob", joinGroup("team"));
         scenario.apply(Commands.requests("alice", 1, 25_003, 0, List.of(send("team", "you again?", LONG))));
 
         scenario.apply(advance("bob", 10_000), advance("bob", 20_000), advance("bob", 25_001));
@@ -193,12 +193,12 @@ final class LongAbsenceTest {
     }
 
     @Test
-    void whoReadsAllAtOnceHasReadItAndTicksTellTheRest() {
+    void largeReadMarkAppliesAtOnceAndTicksSendTheRemainingReceipts() {
         send25Thousand("bob", 1);
         scenario.apply(advance("bob", 10_000), advance("bob", 20_000), advance("bob", 25_000));
         scenario.confirmAll("alice");
 
-        scenario.ask("bob", markRead("alice~bob", 0));
+        scenario.execute("bob", markRead("alice~bob", 0));
         assertThat(scenario.receipts("alice")).containsExactly("READ bob alice~bob 1..10000");
         assertThat(scenario.state("alice", "alice~bob", 25_000, "bob")).isEqualTo(RecipientState.READ);
 
@@ -214,10 +214,10 @@ final class LongAbsenceTest {
 
     /** Sends 25,000 messages from alice, starting at this request sequence. */
     private void send25Thousand(String to, int sequence) {
-        Request alike = Commands.joined(Collections.nCopies(TOGETHER, send(to, "news", LONG)))
+        Request batch = Commands.joined(Collections.nCopies(BATCH_SIZE, send(to, "news", LONG)))
                 .orElseThrow();
         for (int i = 0; i < 25; i++) {
-            scenario.apply(Commands.requests("alice", 1, sequence + (long) i * TOGETHER, 0, List.of(alike)));
+            scenario.apply(Commands.requests("alice", 1, sequence + (long) i * BATCH_SIZE, 0, List.of(batch)));
         }
     }
 }

@@ -41,14 +41,14 @@ final class ManyMembershipsTest {
 
     /** In round n, bob is a member for his own message 3n + 1 and for message 3n + 2, but not for message 3n + 3. */
     @BeforeEach
-    void comeAndGo() {
+    void joinAndLeaveRepeatedly() {
         scenario = new Scenario(directory).peers("alice", "bob", "carol");
-        scenario.ask("alice", createGroup("team"));
+        scenario.execute("alice", createGroup("team"));
         for (int i = 0; i < ROUNDS; i++) {
-            scenario.ask("bob", joinGroup("team"), send("team", "it's me", TTL));
-            scenario.ask("alice", send("team", "you again?", TTL));
-            scenario.ask("bob", leaveGroup("team"));
-            scenario.ask("alice", send("team", "gone", TTL));
+            scenario.execute("bob", joinGroup("team"), send("team", "it's me", TTL));
+            scenario.execute("alice", send("team", "you again?", TTL));
+            scenario.execute("bob", leaveGroup("team"));
+            scenario.execute("alice", send("team", "gone", TTL));
         }
     }
 
@@ -58,56 +58,61 @@ final class ManyMembershipsTest {
     }
 
     @Test
-    void onePlaceIsFoundWithoutTheOthers() {
-        few(rows -> assertThat(Entitlements.isPart(rows, "team", "bob")).isTrue());
-        few(rows -> assertThat(Entitlements.isPart(rows, "team", "carol")).isFalse());
+    void lookupOfOneSequenceReadsFewRows() {
+        assertReadsFewRows(rows ->
+                assertThat(Entitlements.isParticipant(rows, "team", "bob")).isTrue());
+        assertReadsFewRows(rows ->
+                assertThat(Entitlements.isParticipant(rows, "team", "carol")).isFalse());
         for (long sequence : List.of(1L, 2L, 302L, 599L)) {
-            few(rows -> assertThat(Entitlements.isRecipient(rows, "team", sequence, "alice", "bob"))
+            assertReadsFewRows(rows -> assertThat(Entitlements.isRecipient(rows, "team", sequence, "alice", "bob"))
                     .isTrue());
-            few(rows -> assertThat(Entitlements.recipients(rows, "team", sequence, "alice", "", 10))
+            assertReadsFewRows(rows -> assertThat(Entitlements.recipients(rows, "team", sequence, "alice", "", 10))
                     .containsExactly("bob"));
         }
         for (long sequence : List.of(3L, 303L, 600L, 601L)) {
-            few(rows -> assertThat(Entitlements.isRecipient(rows, "team", sequence, "alice", "bob"))
+            assertReadsFewRows(rows -> assertThat(Entitlements.isRecipient(rows, "team", sequence, "alice", "bob"))
                     .isFalse());
-            few(rows -> assertThat(Entitlements.recipients(rows, "team", sequence, "alice", "", 10))
+            assertReadsFewRows(rows -> assertThat(Entitlements.recipients(rows, "team", sequence, "alice", "", 10))
                     .isEmpty());
         }
     }
 
     @Test
-    void aRangeIsReadWithoutWhatLiesBesideIt() {
-        few(rows -> assertThat(parts(rows, new Interval(302, 304)))
+    void rangeScanReadsOnlyOverlappingMemberships() {
+        assertReadsFewRows(rows -> assertThat(parts(rows, new Interval(302, 304)))
                 .containsExactly(new Interval(302, 302), new Interval(304, 304)));
-        few(rows -> assertThat(parts(rows, new Interval(303, 303))).isEmpty());
-        few(rows -> assertThat(parts(rows, new Interval(599, Interval.OPEN))).containsExactly(new Interval(599, 599)));
+        assertReadsFewRows(
+                rows -> assertThat(parts(rows, new Interval(303, 303))).isEmpty());
+        assertReadsFewRows(rows ->
+                assertThat(parts(rows, new Interval(599, Interval.OPEN))).containsExactly(new Interval(599, 599)));
 
-        scenario.ask("bob", joinGroup("team"));
-        few(rows -> assertThat(parts(rows, new Interval(599, Interval.OPEN)))
+        scenario.execute("bob", joinGroup("team"));
+        assertReadsFewRows(rows -> assertThat(parts(rows, new Interval(599, Interval.OPEN)))
                 .containsExactly(new Interval(599, 599), new Interval(601, Interval.OPEN)));
-        few(rows -> assertThat(parts(rows, new Interval(700, 800))).containsExactly(new Interval(700, 800)));
+        assertReadsFewRows(
+                rows -> assertThat(parts(rows, new Interval(700, 800))).containsExactly(new Interval(700, 800)));
     }
 
     @Test
-    void historyAndReceiptsAreThoseOfAllMemberships() {
-        long[] his = LongStream.rangeClosed(1, 3 * ROUNDS)
+    void historyAndReceiptsCoverAllMemberships() {
+        long[] visible = LongStream.rangeClosed(1, 3 * ROUNDS)
                 .filter(sequence -> sequence % 3 != 0)
                 .toArray();
         assertThat(scenario.view().history("bob", "team", 0, 1_000).orElseThrow().messages().stream()
                         .mapToLong(StateView.MessagesView::firstSequence))
-                .containsExactly(LongStream.of(his).boxed().toArray(Long[]::new));
+                .containsExactly(LongStream.of(visible).boxed().toArray(Long[]::new));
 
-        scenario.ask("bob", joinGroup("team"));
-        scenario.ask("alice", send("team", "and again", TTL));
+        scenario.execute("bob", joinGroup("team"));
+        scenario.execute("alice", send("team", "and again", TTL));
         scenario.confirmAll("alice");
         scenario.confirmAll("bob");
-        scenario.ask("bob", markRead("team", 0));
+        scenario.execute("bob", markRead("team", 0));
         assertThat(scenario.receipts("alice")).containsExactly("DELIVERED bob team 601..601", "READ bob team 601..601");
     }
 
     /** An attacker could create many empty memberships to stall other peers' queries. */
     @Test
-    void aPageOfHistoryEndsAmongMembershipsWithoutAMessage() {
+    void historyPageEndsAfterManyEmptyMemberships() {
         for (int i = 0; i <= MEMBERSHIPS_OF_A_PAGE; i += MEMBERSHIPS_OF_AN_ENTRY) {
             Command[] entry = new Command[2 * MEMBERSHIPS_OF_AN_ENTRY];
             for (int j = 0; j < entry.length; j += 2) {
@@ -116,7 +121,7 @@ final class ManyMembershipsTest {
             }
             scenario.apply(entry);
         }
-        scenario.ask("carol", joinGroup("team"), send("team", "here I am", TTL));
+        scenario.execute("carol", joinGroup("team"), send("team", "here I am", TTL));
 
         assertThat(scenario.view().history("carol", "team", 0, 10).orElseThrow())
                 .satisfies(page -> assertThat(page.messages()).hasSize(1))
@@ -129,10 +134,10 @@ final class ManyMembershipsTest {
         return parts;
     }
 
-    private void few(Consumer<Rows> question) {
+    private void assertReadsFewRows(Consumer<Rows> query) {
         int read = scenario.stored(snapshot -> {
             CountingRows rows = new CountingRows(snapshot);
-            question.accept(rows);
+            query.accept(rows);
             return rows.read;
         });
         assertThat(read).as("rows read").isLessThanOrEqualTo(ROWS_MAX);

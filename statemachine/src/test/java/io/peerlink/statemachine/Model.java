@@ -324,14 +324,14 @@ final class Model {
                         .add(message);
             }
         }
-        passed.values().forEach(messages -> receipts.tell(RecipientState.DELIVERED, command.getPeer(), messages));
+        passed.values().forEach(messages -> receipts.append(RecipientState.DELIVERED, command.getPeer(), messages));
         return new Outcome.CursorAdvanced(peer.confirmed);
     }
 
     private Object markRead(String reader, MarkRead request) {
         String id = request.getConversation();
         Conversation conversation = conversations.get(id);
-        if (conversation == null || !isPart(id, reader)) {
+        if (conversation == null || !isParticipant(id, reader)) {
             return Rejection.UNKNOWN_CONVERSATION;
         }
         long delivered = conversation.delivered.getOrDefault(reader, 0L);
@@ -355,7 +355,7 @@ final class Model {
                             .add(message);
                 }
             }
-            byMembership.values().forEach(messages -> receipts.tell(RecipientState.READ, reader, messages));
+            byMembership.values().forEach(messages -> receipts.append(RecipientState.READ, reader, messages));
         }
         return id;
     }
@@ -368,7 +368,7 @@ final class Model {
                 : group.former.getOrDefault(peer, 0L);
     }
 
-    boolean isPart(String id, String peer) {
+    boolean isParticipant(String id, String peer) {
         Group group = groups.get(id);
         return group == null
                 ? Conversations.sides(id).contains(peer)

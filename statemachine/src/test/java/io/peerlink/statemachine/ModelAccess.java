@@ -61,14 +61,14 @@ final class ModelAccess {
 
     private boolean use(ByteString hash, String name, boolean unlocks) {
         Code code = codes.get(hash.toStringUtf8());
-        boolean good = code != null
+        boolean valid = code != null
                 && code.unlocks() == unlocks
                 && model.clockMs < code.expiresAtMs()
                 && (code.name().equals("") || code.name().equals(name));
-        if (good) {
+        if (valid) {
             codes.remove(hash.toStringUtf8());
         }
-        return good;
+        return valid;
     }
 
     Outcome rotate(RotateKey command) {
@@ -82,9 +82,9 @@ final class ModelAccess {
         }
         if (!done) {
             peer.setKey(command.getNewPublicKey());
-            Model.Session asking = peer.sessions.get(command.getIncarnation());
-            if (asking != null) {
-                asking.keyChanges = peer.keyChanges;
+            Model.Session callerSession = peer.sessions.get(command.getIncarnation());
+            if (callerSession != null) {
+                callerSession.keyChanges = peer.keyChanges;
             }
         }
         return new Outcome.AccessChanged(model.clockMs);

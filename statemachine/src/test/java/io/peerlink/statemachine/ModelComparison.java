@@ -53,7 +53,7 @@ final class ModelComparison {
             comparePending(name, peer);
             compareGroupsOf(name);
             compareConversations(name);
-            compareDoors(name, peer);
+            compareBlocksAndInvitations(name, peer);
             model.conversations.forEach((id, conversation) -> compareHistory(name, id, conversation));
         });
         model.groups.forEach(this::compareMembers);
@@ -203,7 +203,7 @@ final class ModelComparison {
         return new ChatView.Conversation(id, activeAtMs, Optional.empty(), read, unread, false);
     }
 
-    private void compareDoors(String name, Model.Peer peer) {
+    private void compareBlocksAndInvitations(String name, Model.Peer peer) {
         assertThat(view.blockedBy(name, "", 100)).containsExactlyElementsOf(peer.blocked);
         assertThat(peer.blocked).allMatch(other -> view.isBlocked(name, other));
         assertThat(view.isBlocked(name, "nobody")).isFalse();
@@ -246,7 +246,7 @@ final class ModelComparison {
     }
 
     private void compareHistory(String viewer, String id, Model.Conversation conversation) {
-        if (!model.isPart(id, viewer)) {
+        if (!model.isParticipant(id, viewer)) {
             assertThat(view.history(viewer, id, 0, PAGE)).isEmpty();
             return;
         }

@@ -91,16 +91,16 @@ final class ModelGroups {
         if (group(name).roles.remove(peer) == Role.ROLE_READER) {
             group(name).formerReaders.add(peer);
         }
-        List<ModelMessage> owed = new ArrayList<>();
+        List<ModelMessage> pending = new ArrayList<>();
         for (ModelMessage message : model.conversation(name).messages) {
             ModelMessage.Recipient recipient = message.recipients.get(peer);
             if (recipient != null && recipient.state == RecipientState.SENT) {
                 recipient.become(RecipientState.LEFT, model.clockMs);
                 model.withEnded.add(peer);
-                owed.add(message);
+                pending.add(message);
             }
         }
-        model.receipts.tell(RecipientState.LEFT, peer, owed);
+        model.receipts.append(RecipientState.LEFT, peer, pending);
     }
 
     Object change(String caller, ChangeGroup request) {
@@ -109,24 +109,24 @@ final class ModelGroups {
         if (none != null) {
             return none;
         }
-        Role as = group(name).roles.get(caller);
-        if (as == null) {
+        Role callerRole = group(name).roles.get(caller);
+        if (callerRole == null) {
             return Rejection.NOT_A_MEMBER;
         }
-        if (as != Role.ROLE_OWNER && as != Role.ROLE_ADMIN) {
+        if (callerRole != Role.ROLE_OWNER && callerRole != Role.ROLE_ADMIN) {
             return Rejection.ROLE_TOO_LOW;
         }
         Rejection refusal = switch (request.getChangeCase()) {
             case INVITE ->
                 invite(caller, name, request.getPeer(), request.getInvite().getInvitationsMax());
-            case REMOVE -> remove(caller, as, request);
+            case REMOVE -> remove(caller, callerRole, request);
             case UNBAN -> {
                 group(name).banned.remove(request.getPeer());
                 yield null;
             }
-            case SET_ROLE -> setRole(caller, as, request);
+            case SET_ROLE -> setRole(caller, callerRole, request);
             case DELETE -> {
-                if (as == Role.ROLE_OWNER) {
+                if (callerRole == Role.ROLE_OWNER) {
                     group(name).deleted = true;
                     long last = model.conversation(name).messages.size();
                     group(name)
@@ -162,10 +162,10 @@ final class ModelGroups {
         }
         Map<String, String> waiting = model.peer(peer).invitations;
         if (!waiting.containsKey(name)) {
-            if (isCrowded(waiting, caller, max)) {
+            if (isAtLimit(waiting, caller, max)) {
                 waiting.keySet().removeIf(other -> group(other).deleted);
             }
-            if (isCrowded(waiting, caller, max)) {
+            if (isAtLimit(waiting, caller, max)) {
                 return Rejection.TOO_MANY_INVITED;
             }
             waiting.put(name, caller);
@@ -173,12 +173,12 @@ final class ModelGroups {
         return null;
     }
 
-    private static boolean isCrowded(Map<String, String> waiting, String caller, int max) {
+    private static boolean isAtLimit(Map<String, String> waiting, String caller, int max) {
         return max != 0
                 && (waiting.size() >= max || Collections.frequency(waiting.values(), caller) >= Math.max(1, max / 10));
     }
 
-    private @Nullable Rejection remove(String caller, Role as, ChangeGroup request) {
+    private @Nullable Rejection remove(String caller, Role callerRole, ChangeGroup request) {
         Model.Group group = group(request.getGroup());
         String peer = request.getPeer();
         Role role = group.roles.get(peer);
@@ -186,7 +186,7 @@ final class ModelGroups {
         if (peer.equals(caller)) {
             return Rejection.NOT_YOURSELF;
         }
-        if (role != null && as == Role.ROLE_ADMIN && (role == Role.ROLE_ADMIN || role == Role.ROLE_OWNER)) {
+        if (role != null && callerRole == Role.ROLE_ADMIN && (role == Role.ROLE_ADMIN || role == Role.ROLE_OWNER)) {
             return Rejection.ROLE_TOO_LOW;
         }
         boolean known = model.peers.containsKey(peer);
@@ -207,7 +207,7 @@ final class ModelGroups {
         return null;
     }
 
-    private @Nullable Rejection setRole(String caller, Role as, ChangeGroup request) {
+    private @Nullable Rejection setRole(String caller, Role callerRole, ChangeGroup request) {
         Model.Group group = group(request.getGroup());
         String peer = request.getPeer();
         Role wanted = Role.forNumber(request.getSetRole().getRole());
@@ -220,7 +220,7 @@ final class ModelGroups {
             return Rejection.PEER_NOT_A_MEMBER;
         }
         boolean low = RANKS.indexOf(role) < 2 && RANKS.indexOf(wanted) < 2;
-        if (as == Role.ROLE_ADMIN && (!low || handOver)) {
+        if (callerRole == Role.ROLE_ADMIN && (!low || handOver)) {
             return Rejection.ROLE_TOO_LOW;
         }
         if (handOver && peer.equals(caller)) {

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs random command sequences against the model, and then replays the same log. {@code -Dpeerlink.seed=N} repeats one sequence. */
 final class ModelTest {
-    private static final long LIVES = 40;
+    private static final long SEEDS = 40;
     private static final int BATCHES = 300;
-    private static final int BATCHES_BETWEEN_LOOKS = 40;
-    private static final int BATCHES_HELD_BACK = 7;
+    private static final int BATCHES_BETWEEN_COMPARISONS = 40;
+    private static final int BATCHES_BETWEEN_FLUSHES = 7;
 
     @TempDir
     Path directory;
@@ -35,12 +35,12 @@ final class ModelTest {
     @TestFactory
     List<DynamicTest> behavesAsTheModelAndReplaysToTheSameTables() {
         Long only = Long.getLong("peerlink.seed");
-        LongStream seeds = only == null ? LongStream.rangeClosed(1, LIVES) : LongStream.of(only);
-        return seeds.mapToObj(seed -> DynamicTest.dynamicTest("-Dpeerlink.seed=" + seed, () -> live(seed)))
+        LongStream seeds = only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only);
+        return seeds.mapToObj(seed -> DynamicTest.dynamicTest("-Dpeerlink.seed=" + seed, () -> runSeed(seed)))
                 .toList();
     }
 
-    private void live(long seed) throws IOException {
+    private void runSeed(long seed) throws IOException {
         Path home = directory.resolve(Long.toString(seed));
         Model model = new Model();
         Generator generator = new Generator(seed, model);
@@ -63,12 +63,12 @@ final class ModelTest {
                 if (i == checkpointAt) {
                     checkpoint = machine.checkpoint(home.resolve("checkpoints"), position(i));
                 }
-                // The state machine's own view reads the last entry's changes from memory. For odd seeds, compare less often, because
-                // reading the tables flushes the write buffer.
-                if (seed % 2 == 0 || i % BATCHES_HELD_BACK == 0) {
+                // The state machine's own view reads the last entry's changes from memory. For odd seeds, compare less
+                // often, because reading the tables flushes the write buffer.
+                if (seed % 2 == 0 || i % BATCHES_BETWEEN_FLUSHES == 0) {
                     assertThat(pages(machine.view(), result.effects())).isEqualTo(pages(tables, result.effects()));
                 }
-                if (i % BATCHES_BETWEEN_LOOKS == 0 || i == BATCHES - 1) {
+                if (i % BATCHES_BETWEEN_COMPARISONS == 0 || i == BATCHES - 1) {
                     comparison.compareAll();
                 }
             }
@@ -87,10 +87,10 @@ final class ModelTest {
         List<InboxPage> pages = new ArrayList<>();
         for (Effect effect : effects) {
             if (effect instanceof Effect.InboxAppended appended) {
-                for (long behind : List.of(0L, 1L, 3L, 10L, appended.head())) {
+                for (long lag : List.of(0L, 1L, 3L, 10L, appended.head())) {
                     for (InboxFilter filter : InboxFilter.values()) {
                         pages.add(view.readInbox(
-                                appended.peer(), Math.max(0, appended.head() - behind), filter, 5, Long.MAX_VALUE));
+                                appended.peer(), Math.max(0, appended.head() - lag), filter, 5, Long.MAX_VALUE));
                     }
                 }
             }

@@ -88,7 +88,7 @@ final class ModelTick {
         }
         ranges.values()
                 .forEach(ofSender ->
-                        ofSender.forEach(range -> model.receipts.tell(RecipientState.EXPIRED, peer, range)));
+                        ofSender.forEach(range -> model.receipts.append(RecipientState.EXPIRED, peer, range)));
     }
 
     private void trim(long retainedMs) {

@@ -17,9 +17,9 @@ final class NoReceiptsTest {
 
     NoReceiptsTest(@TempDir Path directory) {
         scenario = new Scenario(directory).peers("alice", "bob", "carol");
-        scenario.ask("alice", Commands.createGroup("team"));
-        scenario.ask("bob", Commands.joinGroup("team"));
-        scenario.ask("carol", Commands.joinGroup("team"));
+        scenario.execute("alice", Commands.createGroup("team"));
+        scenario.execute("bob", Commands.joinGroup("team"));
+        scenario.execute("carol", Commands.joinGroup("team"));
     }
 
     @AfterEach
@@ -28,12 +28,12 @@ final class NoReceiptsTest {
     }
 
     @Test
-    void deliveredAndReadReceiptsAreSplitAroundIt() {
-        scenario.ask("alice", send("bob"), send("bob"), quiet("bob"), send("bob"), quiet("bob"));
+    void receiptsSkipMessagesSentWithoutReceipts() {
+        scenario.execute("alice", send("bob"), send("bob"), quiet("bob"), send("bob"), quiet("bob"));
 
         scenario.confirmAll("bob");
         assertThat(scenario.state("alice", "alice~bob", 5, "bob")).isEqualTo(RecipientState.DELIVERED);
-        scenario.ask("bob", Commands.markRead("alice~bob", 0));
+        scenario.execute("bob", Commands.markRead("alice~bob", 0));
 
         assertThat(scenario.state("alice", "alice~bob", 3, "bob")).isEqualTo(RecipientState.READ);
         assertThat(scenario.receipts("alice"))
@@ -45,8 +45,8 @@ final class NoReceiptsTest {
     }
 
     @Test
-    void expiryByATickReportsOnlyTheOthers() {
-        scenario.ask("alice", send("bob"), quiet("bob"), send("bob"));
+    void expiryByATickHonoursNoReceipts() {
+        scenario.execute("alice", send("bob"), quiet("bob"), send("bob"));
 
         scenario.tickAfter(TTL_MS);
 
@@ -56,20 +56,20 @@ final class NoReceiptsTest {
     }
 
     @Test
-    void expiryByTheRecipientReportsOnlyTheOthers() {
-        scenario.ask("alice", quiet("bob"), send("bob"));
+    void expiryByTheRecipientHonoursNoReceipts() {
+        scenario.execute("alice", quiet("bob"), send("bob"));
 
-        scenario.ask("bob", Commands.expire(1, 2));
+        scenario.execute("bob", Commands.expire(1, 2));
 
         assertThat(scenario.state("alice", "alice~bob", 1, "bob")).isEqualTo(RecipientState.EXPIRED);
         assertThat(scenario.receipts("alice")).containsExactly("EXPIRED bob alice~bob 2..2");
     }
 
     @Test
-    void leavingReportsOnlyTheOthers() {
-        scenario.ask("alice", send("team"), quiet("team"), send("team"));
+    void leavingHonoursNoReceipts() {
+        scenario.execute("alice", send("team"), quiet("team"), send("team"));
 
-        scenario.ask("bob", Commands.leaveGroup("team"));
+        scenario.execute("bob", Commands.leaveGroup("team"));
 
         assertThat(scenario.state("alice", "team", 2, "bob")).isEqualTo(RecipientState.LEFT);
         assertThat(scenario.receipts("alice")).containsExactly("LEFT bob team 1..1", "LEFT bob team 3..3");
@@ -77,14 +77,14 @@ final class NoReceiptsTest {
 
     @Test
     void otherSendersAreUnaffected() {
-        scenario.ask("carol", send("team"));
-        scenario.ask("alice", quiet("team"), quiet("team"));
-        scenario.ask("carol", send("team"));
+        scenario.execute("carol", send("team"));
+        scenario.execute("alice", quiet("team"), quiet("team"));
+        scenario.execute("carol", send("team"));
 
         // The cursor stops inside alice's span first.
         scenario.one(Commands.advance("bob", 2));
         scenario.confirmAll("bob");
-        scenario.ask("bob", Commands.markRead("team", 0));
+        scenario.execute("bob", Commands.markRead("team", 0));
 
         assertThat(scenario.receipts("alice")).isEmpty();
         assertThat(scenario.receipts("carol"))

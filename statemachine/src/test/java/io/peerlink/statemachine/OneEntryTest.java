@@ -47,7 +47,7 @@ final class OneEntryTest {
             scenario.peers(name);
             Request[] many = new Request[LONG];
             Arrays.fill(many, send(name, "x", TTL_MS));
-            scenario.ask("alice", many);
+            scenario.execute("alice", many);
         });
         return names;
     }
@@ -66,14 +66,14 @@ final class OneEntryTest {
     }
 
     @Test
-    void whoAllConfirmMuchShareABoundAndGoOnWithTheNext() {
+    void largeAcksShareTheScanBudgetOfAnEntry() {
         List<String> readers = readers(7);
         assertThat(confirmAll(readers)).containsExactly(10_000L, 10_000L, 10_000L, 10_000L, 10_000L, 200L, 200L);
         assertThat(confirmAll(readers)).containsOnly(10_000L);
     }
 
     @Test
-    void whoAllReadMuchShareItTooAndSendersHearOfTheRestWithTicks() {
+    void largeReadMarksShareTheBudgetAndTicksSendTheRemainingReceipts() {
         List<String> readers = readers(7);
         confirmAll(readers);
         confirmAll(readers);
@@ -91,12 +91,12 @@ final class OneEntryTest {
     }
 
     @Test
-    void outcomesOfWhoSettlesLateGoBitByBit() {
+    void lateSettledOutcomesAreDeletedIncrementally() {
         List<String> readers = readers(5);
         for (int i = 0; i < 300; i++) {
             Request[] nine = new Request[9];
             Arrays.fill(nine, send("alice", "x", TTL_MS));
-            scenario.ask("r0", nine);
+            scenario.execute("r0", nine);
         }
         int rows = rowsIn(ColumnFamily.OUTCOMES);
         assertThat(rows).isGreaterThanOrEqualTo(300);
@@ -112,14 +112,14 @@ final class OneEntryTest {
     @Test
     void largeGroupsAreNotAllDeletedAtOnce() {
         String[] groups = IntStream.range(0, 41).mapToObj(i -> "g" + i).toArray(String[]::new);
-        scenario.ask("alice", requests(groups, Commands::createGroup));
+        scenario.execute("alice", requests(groups, Commands::createGroup));
         for (int i = 0; i < 500; i++) {
-            scenario.peers("m" + i).ask("m" + i, requests(groups, Commands::joinGroup));
+            scenario.peers("m" + i).execute("m" + i, requests(groups, Commands::joinGroup));
         }
-        List<RequestResult> deleted = scenario.ask("alice", requests(groups, Commands::delete));
+        List<RequestResult> deleted = scenario.execute("alice", requests(groups, Commands::delete));
         assertThat(deleted.subList(0, 40)).allMatch(RequestResult.Done.class::isInstance);
         assertThat(deleted.get(40)).isEqualTo(refused(Rejection.RATE_LIMITED));
-        assertThat(scenario.askOne("alice", Commands.delete("g40"))).isInstanceOf(RequestResult.Done.class);
+        assertThat(scenario.executeOne("alice", Commands.delete("g40"))).isInstanceOf(RequestResult.Done.class);
     }
 
     private static Request[] requests(String[] groups, Function<String, Request> request) {
@@ -127,12 +127,12 @@ final class OneEntryTest {
     }
 
     @Test
-    void oldMessagesGoHoweverManyExpire() {
+    void heavyExpiryDoesNotStarveTrimming() {
         scenario.peers("bob");
-        scenario.ask("alice", send("bob", "old", TTL_MS));
+        scenario.execute("alice", send("bob", "old", TTL_MS));
         scenario.confirmAll("bob");
         for (int i = 0; i < 100; i++) {
-            scenario.ask("alice", send("bob", "short", 1_000));
+            scenario.execute("alice", send("bob", "short", 1_000));
         }
         scenario.timeMs += 1_000_000;
         int before = rowsIn(ColumnFamily.MESSAGES);

@@ -33,7 +33,7 @@ final class PeerListTest {
     }
 
     private void send(String to, int count) {
-        scenario.ask(
+        scenario.execute(
                 "alice",
                 Commands.joined(Collections.nCopies(count, Commands.send(to, "x", TTL_MS)))
                         .orElseThrow());

@@ -38,21 +38,21 @@ final class QueueTest {
     @BeforeEach
     void createQueue() {
         scenario.peers("boss", "w1", "other");
-        scenario.ask("boss", QueueCommands.create("jobs", 2, 500, 100));
-        scenario.ask("w1", Commands.joinGroup("jobs"));
+        scenario.execute("boss", QueueCommands.create("jobs", 2, 500, 100));
+        scenario.execute("w1", Commands.joinGroup("jobs"));
     }
 
     @Test
     void onlyMembersSendAndWorkAndOnlyAdminsChangeDeadLetters() {
-        scenario.ask("other", Commands.createGroup("team"));
+        scenario.execute("other", Commands.createGroup("team"));
 
-        assertThat(scenario.askOne("other", jobs("jobs", 1, TTL_MS))).isEqualTo(refused(Rejection.NOT_A_MEMBER));
+        assertThat(scenario.executeOne("other", jobs("jobs", 1, TTL_MS))).isEqualTo(refused(Rejection.NOT_A_MEMBER));
         assertThat(scenario.one(lease("other", "jobs", 1, 1))).isEqualTo(new Outcome.Refused(Rejection.NOT_A_MEMBER));
         assertThat(scenario.one(lease("other", "team", 1, 1))).isEqualTo(new Outcome.Refused(Rejection.NOT_A_QUEUE));
         assertThat(scenario.one(lease("other", "none", 1, 1))).isEqualTo(new Outcome.Refused(Rejection.UNKNOWN_NAME));
         assertThat(scenario.one(changeDead("w1", "jobs", 1, 9, true)))
                 .isEqualTo(new Outcome.Refused(Rejection.ROLE_TOO_LOW));
-        assertThat(scenario.askOne("other", Commands.createGroup("jobs"))).isEqualTo(refused(Rejection.NAME_TAKEN));
+        assertThat(scenario.executeOne("other", Commands.createGroup("jobs"))).isEqualTo(refused(Rejection.NAME_TAKEN));
         assertThat(scenario.view().groupsOf("w1", "", 10)).isEmpty();
         assertThat(scenario.view().queues().of("w1", "", 10))
                 .extracting(QueueView.Summary::name)
@@ -60,8 +60,8 @@ final class QueueTest {
     }
 
     @Test
-    void anOperatorChangesDeadLettersButCannotWork() {
-        scenario.ask("boss", jobs("jobs", 2, TTL_MS));
+    void operatorChangesDeadLettersButCannotLeaseJobs() {
+        scenario.execute("boss", jobs("jobs", 2, TTL_MS));
         scenario.one(lease("w1", "jobs", 7, 1));
         scenario.one(settle("w1", "jobs", 7, result(Action.REJECT, 1, 1)));
 
@@ -78,7 +78,7 @@ final class QueueTest {
 
     @Test
     void anotherWorkerCannotSettleWithTheSameLeaseId() {
-        scenario.ask("boss", jobs("jobs", 1, TTL_MS));
+        scenario.execute("boss", jobs("jobs", 1, TTL_MS));
         scenario.one(lease("w1", "jobs", 7, 1));
 
         assertThat(scenario.one(settle("boss", "jobs", 7, result(Action.CONFIRM, 1, 1))))
@@ -88,9 +88,9 @@ final class QueueTest {
 
     @Test
     void aRemovedWorkerCanConfirmButNotExtend() {
-        scenario.ask("boss", jobs("jobs", 1, TTL_MS));
+        scenario.execute("boss", jobs("jobs", 1, TTL_MS));
         scenario.one(lease("w1", "jobs", 7, 1));
-        scenario.ask("boss", Commands.remove("jobs", "w1", true));
+        scenario.execute("boss", Commands.remove("jobs", "w1", true));
 
         assertThat(scenario.one(QueueCommands.extend("w1", "jobs", 7)))
                 .isEqualTo(new Outcome.Refused(Rejection.NOT_A_MEMBER));
@@ -102,14 +102,14 @@ final class QueueTest {
     @Test
     void deadLettersCountTowardsTheLimitUntilTheyArePurged() {
         Request limited = Commands.limited(jobs("jobs", 1, TTL_MS), 2, 0);
-        scenario.ask("boss", limited, limited);
+        scenario.execute("boss", limited, limited);
         scenario.apply(lease("w1", "jobs", 7, 2), settle("w1", "jobs", 7, result(Action.REJECT, 1, 2)));
 
-        assertThat(scenario.askOne("boss", limited)).isEqualTo(refused(Rejection.QUEUE_FULL));
-        assertThat(scenario.askOne("boss", Commands.limited(limited, 0, 6)))
+        assertThat(scenario.executeOne("boss", limited)).isEqualTo(refused(Rejection.QUEUE_FULL));
+        assertThat(scenario.executeOne("boss", Commands.limited(limited, 0, 6)))
                 .isEqualTo(refused(Rejection.QUEUE_BYTES_FULL));
         scenario.one(changeDead("boss", "jobs", 1, 1, true));
-        assertThat(scenario.askOne("boss", limited)).isInstanceOf(RequestResult.Sent.class);
+        assertThat(scenario.executeOne("boss", limited)).isInstanceOf(RequestResult.Sent.class);
     }
 
     @Test
@@ -125,7 +125,7 @@ final class QueueTest {
 
     @Test
     void theStatusRecordsTheRetriesOfADeadLetter() {
-        scenario.ask("boss", jobs("jobs", 1, TTL_MS));
+        scenario.execute("boss", jobs("jobs", 1, TTL_MS));
 
         scenario.format = Formats.QUEUES_AND_CHAT;
         rejectAndRetry(1);
@@ -151,8 +151,9 @@ final class QueueTest {
     }
 
     @Test
-    void manyDeadLettersAreRetriedInPortions() {
-        scenario.ask("boss", Collections.nCopies(700, jobs("jobs", 1, TTL_MS)).toArray(Request[]::new));
+    void manyDeadLettersAreRetriedInBatches() {
+        scenario.execute(
+                "boss", Collections.nCopies(700, jobs("jobs", 1, TTL_MS)).toArray(Request[]::new));
         scenario.apply(lease("w1", "jobs", 7, 700), settle("w1", "jobs", 7, result(Action.REJECT, 0, 0)));
 
         assertThat(scenario.one(changeDead("boss", "jobs", 0, 1_000, false)))
@@ -165,8 +166,9 @@ final class QueueTest {
 
     @Test
     void aLargeDeletedQueueFailsItsJobsOverSeveralTicks() {
-        scenario.ask("boss", Collections.nCopies(900, jobs("jobs", 1, TTL_MS)).toArray(Request[]::new));
-        scenario.ask("boss", Commands.delete("jobs"));
+        scenario.execute(
+                "boss", Collections.nCopies(900, jobs("jobs", 1, TTL_MS)).toArray(Request[]::new));
+        scenario.execute("boss", Commands.delete("jobs"));
 
         scenario.tick();
         assertThat(scenario.receipts("boss")).hasSizeBetween(1, 899);
@@ -189,11 +191,11 @@ final class QueueTest {
     }
 
     @Test
-    void anEarlierFormatKnowsNoQueues(@TempDir Path directory) {
+    void earlierFormatRejectsQueues(@TempDir Path directory) {
         try (Scenario old = new Scenario(directory)) {
             old.format = Formats.TOKENS_AND_HEADERS;
 
-            assertThat(old.peers("boss").askOne("boss", QueueCommands.create("jobs", 2, 500, 100)))
+            assertThat(old.peers("boss").executeOne("boss", QueueCommands.create("jobs", 2, 500, 100)))
                     .isEqualTo(refused(Rejection.BAD_REQUEST));
         }
     }

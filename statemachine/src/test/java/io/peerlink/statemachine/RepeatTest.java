@@ -41,11 +41,11 @@ final class RepeatTest {
     }
 
     @Test
-    void hasTheFirstOutcomeAlsoAfterManyOthers() {
+    void retryGetsTheFirstOutcomeAfterManyOtherRequests() {
         Request first = send("bob", "first", TTL_MS);
-        RequestResult outcome = scenario.askOne("alice", first);
+        RequestResult outcome = scenario.executeOne("alice", first);
         for (int i = 0; i < OTHERS; i++) {
-            scenario.ask("alice", send(i % 2 == 0 ? "bob" : "nobody", "other", TTL_MS));
+            scenario.execute("alice", send(i % 2 == 0 ? "bob" : "nobody", "other", TTL_MS));
         }
 
         assertThat(again(first)).isEqualTo(outcome);
@@ -53,12 +53,12 @@ final class RepeatTest {
     }
 
     @Test
-    void hasTheFirstOutcomeThoughTheSenderHasLeftTheGroup() {
-        scenario.ask("bob", Commands.createGroup("team"));
-        scenario.ask("alice", Commands.joinGroup("team"));
+    void retryGetsTheFirstOutcomeAfterTheSenderLeftTheGroup() {
+        scenario.execute("bob", Commands.createGroup("team"));
+        scenario.execute("alice", Commands.joinGroup("team"));
         Request toTeam = send("team", "before I left", TTL_MS);
-        RequestResult outcome = scenario.askOne("alice", toTeam);
-        scenario.ask("alice", Commands.leaveGroup("team"));
+        RequestResult outcome = scenario.executeOne("alice", toTeam);
+        scenario.execute("alice", Commands.leaveGroup("team"));
 
         assertThat(results(scenario.one(requests("alice", 1, 2, 0, List.of(toTeam)))))
                 .containsExactly(outcome);
@@ -66,9 +66,9 @@ final class RepeatTest {
     }
 
     @Test
-    void hasTheFirstOutcomeAfterACheckpointWasRestored() {
+    void retryGetsTheFirstOutcomeAfterACheckpointRestore() {
         Request first = send("bob", "once", TTL_MS);
-        RequestResult outcome = scenario.askOne("alice", first);
+        RequestResult outcome = scenario.executeOne("alice", first);
         LogPosition position = scenario.view().applied();
         Checkpoint checkpoint = scenario.machine.checkpoint(directory.resolve("checkpoints"), position);
 
@@ -87,14 +87,14 @@ final class RepeatTest {
 
     @ParameterizedTest
     @ValueSource(longs = {2, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MIN_VALUE, -1})
-    void isRefusedBehindAHoleHoweverFar(long sequence) {
+    void rejectsAnySequenceAfterAGap(long sequence) {
         assertThat(results(scenario.one(requests("alice", 1, sequence, 0, List.of(send("bob", "x", TTL_MS))))))
                 .containsExactly(refused(Rejection.SEQUENCE_GAP));
         assertThat(scenario.bodies("bob")).isEmpty();
     }
 
     @Test
-    void countsRoundAtTheEndOfTheNumbers() {
+    void sequencesWrapAroundAtTheUnsignedMaximum() {
         Request request = send("bob", "x", TTL_MS);
 
         List<RequestResult> results =
@@ -106,7 +106,7 @@ final class RepeatTest {
     }
 
     @Test
-    void isNotForAnIncarnationOfAnotherPeer() {
+    void rejectsAnotherPeersIncarnation() {
         scenario.one(Commands.open("bob", Commands.key("bob"), 0));
 
         assertThat(scenario.one(requests("alice", 2, 1, 0, List.of(send("bob", "x", TTL_MS)))))
@@ -118,11 +118,11 @@ final class RepeatTest {
     /** The cluster clock follows any leader clock forwards, even an implausible one, but never backwards. */
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1L << 31, (1L << 31) * 1_000, Long.MAX_VALUE / 4})
-    void isDatedByAClockThatNeverGoesBack(long timeMs) {
+    void timestampsNeverGoBackwards(long timeMs) {
         long before = scenario.timeMs;
         scenario.timeMs = timeMs - 1;
 
-        assertThat(scenario.askOne("alice", send("bob", "x", TTL_MS)))
+        assertThat(scenario.executeOne("alice", send("bob", "x", TTL_MS)))
                 .isEqualTo(new RequestResult.Sent("alice~bob", 1, Math.max(before, timeMs), 1));
         scenario.timeMs = before;
         scenario.tick();

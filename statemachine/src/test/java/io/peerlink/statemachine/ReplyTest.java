@@ -33,12 +33,12 @@ final class ReplyTest {
         scenario.peers("alice", "bob", "eve");
         Request.Builder request = Commands.send("bob", "ping", TTL_MS).toBuilder();
         request.getSendMessageBuilder().setNoReceipts(true);
-        scenario.ask("alice", request.build());
+        scenario.execute("alice", request.build());
     }
 
     @Test
     void onlyTheFirstReplyOfARecipientCounts() {
-        scenario.ask("eve", reply("alice~bob", 1, "forged"));
+        scenario.execute("eve", reply("alice~bob", 1, "forged"));
         assertThat(replyText("alice~bob")).isEmpty();
 
         assertThat(scenario.apply(scenario.next("bob", reply("alice~bob", 1, "pong"), reply("alice~bob", 1, "again")))
@@ -50,19 +50,19 @@ final class ReplyTest {
 
     @Test
     void aJobIsAnsweredOnlyByAWorkerThatLeasedIt() {
-        scenario.ask("alice", QueueCommands.create("jobs", 2, 500, 100), QueueCommands.jobs("jobs", 1, TTL_MS));
-        scenario.ask("eve", Commands.joinGroup("jobs"), reply("jobs", 1, "forged"));
-        scenario.ask("bob", Commands.joinGroup("jobs"));
+        scenario.execute("alice", QueueCommands.create("jobs", 2, 500, 100), QueueCommands.jobs("jobs", 1, TTL_MS));
+        scenario.execute("eve", Commands.joinGroup("jobs"), reply("jobs", 1, "forged"));
+        scenario.execute("bob", Commands.joinGroup("jobs"));
         scenario.one(QueueCommands.lease("bob", "jobs", 7, 1));
-        scenario.ask("bob", reply("jobs", 1, "done"));
+        scenario.execute("bob", reply("jobs", 1, "done"));
 
         assertThat(replyText("jobs")).contains("done");
     }
 
     @Test
     void acknowledgingAReplyLeavesEarlierMessagesPending() {
-        scenario.ask("bob", Commands.send("alice", "unrelated", TTL_MS), reply("alice~bob", 1, "pong"));
-        scenario.ask(
+        scenario.execute("bob", Commands.send("alice", "unrelated", TTL_MS), reply("alice~bob", 1, "pong"));
+        scenario.execute(
                 "alice",
                 end(
                         scenario.view()
@@ -82,8 +82,8 @@ final class ReplyTest {
 
     @Test
     void acknowledgedRepliesLeaveTheInboxWithoutAGapAndAreTrimmed() {
-        scenario.ask("bob", reply("alice~bob", 1, "pong"));
-        scenario.ask("alice", end(1, false));
+        scenario.execute("bob", reply("alice~bob", 1, "pong"));
+        scenario.execute("alice", end(1, false));
 
         assertThat(scenario.view().inboxState("alice").orElseThrow().cursor()).isEqualTo(1);
         assertThat(scenario.view()
@@ -101,16 +101,16 @@ final class ReplyTest {
 
     @Test
     void aRejectedMessageStaysFailedWhenTheCursorAndTheReadMarkPassIt() {
-        scenario.ask(
+        scenario.execute(
                 "eve",
                 Commands.send("alice", "a", TTL_MS),
                 Commands.send("alice", "b", TTL_MS),
                 Commands.send("alice", "c", TTL_MS));
-        scenario.ask("alice", end(2, true), end(2, true));
+        scenario.execute("alice", end(2, true), end(2, true));
         assertThat(scenario.bodies("alice")).containsExactly("a", "c");
 
         scenario.confirmAll("alice");
-        scenario.ask("alice", Commands.markRead("alice~eve", 0));
+        scenario.execute("alice", Commands.markRead("alice~eve", 0));
 
         assertThat(scenario.receipts("eve"))
                 .containsExactly(
@@ -126,9 +126,11 @@ final class ReplyTest {
                         .get(0)
                         .failure())
                 .contains(new StateView.FailureView("bad input", 3));
-        assertThat(scenario.askOne("alice", end(3, true))).isEqualTo(Scenario.refused(Rejection.ALREADY_ACKNOWLEDGED));
-        assertThat(scenario.askOne("alice", end(4, true))).isEqualTo(Scenario.refused(Rejection.CURSOR_BEYOND_HEAD));
-        assertThat(scenario.askOne("eve", end(1, true)))
+        assertThat(scenario.executeOne("alice", end(3, true)))
+                .isEqualTo(Scenario.refused(Rejection.ALREADY_ACKNOWLEDGED));
+        assertThat(scenario.executeOne("alice", end(4, true)))
+                .isEqualTo(Scenario.refused(Rejection.CURSOR_BEYOND_HEAD));
+        assertThat(scenario.executeOne("eve", end(1, true)))
                 .as("a receipt")
                 .isEqualTo(Scenario.refused(Rejection.BAD_REQUEST));
     }

@@ -39,7 +39,7 @@ final class RunningHashTest {
     }
 
     @Test
-    void sameLivesHaveTheSameHashAfterEveryEntry() {
+    void equalLogsHaveEqualHashesAfterEveryEntry() {
         try (StateMachine one = open("one");
                 StateMachine other = open("other")) {
             for (int i = 0; i < 5; i++) {
@@ -52,7 +52,7 @@ final class RunningHashTest {
     }
 
     @Test
-    void oneDifferentByteIsSeenForEverAfter() {
+    void oneDifferentByteChangesAllLaterHashes() {
         try (StateMachine one = open("one");
                 StateMachine other = open("other")) {
             apply(one, 0, register("alice", key("a")));
@@ -66,7 +66,7 @@ final class RunningHashTest {
     }
 
     @Test
-    void aCheckpointCarriesTheHashOn() {
+    void hashChainContinuesFromACheckpoint() {
         try (StateMachine one = open("one")) {
             apply(one, 0, register("alice", key("a")));
             Checkpoint checkpoint = one.checkpoint(directory.resolve("checkpoints"), new LogPosition(1, 0));
@@ -80,7 +80,7 @@ final class RunningHashTest {
     }
 
     @Test
-    void comparingTellsBothAndRemembersTheOwn() {
+    void comparisonReportsBothHashesAndOldHashesAreEvicted() {
         ByteString leaders = ByteString.copyFromUtf8("the leader's");
         try (StateMachine machine = open("one")) {
             apply(machine, 0, register("alice", key("a")));

@@ -86,12 +86,12 @@ final class Scenario implements AutoCloseable {
     }
 
     /** Applies the peer's next requests in one entry, and returns one result per request. */
-    List<RequestResult> ask(String peer, Request... requests) {
+    List<RequestResult> execute(String peer, Request... requests) {
         return results(one(next(peer, requests)));
     }
 
-    RequestResult askOne(String peer, Request request) {
-        return ask(peer, request).get(0);
+    RequestResult executeOne(String peer, Request request) {
+        return execute(peer, request).get(0);
     }
 
     static List<RequestResult> results(Outcome outcome) {
@@ -136,14 +136,14 @@ final class Scenario implements AutoCloseable {
     }
 
     /** Runs a query on the raw tables, using a copy restored from a checkpoint. */
-    <T> T stored(Function<ReadSnapshot, T> question) {
+    <T> T stored(Function<ReadSnapshot, T> query) {
         Checkpoint checkpoint = machine.checkpoint(directory.resolve("checkpoints"), view().applied());
         Path copy = directory.resolve("copy");
         CheckpointFiles.recreate(copy);
         checkpoint.restoreTo(copy);
         try (RocksStore store = RocksStore.open(copy);
                 ReadSnapshot snapshot = store.snapshot()) {
-            return question.apply(snapshot);
+            return query.apply(snapshot);
         }
     }
 
@@ -171,16 +171,16 @@ final class Scenario implements AutoCloseable {
         }
         MessagesView messages = run.messages();
         return IntStream.range(0, run.length())
-                .mapToObj(place -> new InboxEntry.MessagesEntry(
-                        run.inboxSequence() + place,
+                .mapToObj(offset -> new InboxEntry.MessagesEntry(
+                        run.inboxSequence() + offset,
                         new MessagesView(
                                 messages.conversation(),
-                                messages.firstSequence() + place,
+                                messages.firstSequence() + offset,
                                 messages.sender(),
                                 messages.sentAtMs(),
                                 messages.expiresAtMs(),
                                 messages.contentType(),
-                                messages.bodies().subList(place, place + 1))));
+                                messages.bodies().subList(offset, offset + 1))));
     }
 
     List<String> bodies(String peer) {

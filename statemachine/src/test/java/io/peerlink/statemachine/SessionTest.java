@@ -53,8 +53,8 @@ final class SessionTest {
     }
 
     @Test
-    void refusesPeerNameThatAGroupHas() {
-        scenario.peers("alice").ask("alice", Commands.createGroup("team"));
+    void rejectsPeerNameTakenByAGroup() {
+        scenario.peers("alice").execute("alice", Commands.createGroup("team"));
 
         assertThat(scenario.one(register("team", key("team")))).isEqualTo(new Outcome.Refused(Rejection.NAME_TAKEN));
     }
@@ -65,7 +65,7 @@ final class SessionTest {
         assertThat(scenario.one(register("a\0b", key("a")))).isEqualTo(new Outcome.Refused(Rejection.BAD_NAME));
         assertThat(scenario.one(register("a~b", key("a")))).isEqualTo(new Outcome.Refused(Rejection.BAD_NAME));
         scenario.peers("alice");
-        assertThat(scenario.askOne("alice", Commands.createGroup("a~b"))).isEqualTo(refused(Rejection.BAD_NAME));
+        assertThat(scenario.executeOne("alice", Commands.createGroup("a~b"))).isEqualTo(refused(Rejection.BAD_NAME));
     }
 
     @Test
@@ -79,12 +79,12 @@ final class SessionTest {
     }
 
     @Test
-    void keepsTheLastEncryptionKeyThatAPeerPublishedBesideItsOwn() {
+    void storesTheLatestPublishedEncryptionKey() {
         scenario.peers("alice", "bob");
         assertThat(scenario.view().peerKeys("alice"))
                 .contains(new PeerKeysView(key("alice"), ByteString.EMPTY, ByteString.EMPTY));
 
-        scenario.ask("alice", Commands.publishKeys("first", "one"), Commands.publishKeys("second", "two"));
+        scenario.execute("alice", Commands.publishKeys("first", "one"), Commands.publishKeys("second", "two"));
         scenario.one(open("alice", key("alice"), 0));
 
         assertThat(scenario.view().peerKeys("alice"))
@@ -107,7 +107,7 @@ final class SessionTest {
     @Test
     void resumesWithLastSequenceCursorAndHead() {
         scenario.peers("alice");
-        scenario.ask("alice", send("alice", "a", TTL_MS), send("alice", "b", TTL_MS));
+        scenario.execute("alice", send("alice", "a", TTL_MS), send("alice", "b", TTL_MS));
         scenario.one(advance("alice", 1));
 
         assertThat(scenario.one(open("alice", key("alice"), 1))).isEqualTo(new Outcome.SessionOpened(1, 2, 1, 3, 0));
@@ -121,7 +121,7 @@ final class SessionTest {
         for (int i = 0; i < 5; i++) {
             Request request = i == 2 ? send("nobody", "x", TTL_MS) : send("bob", "m" + i, TTL_MS);
             requests.add(request);
-            first.addAll(scenario.ask("alice", request));
+            first.addAll(scenario.execute("alice", request));
         }
 
         Outcome repeated = scenario.one(requests("alice", 1, 1, 0, requests));
@@ -142,12 +142,12 @@ final class SessionTest {
     }
 
     @Test
-    void carriesOutOnlyTheNewOnesOfSendsThatWereGroupedDifferentlyBefore() {
+    void regroupedRetryExecutesOnlyTheNewSends() {
         scenario.peers("alice", "bob");
         Request a = send("bob", "a", TTL_MS);
         Request b = send("bob", "b", TTL_MS);
         Request c = send("bob", "c", TTL_MS);
-        List<RequestResult> first = scenario.ask("alice", a, b);
+        List<RequestResult> first = scenario.execute("alice", a, b);
 
         Outcome outcome = scenario.one(requests(
                 "alice", 1, 2, 0, List.of(Commands.joined(List.of(b, c)).orElseThrow())));
@@ -164,7 +164,7 @@ final class SessionTest {
 
     @Test
     void refusesOneOfSeveralSendsUnderAUsedSequence() {
-        scenario.peers("alice", "bob").ask("alice", send("bob", "a", TTL_MS));
+        scenario.peers("alice", "bob").execute("alice", send("bob", "a", TTL_MS));
         Request other = Commands.joined(List.of(send("bob", "x", TTL_MS), send("bob", "b", TTL_MS)))
                 .orElseThrow();
 
@@ -196,7 +196,7 @@ final class SessionTest {
 
     @Test
     void refusesAnotherRequestUnderAUsedSequence() {
-        scenario.peers("alice", "bob").ask("alice", send("bob", "a", TTL_MS));
+        scenario.peers("alice", "bob").execute("alice", send("bob", "a", TTL_MS));
 
         Outcome outcome = scenario.one(requests("alice", 1, 1, 0, List.of(send("bob", "b", TTL_MS))));
 
@@ -205,9 +205,9 @@ final class SessionTest {
     }
 
     @Test
-    void tellsRepeatOfAFormRefusalFromAConflictByChecksum() {
+    void checksumDistinguishesARetriedRejectionFromAConflict() {
         scenario.peers("alice");
-        scenario.ask("alice", Commands.refused(Rejection.BODY_TOO_LARGE, 77));
+        scenario.execute("alice", Commands.refused(Rejection.BODY_TOO_LARGE, 77));
 
         assertThat(results(scenario.one(
                         requests("alice", 1, 1, 0, List.of(Commands.refused(Rejection.BODY_TOO_LARGE, 77))))))
@@ -221,7 +221,7 @@ final class SessionTest {
     void answersARepeatThatAnotherLeaderResolvedDifferentlyWithTheFirstOutcome() {
         scenario.peers("alice", "bob");
         Request first = send("bob", "a", TTL_MS);
-        RequestResult sent = scenario.askOne("alice", first);
+        RequestResult sent = scenario.executeOne("alice", first);
         Request longer = Commands.resolvedAgain(first, send("bob", "a", 2 * TTL_MS));
         Request refused = Commands.refused(Rejection.BODY_TOO_LARGE, first.getChecksums(0));
 
@@ -233,7 +233,7 @@ final class SessionTest {
     }
 
     @Test
-    void doesNotUseUpASequenceBehindAGap() {
+    void sequenceAfterAGapIsNotConsumed() {
         scenario.peers("alice", "bob");
 
         assertThat(results(scenario.one(requests("alice", 1, 2, 0, List.of(send("bob", "b", TTL_MS))))))
@@ -248,9 +248,9 @@ final class SessionTest {
     void forgetsOutcomesBelowTheLowestUnsettledSequence() {
         scenario.peers("alice", "bob");
         Request request = send("bob", "a", TTL_MS);
-        scenario.ask("alice", request);
-        scenario.ask("alice", request);
-        scenario.ask("alice", request);
+        scenario.execute("alice", request);
+        scenario.execute("alice", request);
+        scenario.execute("alice", request);
         scenario.one(requests("alice", 1, 4, 3, List.of()));
 
         List<RequestResult> results =
@@ -261,7 +261,7 @@ final class SessionTest {
     }
 
     @Test
-    void capsTheLowestUnsettledSequenceBehindTheLastOne() {
+    void capsTheLowestUnsettledSequenceAtTheNextSequence() {
         scenario.peers("alice", "bob");
 
         List<RequestResult> results =
@@ -292,11 +292,12 @@ final class SessionTest {
     void refusesEmptyRequests() {
         scenario.peers("alice");
 
-        assertThat(scenario.askOne("alice", Request.getDefaultInstance())).isEqualTo(refused(Rejection.BAD_REQUEST));
+        assertThat(scenario.executeOne("alice", Request.getDefaultInstance()))
+                .isEqualTo(refused(Rejection.BAD_REQUEST));
     }
 
     @Test
-    void forgetsIncarnationsThatWereNotUsedForLong() {
+    void deletesIdleIncarnations() {
         scenario.peers("alice");
         scenario.apply(open("alice", key("alice"), 0));
         scenario.timeMs += 5_000;
@@ -311,7 +312,7 @@ final class SessionTest {
     }
 
     @Test
-    void remembersAnIncarnationForAsLongAsItIsUsed() {
+    void keepsAnActiveIncarnation() {
         scenario.peers("alice", "bob");
         for (int i = 0; i < 5; i++) {
             scenario.timeMs += 15_000;
@@ -326,10 +327,10 @@ final class SessionTest {
     }
 
     @Test
-    void notesUseOnlyAfterAStep() {
+    void recordsLastUseAtCoarseIntervals() {
         scenario.peers("alice");
         scenario.timeMs += SessionLedger.USE_STEP_MS / 2;
-        scenario.ask("alice", send("alice", "a", TTL_MS));
+        scenario.execute("alice", send("alice", "a", TTL_MS));
         scenario.timeMs += SessionLedger.USE_STEP_MS;
 
         scenario.apply(tick(Long.MAX_VALUE / 2, SessionLedger.USE_STEP_MS + 1_000, 100));
@@ -339,9 +340,9 @@ final class SessionTest {
     }
 
     @Test
-    void refusesTheNextRequestsOfAnIncarnationThatWasSilentForTooLong() {
+    void rejectsRequestsOfAnExpiredIncarnation() {
         scenario.peers("alice", "bob");
-        scenario.ask("alice", send("bob", "a", 60_000));
+        scenario.execute("alice", send("bob", "a", 60_000));
         scenario.timeMs += 20_000;
 
         ApplyResult result = scenario.apply(
@@ -356,7 +357,7 @@ final class SessionTest {
     }
 
     @Test
-    void haltsOnWhatItDoesNotKnow() {
+    void haltsOnAnUnknownFormatOrCommand() {
         StateMachine machine = scenario.machine;
         LogPosition position = new LogPosition(1, 50);
 

@@ -40,7 +40,7 @@ final class SharedInboxTest {
         deliver("b", "c");
         scenario.apply(Commands.close("bob", 2));
         deliver("d");
-        scenario.ask("alice", send("bob", "e", LONG_MS));
+        scenario.execute("alice", send("bob", "e", LONG_MS));
 
         assertThat(readAfter(0)).containsExactly("gap 1..1", "b", "c", "gap 4..4", "e");
         assertThat(readAfter(2)).containsExactly("c", "gap 4..4", "e");
@@ -48,7 +48,7 @@ final class SharedInboxTest {
     }
 
     @Test
-    void formatTenKeepsNothing() {
+    void baselineFormatDeletesConfirmedEntriesImmediately() {
         scenario.format = Formats.BASELINE;
         openSecondSession();
         deliver("a", "b");
@@ -57,7 +57,7 @@ final class SharedInboxTest {
     }
 
     @Test
-    void theyAreKeptForADayAtMost() {
+    void confirmedEntriesAreKeptForAtMostADay() {
         openSecondSession();
         deliver("a", "b");
         tickAfter(Duration.ofHours(23));
@@ -70,7 +70,7 @@ final class SharedInboxTest {
     }
 
     @Test
-    void theyGoWithTheHistory() {
+    void confirmedEntriesAreDeletedAfterTheHistoryRetention() {
         openSecondSession();
         deliver("a", "b");
         scenario.confirmAll("alice");
@@ -84,7 +84,7 @@ final class SharedInboxTest {
     @Test
     void aKeptRowWhoseMessagesWereTrimmedIsAGap() {
         openSecondSession();
-        scenario.ask("alice", send("bob", "a", 1), send("bob", "b", 1));
+        scenario.execute("alice", send("bob", "a", 1), send("bob", "b", 1));
         scenario.tickAfter(2);
         scenario.tickAfter(Scenario.RETENTION_MS + 1);
         deliver("c");
@@ -94,7 +94,7 @@ final class SharedInboxTest {
 
     @Test
     void anEntryWithAnotherTimeOrBeyondTheHeadContradictsTheClient() {
-        scenario.ask("alice", send("bob", "a", LONG_MS));
+        scenario.execute("alice", send("bob", "a", LONG_MS));
         long sentAtMs = scenario.timeMs;
         StateView view = scenario.view();
 
@@ -116,7 +116,7 @@ final class SharedInboxTest {
     /** Sends each body in its own entry, and then confirms them all. */
     private void deliver(String... bodies) {
         for (String body : bodies) {
-            scenario.ask("alice", send("bob", body, LONG_MS));
+            scenario.execute("alice", send("bob", body, LONG_MS));
         }
         scenario.confirmAll("bob");
     }

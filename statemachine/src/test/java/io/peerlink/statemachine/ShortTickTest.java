@@ -26,7 +26,7 @@ final class ShortTickTest {
     private static final int MANY = 5_000;
     private static final int MEMBERS = 700;
     /** The number of members that one task handles. */
-    private static final int PORTION = 300;
+    private static final int PAGE_SIZE = 300;
 
     private static final long TTL = 1_000;
 
@@ -46,7 +46,7 @@ final class ShortTickTest {
     }
 
     @Test
-    void manyTimesToLiveOfOneEntryAreOnePieceOfWorkWheneverSomeAreOver() {
+    void runWithManyExpiryTimesNeedsOneTaskPerTick() {
         scenario.apply(requests(
                 "alice",
                 1,
@@ -58,33 +58,33 @@ final class ShortTickTest {
         assertThat(scenario.rows()).as("two incarnations, expiry, retention").containsEntry(ColumnFamily.DUE, 4);
 
         scenario.timeMs += TTL + 1_998;
-        assertThat(tickLittle()).as("work left").isFalse();
+        assertThat(smallTick()).as("work left").isFalse();
         assertThat(scenario.receipts("alice")).containsExactly("EXPIRED bob alice~bob 1..2000");
 
         scenario.timeMs += MANY;
-        assertThat(tickLittle()).as("work left").isFalse();
+        assertThat(smallTick()).as("work left").isFalse();
         assertThat(scenario.receipts("alice"))
                 .containsExactly("EXPIRED bob alice~bob 1..2000", "EXPIRED bob alice~bob 2001..5000");
     }
 
     @Test
-    void messagesToManyExpireForSomeAtATime() {
+    void groupMessageExpiresForOnePageOfMembersPerTask() {
         fillTeam();
-        scenario.ask("alice", send("team", "x", TTL));
-        scenario.ask("m002", leaveGroup("team"), joinGroup("team"));
+        scenario.execute("alice", send("team", "x", TTL));
+        scenario.execute("m002", leaveGroup("team"), joinGroup("team"));
         scenario.confirmAll("alice");
         scenario.timeMs += TTL;
 
-        assertThat(tickLittle()).as("work left").isTrue();
-        assertThat(scenario.receipts("alice")).hasSizeBetween(1, PORTION);
+        assertThat(smallTick()).as("work left").isTrue();
+        assertThat(scenario.receipts("alice")).hasSizeBetween(1, PAGE_SIZE);
         assertThat(state("m000")).isEqualTo(RecipientState.EXPIRED);
         assertThat(state("m002")).isEqualTo(RecipientState.LEFT);
         assertThat(state("m699")).isEqualTo(RecipientState.SENT);
         // Between two ticks, one member that was already visited leaves, and so does one that was not.
-        scenario.ask("m000", leaveGroup("team"));
-        scenario.ask("m699", leaveGroup("team"));
+        scenario.execute("m000", leaveGroup("team"));
+        scenario.execute("m699", leaveGroup("team"));
 
-        assertThat(tickToTheEnd()).isEqualTo(2);
+        assertThat(tickUntilDone()).isEqualTo(2);
         assertThat(scenario.receipts("alice")).doesNotHaveDuplicates().hasSize(MEMBERS - 1);
         assertThat(state("m000")).isEqualTo(RecipientState.EXPIRED);
         assertThat(state("m698")).isEqualTo(RecipientState.EXPIRED);
@@ -92,49 +92,49 @@ final class ShortTickTest {
     }
 
     @Test
-    void whoHadAMessageIsNotLookedAtAgainBecauseSomebodyLacksIt() {
+    void retentionCheckResumesAtTheFirstPendingRecipient() {
         fillTeam();
-        scenario.ask("alice", send("team", "x", Scenario.RETENTION_MS * 10));
+        scenario.execute("alice", send("team", "x", Scenario.RETENTION_MS * 10));
         names().stream().limit(MEMBERS - 1).forEach(scenario::confirmAll);
         scenario.timeMs += Scenario.RETENTION_MS;
-        assertThat(tickToTheEnd()).isEqualTo(3);
+        assertThat(tickUntilDone()).isEqualTo(3);
 
         scenario.timeMs += Scenario.RETENTION_MS;
-        assertThat(tickToTheEnd()).as("the last one only").isEqualTo(1);
+        assertThat(tickUntilDone()).as("the last one only").isEqualTo(1);
         scenario.confirmAll("m699");
         scenario.timeMs += Scenario.RETENTION_MS - 2;
-        assertThat(tickToTheEnd()).isEqualTo(1);
+        assertThat(tickUntilDone()).isEqualTo(1);
         assertThat(scenario.rows()).containsEntry(ColumnFamily.MESSAGES, 1);
         scenario.timeMs += 2;
-        tickToTheEnd();
+        tickUntilDone();
         assertThat(scenario.rows()).containsEntry(ColumnFamily.MESSAGES, 0);
     }
 
     @Test
-    void whoComesAndGoesBetweenTwoPiecesKeepsWhatIsOwedToOthers() {
+    void rejoiningBetweenTasksDoesNotTrimPendingMessages() {
         fillTeam();
-        scenario.ask("alice", send("team", "first", Scenario.RETENTION_MS * 10));
+        scenario.execute("alice", send("team", "first", Scenario.RETENTION_MS * 10));
         names().stream().filter(name -> !name.equals("m650")).forEach(scenario::confirmAll);
         scenario.timeMs += Scenario.RETENTION_MS;
 
-        assertThat(tickLittle()).as("work left").isTrue();
-        scenario.ask("m000", leaveGroup("team"), joinGroup("team"));
-        scenario.ask("m698", leaveGroup("team"), joinGroup("team"));
-        scenario.ask("alice", send("team", "second", Scenario.RETENTION_MS * 10));
-        tickToTheEnd();
+        assertThat(smallTick()).as("work left").isTrue();
+        scenario.execute("m000", leaveGroup("team"), joinGroup("team"));
+        scenario.execute("m698", leaveGroup("team"), joinGroup("team"));
+        scenario.execute("alice", send("team", "second", Scenario.RETENTION_MS * 10));
+        tickUntilDone();
         scenario.tickAfter(Scenario.RETENTION_MS * 2);
         assertThat(scenario.rows()).containsEntry(ColumnFamily.MESSAGES, 2);
         assertThat(state("m650")).isEqualTo(RecipientState.SENT);
 
         scenario.confirmAll("m650");
         scenario.timeMs += Scenario.RETENTION_MS;
-        tickToTheEnd();
-        assertThat(scenario.rows()).as("the second is owed to all others").containsEntry(ColumnFamily.MESSAGES, 1);
+        tickUntilDone();
+        assertThat(scenario.rows()).as("the second message is still pending").containsEntry(ColumnFamily.MESSAGES, 1);
         assertThat(scenario.view().history("m698", "team", 0, 10).orElseThrow().messages())
                 .hasSize(1);
         names().forEach(scenario::confirmAll);
         scenario.timeMs += Scenario.RETENTION_MS;
-        tickToTheEnd();
+        tickUntilDone();
         assertThat(scenario.rows())
                 .containsEntry(ColumnFamily.MESSAGES, 0)
                 .as("memberships that ended")
@@ -142,28 +142,28 @@ final class ShortTickTest {
     }
 
     @Test
-    void whoLeftIsForgottenWithTheMessagesOfHisTime() {
+    void pastMembershipsArePrunedWithTheirMessages() {
         fillTeam();
-        scenario.ask("alice", send("team", "x", TTL));
+        scenario.execute("alice", send("team", "x", TTL));
         scenario.confirmAll("m000");
-        names().forEach(name -> scenario.ask(name, leaveGroup("team")));
+        names().forEach(name -> scenario.execute(name, leaveGroup("team")));
         assertThat(scenario.rows()).containsEntry(ColumnFamily.TENURES, MEMBERS);
         scenario.timeMs += Scenario.RETENTION_MS;
 
-        assertThat(tickToTheEnd()).as("for each portion a look and a round").isGreaterThan(MEMBERS / PORTION * 2);
+        assertThat(tickUntilDone()).as("a check and a pruning task per page").isGreaterThan(MEMBERS / PAGE_SIZE * 2);
         assertThat(scenario.rows()).containsEntry(ColumnFamily.MESSAGES, 0).containsEntry(ColumnFamily.TENURES, 0);
         assertThat(scenario.view().history("m000", "team", 0, 1))
-                .as("who had a message delivered")
+                .as("a former member with a delivered message")
                 .isPresent();
-        assertThat(scenario.askOne("m000", markRead("team", 0))).isInstanceOf(Outcome.RequestResult.Done.class);
+        assertThat(scenario.executeOne("m000", markRead("team", 0))).isInstanceOf(Outcome.RequestResult.Done.class);
         assertThat(scenario.view().history("m001", "team", 0, 1)).isEmpty();
     }
 
     @Test
-    void largeRowsCountAsMany() {
+    void largeRowsCostMoreOfTheBudget() {
         Request large = send("bob", "x".repeat(1_000_000), TTL);
         for (int i = 0; i < 10; i++) {
-            scenario.ask("alice", large);
+            scenario.execute("alice", large);
         }
         scenario.confirmAll("bob");
         scenario.tickAfter(Scenario.RETENTION_MS * 2);
@@ -173,7 +173,7 @@ final class ShortTickTest {
     }
 
     @Test
-    void whatIsForgottenOfIncarnationsIsCharged() {
+    void deletingAnIncarnationChargesForItsOutcomeRows() {
         for (String peer : List.of("alice", "bob")) {
             for (int i = 0; i < 30; i++) {
                 scenario.apply(
@@ -192,10 +192,10 @@ final class ShortTickTest {
 
     /** Creates a group with alice and the members m000 to m699. */
     private void fillTeam() {
-        scenario.ask("alice", createGroup("team"));
+        scenario.execute("alice", createGroup("team"));
         names().forEach(name -> {
             scenario.peers(name);
-            scenario.ask(name, joinGroup("team"));
+            scenario.execute(name, joinGroup("team"));
         });
     }
 
@@ -214,16 +214,16 @@ final class ShortTickTest {
     }
 
     /** Ticks until no work is left, and returns the number of ticks. */
-    private int tickToTheEnd() {
+    private int tickUntilDone() {
         int ticks = 1;
-        while (tickLittle()) {
+        while (smallTick()) {
             ticks++;
         }
         return ticks;
     }
 
     /** Runs one task, and returns true if work is left. */
-    private boolean tickLittle() {
+    private boolean smallTick() {
         Outcome ticked = scenario.one(Commands.tick(Scenario.RETENTION_MS, Long.MAX_VALUE / 2, 1));
         return ((Outcome.Ticked) ticked).workLeft();
     }

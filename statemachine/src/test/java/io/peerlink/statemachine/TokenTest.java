@@ -41,7 +41,7 @@ final class TokenTest {
     }
 
     @Test
-    void aRevokedTokenStopsItsSessionAndItsSingleRequests() {
+    void revokedTokenStopsSessionAndSessionlessRequests() {
         scenario.one(createToken(byKey("alice"), "t", 7, 0));
         assertThat(scenario.one(open("alice", "t"))).isInstanceOf(Outcome.SessionOpened.class);
         Command.Builder inSession = Commands.requests("alice", 2, 1, 0, List.of(send("late"))).toBuilder();
@@ -83,7 +83,7 @@ final class TokenTest {
     }
 
     @Test
-    void expiredTokensStopWorkingAndFreeTheirPlace() {
+    void expiredTokensAreRejectedAndDoNotCountTowardsTheLimit() {
         List.of("a", "b", "c").forEach(token -> created(createToken(byKey("alice"), token, 7, 1_000)));
         assertThat(scenario.one(createToken(byKey("alice"), "d", 7, 0)))
                 .isEqualTo(new Outcome.Refused(Rejection.TOO_MANY_TOKENS));
@@ -192,7 +192,7 @@ final class TokenTest {
     }
 
     @Test
-    void aLockEndsTheRepeatsOfARegistration() {
+    void registrationCannotBeRepeatedAfterALock() {
         scenario.apply(repeatable("first", "key"), Commands.lock("retry", "code", 1_000));
 
         assertThat(scenario.one(repeatable("second", "key"))).isEqualTo(new Outcome.Refused(Rejection.NAME_TAKEN));

@@ -25,10 +25,10 @@ final class TrimmingTest {
     @Test
     void leavesNoRowsBehindThatGrowWithHistory() {
         try (Scenario scenario = new Scenario(directory).peers("alice", "bob", "carol")) {
-            scenario.ask("alice", createGroup("team"));
-            scenario.ask("bob", joinGroup("team"));
+            scenario.execute("alice", createGroup("team"));
+            scenario.execute("bob", joinGroup("team"));
             for (int i = 0; i < ROUNDS; i++) {
-                live(scenario, i);
+                runRound(scenario, i);
             }
             scenario.confirmAll("alice");
             scenario.confirmAll("bob");
@@ -51,17 +51,17 @@ final class TrimmingTest {
 
     /** An old pending message retains all later marks. Deleting them in one tick would stall or crash every router. */
     @Test
-    void whatAMessageOfWeeksAgoKeptGoesInPortions() {
+    void marksRetainedByAnOldMessageArePrunedInBatches() {
         try (Scenario scenario = new Scenario(directory).peers("bob", "bot")) {
-            scenario.ask("bob", send("bot", "are you a bot?", LONG));
+            scenario.execute("bob", send("bot", "are you a bot?", LONG));
             for (int i = 0; i < ACKS; i++) {
-                scenario.ask("bot", send("bob", "news", LONG));
+                scenario.execute("bot", send("bob", "news", LONG));
                 scenario.confirmAll("bob");
             }
             scenario.timeMs += Scenario.RETENTION_MS;
-            tickToTheEnd(scenario);
+            tickUntilDone(scenario);
             scenario.timeMs += LONG;
-            tickToTheEnd(scenario);
+            tickUntilDone(scenario);
             Map<ColumnFamily, Integer> rows = scenario.rows();
             assertThat(rows).as("bob's message ended just now").containsEntry(ColumnFamily.MESSAGES, 1);
             assertThat(rows).containsEntry(ColumnFamily.DELIVERED_MARKS, ACKS);
@@ -69,7 +69,7 @@ final class TrimmingTest {
             scenario.timeMs += Scenario.RETENTION_MS;
             boolean workLeft = true;
             while (workLeft) {
-                workLeft = tickLittle(scenario);
+                workLeft = smallTick(scenario);
                 int before = rows.getOrDefault(ColumnFamily.DELIVERED_MARKS, 0);
                 rows = scenario.rows();
                 assertThat(rows.get(ColumnFamily.DELIVERED_MARKS)).isGreaterThan(before - 500);
@@ -82,31 +82,31 @@ final class TrimmingTest {
         }
     }
 
-    private static void tickToTheEnd(Scenario scenario) {
+    private static void tickUntilDone(Scenario scenario) {
         boolean workLeft = true;
         while (workLeft) {
-            workLeft = tickLittle(scenario);
+            workLeft = smallTick(scenario);
         }
     }
 
-    private static boolean tickLittle(Scenario scenario) {
+    private static boolean smallTick(Scenario scenario) {
         Outcome ticked = scenario.one(Commands.tick(Scenario.RETENTION_MS, Long.MAX_VALUE / 2, 10));
         return ((Outcome.Ticked) ticked).workLeft();
     }
 
     /** Runs one round, in which messages are delivered and read, or expire and are confirmed before or after trimming. */
-    private static void live(Scenario scenario, int round) {
-        scenario.ask("alice", send("bob", "a", 100), send("team", "b", 100));
+    private static void runRound(Scenario scenario, int round) {
+        scenario.execute("alice", send("bob", "a", 100), send("team", "b", 100));
         if (round % 3 == 0) {
             scenario.confirmAll("bob");
-            scenario.ask("bob", markRead("alice~bob", 0), markRead("team", 0));
+            scenario.execute("bob", markRead("alice~bob", 0), markRead("team", 0));
         } else if (round % 3 == 1) {
             scenario.tickAfter(200);
             scenario.confirmAll("bob");
         } else {
-            scenario.ask("carol", joinGroup("team"));
-            scenario.ask("alice", send("team", "c", 100));
-            scenario.ask("carol", leaveGroup("team"));
+            scenario.execute("carol", joinGroup("team"));
+            scenario.execute("alice", send("team", "c", 100));
+            scenario.execute("carol", leaveGroup("team"));
             scenario.tickAfter(200);
         }
         scenario.tickAfter(Scenario.RETENTION_MS + 1);

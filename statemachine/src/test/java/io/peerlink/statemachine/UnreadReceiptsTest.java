@@ -30,17 +30,17 @@ final class UnreadReceiptsTest {
     void receiptsDoNotCountTowardsTheInboxLimit() {
         deliverToBob(3);
 
-        assertThat(scenario.askOne("bob", limitedToOne())).isInstanceOf(RequestResult.Sent.class);
-        assertThat(scenario.askOne("bob", limitedToOne())).isEqualTo(refused(Rejection.INBOX_FULL));
+        assertThat(scenario.executeOne("bob", limitedToOne())).isInstanceOf(RequestResult.Sent.class);
+        assertThat(scenario.executeOne("bob", limitedToOne())).isEqualTo(refused(Rejection.INBOX_FULL));
     }
 
     @Test
-    void inTheReleasedFormatTheyCountAndNeverExpire() {
+    void receiptsCountAndNeverExpireInTheReleasedFormat() {
         scenario.format = Formats.BASELINE;
         deliverToBob(1);
         tickAfter(2 * RETENTION_MS);
 
-        assertThat(scenario.askOne("bob", limitedToOne())).isEqualTo(refused(Rejection.INBOX_FULL));
+        assertThat(scenario.executeOne("bob", limitedToOne())).isEqualTo(refused(Rejection.INBOX_FULL));
     }
 
     @Test
@@ -71,7 +71,7 @@ final class UnreadReceiptsTest {
     @Test
     void expiryNeverConfirmsAMessage() {
         deliverToBob(1);
-        scenario.ask("bob", Commands.send("alice", "waits", 10 * RETENTION_MS));
+        scenario.execute("bob", Commands.send("alice", "waits", 10 * RETENTION_MS));
         deliverToBob(1);
 
         tickAfter(2 * RETENTION_MS);
@@ -86,7 +86,7 @@ final class UnreadReceiptsTest {
 
     private void deliverToBob(int messages) {
         for (int i = 0; i < messages; i++) {
-            scenario.ask("alice", Commands.send("bob", "hello", RETENTION_MS));
+            scenario.execute("alice", Commands.send("bob", "hello", RETENTION_MS));
             scenario.confirmAll("bob");
         }
     }

@@ -29,18 +29,18 @@ final class AccessApplier {
             return new Outcome.Refused(Rejection.NOT_REGISTERED);
         }
         if (!peer.getPublicKey().isEmpty() && peer.getPublicKey().equals(command.getNewPublicKey())) {
-            return changed();
+            return accessChanged();
         }
         // A locked peer has an empty key, which must never match.
         if (peer.getPublicKey().isEmpty() || !peer.getPublicKey().equals(command.getOldPublicKey())) {
             return new Outcome.Refused(Rejection.WRONG_KEY);
         }
         int changes = state.peers().setKey(command.getPeer(), command.getNewPublicKey());
-        SessionLedger asking = state.sessions().find(command.getPeer(), command.getIncarnation());
-        if (asking != null) {
-            asking.openedWith(changes);
+        SessionLedger callerSession = state.sessions().find(command.getPeer(), command.getIncarnation());
+        if (callerSession != null) {
+            callerSession.openedWith(changes);
         }
-        return changed();
+        return accessChanged();
     }
 
     Outcome invite(CreateInvite command) {
@@ -60,7 +60,9 @@ final class AccessApplier {
     }
 
     Outcome revoke(RevokeInvite command) {
-        return state.invites().remove(command.getInvite()) ? changed() : new Outcome.Refused(Rejection.INVITE_INVALID);
+        return state.invites().remove(command.getInvite())
+                ? accessChanged()
+                : new Outcome.Refused(Rejection.INVITE_INVALID);
     }
 
     /** Locks a peer. The key is removed immediately, because it may have been stolen. */
@@ -86,10 +88,10 @@ final class AccessApplier {
             return new Outcome.Refused(Rejection.INVITE_INVALID);
         }
         state.invites().add(hash, invite.build());
-        return changed();
+        return accessChanged();
     }
 
-    private Outcome changed() {
+    private Outcome accessChanged() {
         return new Outcome.AccessChanged(state.clockMs());
     }
 }

@@ -39,20 +39,20 @@ final class AdvanceCursorApplier {
         if (inbox == null) {
             return new Outcome.Refused(Rejection.NOT_REGISTERED);
         }
-        long wanted = command.getInboxSequence();
-        if (Long.compareUnsigned(wanted, inbox.head()) > 0) {
+        long requested = command.getInboxSequence();
+        if (Long.compareUnsigned(requested, inbox.head()) > 0) {
             return new Outcome.Refused(Rejection.CURSOR_BEYOND_HEAD);
         }
-        if (wanted <= inbox.confirmed()) {
+        if (requested <= inbox.confirmed()) {
             return new Outcome.CursorAdvanced(inbox.confirmed());
         }
-        long upTo = Math.min(wanted, inbox.confirmed() + entriesMax());
+        long upTo = Math.min(requested, inbox.confirmed() + entriesMax());
         state.inboxes().seal(inbox);
         if (command.getReceiptsOnly()) {
-            upTo = beforeWhatIsOwed(inbox, upTo);
-            state.looked(1);
+            upTo = lastBeforePending(inbox, upTo);
+            state.chargeScan(1);
         }
-        state.looked(upTo - inbox.confirmed());
+        state.chargeScan(upTo - inbox.confirmed());
         PassedMessages passed = new PassedMessages(state, peer);
         ConfirmedInboxRows rows = new ConfirmedInboxRows(state, peer, keepsRows);
         inbox.confirm(
@@ -66,15 +66,15 @@ final class AdvanceCursorApplier {
                 },
                 rows::add);
         rows.finish();
-        passed.withoutEnded();
+        passed.excludeEnded();
         passed.passEndings();
         passed.markDelivered();
-        passed.tellSenders(ReceiptKind.DELIVERED);
+        passed.sendReceipts(ReceiptKind.DELIVERED);
         return new Outcome.CursorAdvanced(upTo);
     }
 
     /** Returns the sequence just before the first pending message, or {@code upTo} if only receipts and ended messages precede it. */
-    private long beforeWhatIsOwed(OpenInbox inbox, long upTo) {
+    private long lastBeforePending(OpenInbox inbox, long upTo) {
         AtomicLong end = new AtomicLong(upTo);
         InboxRows.walk(state.transaction(), inbox.peer(), inbox.confirmed() + 1, upTo, (at, span) -> {
             if (!span.hasMessages()) {
@@ -85,17 +85,18 @@ final class AdvanceCursorApplier {
             long last = first + messages.getCount() - 1;
             List<UndeliveredRanges.Ending> endings = UndeliveredRanges.within(
                     state.transaction(), messages.getConversation(), inbox.peer(), first, last, Integer.MAX_VALUE);
-            List<Interval> owed = UndeliveredRanges.subtract(first, last, endings);
-            if (!owed.isEmpty()) {
-                end.set(at + owed.get(0).first() - first - 1);
+            List<Interval> pending = UndeliveredRanges.subtract(first, last, endings);
+            if (!pending.isEmpty()) {
+                end.set(at + pending.get(0).first() - first - 1);
             }
-            return owed.isEmpty();
+            return pending.isEmpty();
         });
         return end.get();
     }
 
     private long entriesMax() {
         return Math.min(
-                Outcome.CursorAdvanced.ENTRIES_MAX, Math.max(Outcome.CursorAdvanced.ENTRIES_SURE, state.looksLeft()));
+                Outcome.CursorAdvanced.ENTRIES_MAX,
+                Math.max(Outcome.CursorAdvanced.ENTRIES_SURE, state.scanBudgetLeft()));
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeGroupApplier {
     /** One inviter may fill at most a tenth of a peer's invitation list. */
-    private static final int INVITERS = 10;
+    private static final int INVITER_SHARES = 10;
 
     /** Once group deletions have ended this many memberships in one log entry, further deletions in that entry are rejected. */
     private static final long ENDED_MAX = 20_000;
@@ -49,18 +49,18 @@ final class ChangeGroupApplier {
         return refusal == null ? new RequestResult.Done(group, state.clockMs()) : new RequestResult.Refused(refusal);
     }
 
-    private @Nullable Rejection change(String caller, MemberRecord as, ChangeGroup request) {
+    private @Nullable Rejection change(String caller, MemberRecord actor, ChangeGroup request) {
         return switch (request.getChangeCase()) {
             case INVITE -> invite(caller, request);
-            case REMOVE -> remove(caller, as, request);
+            case REMOVE -> remove(caller, actor, request);
             case UNBAN -> {
                 if (state.groups().isBanned(request.getGroup(), request.getPeer())) {
                     state.groups().unban(request.getGroup(), request.getPeer());
                 }
                 yield null;
             }
-            case SET_ROLE -> setRole(caller, as, request);
-            case DELETE -> delete(as, request.getGroup());
+            case SET_ROLE -> setRole(caller, actor, request);
+            case DELETE -> delete(actor, request.getGroup());
             case CHANGE_NOT_SET -> Rejection.BAD_REQUEST;
         };
     }
@@ -89,7 +89,7 @@ final class ChangeGroupApplier {
         }
         GroupRecord record = state.groups().find(group);
         if ((record != null && reaches(record.getInvited(), limits.getInvitedMax()))
-                || hasNoRoom(invitee, peer, caller, limits.getInvitationsMax())) {
+                || isInvitationLimitReached(invitee, peer, caller, limits.getInvitationsMax())) {
             return Rejection.TOO_MANY_INVITED;
         }
         state.peers().invite(peer, group, caller);
@@ -101,30 +101,31 @@ final class ChangeGroupApplier {
      * Returns true if the peer has reached its invitation limit, in total or for this inviter. Invitations to deleted groups are removed
      * first.
      */
-    private boolean hasNoRoom(PeerRecord invitee, String peer, String inviter, int max) {
+    private boolean isInvitationLimitReached(PeerRecord invitee, String peer, String inviter, int max) {
         if (max == 0) {
             return false;
         }
         // The per-inviter share stops one peer from filling another peer's list.
-        int share = Math.max(1, Integer.divideUnsigned(max, INVITERS));
+        int share = Math.max(1, Integer.divideUnsigned(max, INVITER_SHARES));
         int byInviter = state.peers().invitationsBy(peer, inviter).size();
         if (!reaches(invitee.getInvitations(), max) && byInviter < share) {
             return false;
         }
-        int gone = 0;
-        int goneByInviter = 0;
-        for (Map.Entry<String, String> waiting : state.peers().invitations(peer).entrySet()) {
-            if (state.nameKind(waiting.getKey()) == NameKind.DELETED_GROUP
-                    || !state.peers().isInvited(peer, waiting.getKey())) {
-                leaving.decline(peer, waiting.getKey());
-                gone++;
-                goneByInviter += waiting.getValue().equals(inviter) ? 1 : 0;
+        int removed = 0;
+        int removedByInviter = 0;
+        for (Map.Entry<String, String> invitation :
+                state.peers().invitations(peer).entrySet()) {
+            if (state.nameKind(invitation.getKey()) == NameKind.DELETED_GROUP
+                    || !state.peers().isInvited(peer, invitation.getKey())) {
+                leaving.decline(peer, invitation.getKey());
+                removed++;
+                removedByInviter += invitation.getValue().equals(inviter) ? 1 : 0;
             }
         }
-        return reaches(invitee.getInvitations() - gone, max) || byInviter - goneByInviter >= share;
+        return reaches(invitee.getInvitations() - removed, max) || byInviter - removedByInviter >= share;
     }
 
-    private @Nullable Rejection remove(String caller, MemberRecord as, ChangeGroup request) {
+    private @Nullable Rejection remove(String caller, MemberRecord actor, ChangeGroup request) {
         String group = request.getGroup();
         String peer = request.getPeer();
         boolean ban = request.getRemove().getBan();
@@ -133,7 +134,7 @@ final class ChangeGroupApplier {
             // A member must use the leave request, which has different rules.
             return Rejection.NOT_YOURSELF;
         }
-        if (member != null && !hasPowerOver(as, member)) {
+        if (member != null && !canManage(actor, member)) {
             return Rejection.ROLE_TOO_LOW;
         }
         boolean invited = state.peers().isInvited(peer, group);
@@ -160,7 +161,7 @@ final class ChangeGroupApplier {
         return null;
     }
 
-    private @Nullable Rejection setRole(String caller, MemberRecord as, ChangeGroup request) {
+    private @Nullable Rejection setRole(String caller, MemberRecord actor, ChangeGroup request) {
         String group = request.getGroup();
         String peer = request.getPeer();
         ChangeGroup.SetRole wanted = request.getSetRole();
@@ -172,8 +173,8 @@ final class ChangeGroupApplier {
         if (member == null) {
             return Rejection.PEER_NOT_A_MEMBER;
         }
-        boolean owner = as.getRole() == Role.ROLE_OWNER;
-        if (!owner && (!hasPowerOver(as, member) || rank(role) >= rank(as) || wanted.getHandOver())) {
+        boolean owner = actor.getRole() == Role.ROLE_OWNER;
+        if (!owner && (!canManage(actor, member) || rank(role) >= rank(actor) || wanted.getHandOver())) {
             return Rejection.ROLE_TOO_LOW;
         }
         if (wanted.getHandOver() && peer.equals(caller)) {
@@ -187,13 +188,13 @@ final class ChangeGroupApplier {
         }
         state.groups().setRole(group, peer, member, role);
         if (wanted.getHandOver()) {
-            state.groups().setRole(group, caller, as, Role.ROLE_ADMIN);
+            state.groups().setRole(group, caller, actor, Role.ROLE_ADMIN);
         }
         return null;
     }
 
-    private @Nullable Rejection delete(MemberRecord as, String group) {
-        if (as.getRole() != Role.ROLE_OWNER) {
+    private @Nullable Rejection delete(MemberRecord actor, String group) {
+        if (actor.getRole() != Role.ROLE_OWNER) {
             return Rejection.ROLE_TOO_LOW;
         }
         if (ended >= ENDED_MAX) {
@@ -208,8 +209,8 @@ final class ChangeGroupApplier {
     }
 
     /** Returns true if the actor is an owner or has a higher role than the other member. */
-    private static boolean hasPowerOver(MemberRecord as, MemberRecord other) {
-        return as.getRole() == Role.ROLE_OWNER || rank(as) > rank(other);
+    private static boolean canManage(MemberRecord actor, MemberRecord other) {
+        return actor.getRole() == Role.ROLE_OWNER || rank(actor) > rank(other);
     }
 
     private static int rank(MemberRecord member) {

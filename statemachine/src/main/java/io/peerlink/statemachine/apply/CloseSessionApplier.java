@@ -15,11 +15,12 @@ final class CloseSessionApplier {
 
     Outcome apply(CloseSession command) {
         SessionLedger ledger = state.sessions().find(command.getPeer(), command.getIncarnation());
-        if (ledger != null && state.looksLeft() == 0) {
-            // The scan budget is exhausted and the session may have many outcome rows. Mark it as idle so that the next tick deletes it.
+        if (ledger != null && state.scanBudgetLeft() == 0) {
+            // The scan budget is exhausted and the session may have many outcome rows. Mark it as idle so that the next
+            // tick deletes it.
             ledger.reopen(0, state.taskQueue());
         } else {
-            state.looked(state.sessions().forget(command.getPeer(), command.getIncarnation()));
+            state.chargeScan(state.sessions().forget(command.getPeer(), command.getIncarnation()));
         }
         return new Outcome.SessionClosed();
     }

@@ -29,23 +29,23 @@ final class ConversationListMigration {
 
     /** Migrates one batch, schedules the next one, and returns the cost in rows. */
     long listAfter(String after) {
-        List<String> portion = new ArrayList<>();
+        List<String> batch = new ArrayList<>();
         state.transaction().scan(Tables.CONVERSATIONS, KeyCodec.after(KeyCodec.name(after)), END, row -> {
-            portion.add(KeyCodec.nameAt(row.key(), 0));
-            return portion.size() < CONVERSATIONS_MAX;
+            batch.add(KeyCodec.nameAt(row.key(), 0));
+            return batch.size() < CONVERSATIONS_MAX;
         });
-        for (String id : portion) {
+        for (String id : batch) {
             OpenConversation conversation = state.messages().of(id);
             if (conversation.needsListing()) {
                 conversation.list(state.transaction(), lastMessageAtMs(conversation));
             }
         }
-        if (portion.size() == CONVERSATIONS_MAX) {
+        if (batch.size() == CONVERSATIONS_MAX) {
             state.taskQueue()
                     .put(new ScheduledTask(
-                            ScheduledTask.Type.LISTING, state.clockMs(), portion.get(CONVERSATIONS_MAX - 1), 0));
+                            ScheduledTask.Type.LISTING, state.clockMs(), batch.get(CONVERSATIONS_MAX - 1), 0));
         }
-        return (long) ROWS_PER_CONVERSATION * portion.size();
+        return (long) ROWS_PER_CONVERSATION * batch.size();
     }
 
     /** Returns the time of the last message. If the history is trimmed, the time of the last delivery is the best estimate. */

@@ -30,7 +30,7 @@ final class CreateGroupApplier {
                 if (request.getReserved() && state.entry().supports(Formats.APPLICATIONS)) {
                     yield new RequestResult.Refused(Rejection.NAME_RESERVED);
                 }
-                if (state.groups().hasMemberships(peer, request.getMembershipsMax())) {
+                if (state.groups().hasReachedMembershipLimit(peer, request.getMembershipsMax())) {
                     yield new RequestResult.Refused(Rejection.TOO_MANY_GROUPS);
                 }
 

@@ -35,10 +35,10 @@ final class ExpireDeliveriesApplier {
             }
             entries += Math.max(0, range.getLast() - firstUnconfirmed(inbox, range) + 1);
         }
-        if (entries > state.looksLeft()) {
+        if (entries > state.scanBudgetLeft()) {
             return new RequestResult.Refused(Rejection.RATE_LIMITED);
         }
-        state.looked(entries);
+        state.chargeScan(entries);
         state.inboxes().seal(inbox);
         request.getRangesList().forEach(range -> expire(peer, firstUnconfirmed(inbox, range), range.getLast()));
         return new RequestResult.Done(peer, state.clockMs());
@@ -56,8 +56,8 @@ final class ExpireDeliveriesApplier {
             }
             return true;
         });
-        skipped.withoutEnded();
+        skipped.excludeEnded();
         skipped.endAs(ReceiptKind.EXPIRED);
-        skipped.tellSenders(ReceiptKind.EXPIRED);
+        skipped.sendReceipts(ReceiptKind.EXPIRED);
     }
 }

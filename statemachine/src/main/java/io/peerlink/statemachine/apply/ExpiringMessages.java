@@ -27,17 +27,17 @@ final class ExpiringMessages {
         this.conversation = due.name();
         List<Part> found = new ArrayList<>();
         int expiring = 0;
-        for (StoredRun.Alike alike : run.alike()) {
-            boolean expires = due.timeMs() <= alike.expiresAtMs() && alike.expiresAtMs() <= upToMs;
+        for (StoredRun.Span span : run.spans()) {
+            boolean expires = due.timeMs() <= span.expiresAtMs() && span.expiresAtMs() <= upToMs;
             if (expires || !found.isEmpty()) {
-                long first = due.number() + alike.place();
+                long first = due.number() + span.offset();
                 add(
                         found,
                         new Part(
-                                alike.sender(),
-                                new Interval(first, first + alike.count() - 1),
+                                span.sender(),
+                                new Interval(first, first + span.count() - 1),
                                 expires,
-                                alike.noReceipts()));
+                                span.noReceipts()));
             }
             expiring = expires ? found.size() : expiring;
         }
@@ -68,18 +68,18 @@ final class ExpiringMessages {
      *     receipts
      * @param rows the cost in rows
      */
-    record Ended(List<Interval> ranges, Map<String, Told> told, long rows) {}
+    record Ended(List<Interval> ranges, Map<String, ReceiptRanges> receiptsBySender, long rows) {}
 
     /** Accumulates the receipt ranges of one sender. */
-    static final class Told {
+    static final class ReceiptRanges {
         private final List<Interval> ranges = new ArrayList<>();
-        private boolean unbroken;
+        private boolean contiguous;
 
         private void add(Interval part, List<Interval> ended) {
             for (Interval range : ended) {
-                extend(ranges, range, unbroken && range.first() == part.first());
+                extend(ranges, range, contiguous && range.first() == part.first());
             }
-            unbroken = !ended.isEmpty() && ended.get(ended.size() - 1).last() == part.last();
+            contiguous = !ended.isEmpty() && ended.get(ended.size() - 1).last() == part.last();
         }
 
         List<Interval> ranges() {
@@ -88,21 +88,21 @@ final class ExpiringMessages {
     }
 
     /** Returns the messages in {@code unconfirmed} that expire for the peer, excluding those that have already ended. */
-    Ended endedFor(String peer, Interval lacked, Rows rows) {
+    Ended endedFor(String peer, Interval unconfirmed, Rows rows) {
         List<Interval> ended = new ArrayList<>();
-        Map<String, Told> told = new TreeMap<>();
-        Interval wanted = lacked.clip(
+        Map<String, ReceiptRanges> receiptsBySender = new TreeMap<>();
+        Interval wanted = unconfirmed.clip(
                 parts.get(0).range().first(),
                 parts.get(parts.size() - 1).range().last());
         if (wanted.isEmpty()) {
-            return new Ended(ended, told, 0);
+            return new Ended(ended, receiptsBySender, 0);
         }
         var before =
                 UndeliveredRanges.within(rows, conversation, peer, wanted.first(), wanted.last(), Integer.MAX_VALUE);
         int from = 0;
         for (Part part : parts) {
             Interval range = part.range().clip(wanted.first(), wanted.last());
-            if (range.isEmpty() || !Entitlements.isOwed(conversation, part.sender(), peer)) {
+            if (range.isEmpty() || !Entitlements.receivesFrom(conversation, part.sender(), peer)) {
                 continue;
             }
             while (from < before.size() && before.get(from).range().last() < range.first()) {
@@ -117,12 +117,15 @@ final class ExpiringMessages {
                         interval,
                         !ended.isEmpty() && ended.get(ended.size() - 1).last() == interval.first() - 1);
             }
-            told.computeIfAbsent(part.sender(), any -> new Told()).add(range, part.noReceipts() ? List.of() : open);
+            receiptsBySender
+                    .computeIfAbsent(part.sender(), any -> new ReceiptRanges())
+                    .add(range, part.noReceipts() ? List.of() : open);
         }
-        long receipts = told.values().stream()
+        long receipts = receiptsBySender.values().stream()
                 .mapToLong(sender -> sender.ranges().size())
                 .sum();
-        return new Ended(ended, told, 1 + before.size() + ended.size() + receipts + parts.size() / PARTS_PER_ROW);
+        return new Ended(
+                ended, receiptsBySender, 1 + before.size() + ended.size() + receipts + parts.size() / PARTS_PER_ROW);
     }
 
     private static void extend(List<Interval> ranges, Interval next, boolean continues) {

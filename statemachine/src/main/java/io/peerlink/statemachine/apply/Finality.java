@@ -18,7 +18,7 @@ final class Finality {
     private final ScheduledTask due;
     private final StoredRun run;
     private long sinceMs;
-    private long looked;
+    private long rowsRead;
 
     /** @param due identifies the run */
     Finality(Transaction transaction, ScheduledTask due, StoredRun run) {
@@ -32,8 +32,8 @@ final class Finality {
         return sinceMs;
     }
 
-    long looked() {
-        return looked;
+    long rowsRead() {
+        return rowsRead;
     }
 
     /** Returns true if the given part of the run is final for this recipient. */
@@ -41,14 +41,14 @@ final class Finality {
         long delivered = Marks.DELIVERED.watermark(transaction, due.name(), peer);
         var endings =
                 UndeliveredRanges.within(transaction, due.name(), peer, part.first(), part.last(), Integer.MAX_VALUE);
-        looked += 2 + endings.size();
-        long lastDelivered = lastOwed(peer, UndeliveredRanges.subtract(part.first(), part.last(), endings));
+        rowsRead += 2 + endings.size();
+        long lastDelivered = lastAddressedTo(peer, UndeliveredRanges.subtract(part.first(), part.last(), endings));
         if (lastDelivered > delivered) {
             return false;
         }
         endings.forEach(ending -> sinceMs = Math.max(sinceMs, ending.atMs()));
         if (lastDelivered > 0) {
-            looked++;
+            rowsRead++;
             var at = Marks.DELIVERED.passedAt(transaction, due.name(), peer, lastDelivered);
             sinceMs = Math.max(sinceMs, at.orElse(0));
         }
@@ -56,11 +56,11 @@ final class Finality {
     }
 
     /** Returns the last sequence in these ranges that was addressed to the peer, or 0 if there is none. */
-    private long lastOwed(String peer, List<Interval> ranges) {
+    private long lastAddressedTo(String peer, List<Interval> ranges) {
         for (int i = ranges.size() - 1; i >= 0; i--) {
             Interval range = ranges.get(i);
             for (long sequence = range.last(); sequence >= range.first(); sequence--) {
-                if (Entitlements.isOwed(due.name(), run.sender((int) (sequence - due.number())), peer)) {
+                if (Entitlements.receivesFrom(due.name(), run.sender((int) (sequence - due.number())), peer)) {
                     return sequence;
                 }
             }

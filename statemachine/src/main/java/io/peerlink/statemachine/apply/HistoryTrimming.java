@@ -45,7 +45,7 @@ final class HistoryTrimming {
         budget.chargeFor(row);
         StoredRun run = new StoredRun(row);
         OpenQueue queue = state.entry().hasQueuesAndChat() ? state.queues().find(due.name()) : null;
-        ScheduledTask next = queue == null ? nextLook(due, run, retainedMs) : trimJobs(queue, due, run, retainedMs);
+        ScheduledTask next = queue == null ? nextCheck(due, run, retainedMs) : trimJobs(queue, due, run, retainedMs);
         if (next != null) {
             state.taskQueue().put(next);
             return;
@@ -80,30 +80,30 @@ final class HistoryTrimming {
      * Checks for which recipients the run is final, and returns the follow-up task, if one is needed. That task resumes
      * after those recipients, because finality is permanent; its time records when the run became final for them.
      */
-    private @Nullable ScheduledTask nextLook(ScheduledTask due, StoredRun run, long retainedMs) {
+    private @Nullable ScheduledTask nextCheck(ScheduledTask due, StoredRun run, long retainedMs) {
         Interval whole = new Interval(due.number(), due.number() + run.length() - 1);
         Participants participants = recipients.of(due);
         Finality finality = new Finality(state.transaction(), due, run);
         String done = due.peer();
-        boolean isOwed = false;
+        boolean isPending = false;
         for (Participant participant : participants.list()) {
             Interval part = participant.membership().clip(whole.first(), whole.last());
-            isOwed = !part.isEmpty() && !finality.isFinalFor(participant.peer(), part);
-            if (isOwed) {
+            isPending = !part.isEmpty() && !finality.isFinalFor(participant.peer(), part);
+            if (isPending) {
                 break;
             }
-            done = participant.place();
-            if (recipients.isPageFull(finality.looked())) {
+            done = participant.position();
+            if (recipients.isPageFull(finality.rowsRead())) {
                 break;
             }
         }
-        budget.charge(finality.looked());
+        budget.charge(finality.rowsRead());
         long finalAtMs = Math.max(Math.max(run.sentAtMs(), finality.sinceMs()), due.timeMs());
-        if (isOwed) {
+        if (isPending) {
             // Schedule the next check for a later tick, even if the retention time is zero.
             finalAtMs = Math.max(state.clockMs(), retainedMs + 1);
         }
-        return finalAtMs > retainedMs || participants.hasBehind(done)
+        return finalAtMs > retainedMs || participants.hasMoreAfter(done)
                 ? new ScheduledTask(ScheduledTask.Type.RETENTION, finalAtMs, due.name(), due.number(), 0, done)
                 : null;
     }

@@ -42,7 +42,7 @@ final class InboxAdmission {
     }
 
     /** Returns the number of leading messages that get the same admission decision, which is at least 1. */
-    int alike(List<ByteString> bodies) {
+    int countWithSameResult(List<ByteString> bodies) {
         boolean charged = isCharged();
         if (refusal(0, 0, charged) != null) {
             return bodies.size();

@@ -23,7 +23,7 @@ final class JobLease {
     private static final int JOBS_MAX = 1_000;
     private static final long BYTES_MAX = 1024 * 1024;
     /** A lease may always read this many rows, even if the entry's scan budget is exhausted. */
-    private static final int ROWS_SURE = 10;
+    private static final int ROWS_GUARANTEED = 10;
 
     /** After an outage, clients need up to 6 seconds to find the leader again, however short their leases are. */
     private static final long GRACE_MS_MIN = 10_000;
@@ -59,7 +59,7 @@ final class JobLease {
             LeaseRecord.Builder lease = LeaseRecord.newBuilder().setEndsAtMs(nextEndMs());
             jobs.forEach(row -> addRange(lease, row));
             if (state.entry().supports(Formats.APPLICATIONS) && !request.getNoPrefetch()) {
-                notePrefetch(lease, jobsMax, incarnation);
+                recordPrefetch(lease, jobsMax, incarnation);
             }
             queue.putLease(worker, id, lease);
             checkAt(nextEndMs());
@@ -77,7 +77,7 @@ final class JobLease {
     }
 
     /** Records that the worker may be prefetching. This holds from a request for several jobs until the worker's last lease ends. */
-    private void notePrefetch(LeaseRecord.Builder lease, int jobsMax, long incarnation) {
+    private void recordPrefetch(LeaseRecord.Builder lease, int jobsMax, long incarnation) {
         LastLeaseRecord previous = queue.lastLease(worker, incarnation);
         if (previous == null && jobsMax <= 1) {
             return;
@@ -95,14 +95,14 @@ final class JobLease {
         List<JobRange> taken = new ArrayList<>();
         long jobsLeft = jobsMax;
         long bytesLeft = BYTES_MAX;
-        long rowsLeft = Math.max(ROWS_SURE, Math.min(JOBS_MAX, state.looksLeft()));
+        long rowsLeft = Math.max(ROWS_GUARANTEED, Math.min(JOBS_MAX, state.scanBudgetLeft()));
         for (; rowsLeft > 0 && jobsLeft > 0 && bytesLeft > 0; rowsLeft--) {
             JobRange retry = queue.firstRetry();
             JobRange row = retry == null ? queue.nextNew() : retry;
             if (row == null) {
                 break;
             }
-            state.looked(1);
+            state.chargeScan(1);
             if ((retry == null && row.state() != JobState.JOB_NEW) || lifecycle.applyDue(row)) {
                 continue;
             }
@@ -151,7 +151,7 @@ final class JobLease {
                 return new Outcome.Refused(Rejection.BAD_REQUEST);
             }
         }
-        if (state.looksLeft() == 0) {
+        if (state.scanBudgetLeft() == 0) {
             return new Outcome.Refused(Rejection.RATE_LIMITED);
         }
         List<Long> lost = new ArrayList<>();
@@ -173,7 +173,7 @@ final class JobLease {
         for (long next = result.getFirst(); next <= last; ) {
             JobRange row = JobRange.find(state.transaction(), queue.name(), next, next);
             long upTo = row == null ? next : Math.min(last, row.last());
-            state.looked(1);
+            state.chargeScan(1);
             if (row != null && row.isHeldBy(worker, id)) {
                 apply(queue.isolate(row, next, upTo), result);
             } else if (result.getAction() != QueueCommand.Action.RETURN
@@ -273,7 +273,7 @@ final class JobLease {
 
     private List<JobRange> held(LeaseRecord lease) {
         List<JobRange> rows = rows(lease);
-        state.looked(rows.size());
+        state.chargeScan(rows.size());
         return rows.stream().filter(row -> row.isHeldBy(worker, id)).toList();
     }
 

@@ -33,7 +33,7 @@ final class JoinGroupApplier {
                 }
                 long last = state.messages().of(group).lastSequence();
                 // A former reader rejoins as a reader, unless an admin has invited it back.
-                boolean reads = state.groups().takeFormerReader(group, peer) && !invited;
+                boolean reads = state.groups().removeFormerReader(group, peer) && !invited;
                 state.groups().join(group, peer, last, reads ? Role.ROLE_READER : Role.ROLE_MEMBER);
                 yield new RequestResult.Done(group, state.clockMs());
             }
@@ -53,9 +53,11 @@ final class JoinGroupApplier {
         if (record != null && record.getPrivate() && !invited) {
             return Rejection.NOT_INVITED;
         }
-        if (state.groups().hasMembers(group, request.getMembersMax())) {
+        if (state.groups().hasReachedMemberLimit(group, request.getMembersMax())) {
             return Rejection.GROUP_FULL;
         }
-        return state.groups().hasMemberships(peer, request.getMembershipsMax()) ? Rejection.TOO_MANY_GROUPS : null;
+        return state.groups().hasReachedMembershipLimit(peer, request.getMembershipsMax())
+                ? Rejection.TOO_MANY_GROUPS
+                : null;
     }
 }

@@ -26,11 +26,11 @@ final class LeaveGroupApplier {
     private static final int ENTRIES_MAX = 10_000;
 
     /** The maximum number of tasks that one tick serves from cached inbox ranges without taking from its budget first. */
-    private static final int TOGETHER_MAX = 1_000;
+    private static final int CACHED_TASKS_MAX = 1_000;
 
     private final EntryState state;
     private @Nullable InboxPart latest;
-    private int together;
+    private int cachedTasks;
     /** The remaining number of inbox entries that the leave requests of this log entry may read. */
     private long entriesLeft = ENTRIES_MAX;
 
@@ -91,38 +91,40 @@ final class LeaveGroupApplier {
         }
         OpenInbox inbox = state.inboxes().of(peer);
         state.inboxes().seal(inbox);
-        // Scan the inbox only where it can hold messages from this group. It may be long, and a peer can join and leave repeatedly.
+        // Scan the inbox only where it can hold messages from this group. It may be long, and a peer can join and leave
+        // repeatedly.
         long passed = Math.max(member.getAfterSequence(), Marks.DELIVERED.watermark(state.transaction(), group, peer));
         if (passed < last && state.nameKind(group) != NameKind.QUEUE) {
             long before = Math.max(inbox.confirmed(), member.getAfterInboxSequence());
-            ScheduledTask owed = new ScheduledTask(
+            ScheduledTask pending = new ScheduledTask(
                     ScheduledTask.Type.LEAVING, state.clockMs(), group, before + 1, inbox.head(), peer);
-            entriesLeft = Math.max(0, entriesLeft - endOwed(owed, entriesLeft));
+            entriesLeft = Math.max(0, entriesLeft - endPending(pending, entriesLeft));
         }
     }
 
     /** Continues the work that {@link #end} deferred. */
-    void goOn(ScheduledTask due, RowBudget budget) {
-        budget.charge(endOwed(due, ENTRIES_MAX));
+    void resume(ScheduledTask due, RowBudget budget) {
+        budget.charge(endPending(due, ENTRIES_MAX));
     }
 
     /**
      * Returns true if the previous task has already read the inbox range that this task needs. A peer that left many groups then needs only
      * one inbox read for all of them.
      */
-    boolean isAtHand(ScheduledTask due) {
-        InboxPart known = latest;
-        return known != null
-                && known.peer().equals(due.peer())
-                && known.entries().equals(part(due, ENTRIES_MAX))
-                && ++together < TOGETHER_MAX;
+    boolean isCached(ScheduledTask due) {
+        InboxPart cached = latest;
+        return cached != null
+                && cached.peer().equals(due.peer())
+                && cached.entries().equals(part(due, ENTRIES_MAX))
+                && ++cachedTasks < CACHED_TASKS_MAX;
     }
 
     private Interval part(ScheduledTask due, long entriesMax) {
         long first = Math.max(due.number(), state.inboxes().of(due.peer()).confirmed() + 1);
         long last = Math.min(due.upTo(), first + entriesMax - 1);
         if (last < due.upTo()) {
-            // Align the range to a multiple of ENTRIES_MAX, so that the tasks of different groups converge on the same ranges.
+            // Align the range to a multiple of ENTRIES_MAX, so that the tasks of different groups converge on the same
+            // ranges.
             last = Math.min(last, ((first - 1) / ENTRIES_MAX + 1) * ENTRIES_MAX);
         }
         return new Interval(first, last);
@@ -135,22 +137,22 @@ final class LeaveGroupApplier {
      * @param entriesMax the maximum number of inbox entries to read now
      * @return the number of entries scanned or of spans read, whichever is higher, because rows are always read whole
      */
-    private long endOwed(ScheduledTask due, long entriesMax) {
+    private long endPending(ScheduledTask due, long entriesMax) {
         Interval entries = part(due, entriesMax);
-        InboxPart known = latest;
+        InboxPart cached = latest;
         long cost = 1;
-        if (known == null
-                || !known.peer().equals(due.peer())
-                || !known.entries().equals(entries)) {
-            known = new InboxPart(due.peer(), entries);
-            cost = read(known);
-            latest = entries.isEmpty() ? null : known;
+        if (cached == null
+                || !cached.peer().equals(due.peer())
+                || !cached.entries().equals(entries)) {
+            cached = new InboxPart(due.peer(), entries);
+            cost = read(cached);
+            latest = entries.isEmpty() ? null : cached;
         }
-        PassedMessages owed = new PassedMessages(state, due.peer());
-        known.messages().getOrDefault(due.name(), List.of()).forEach(owed::add);
-        owed.withoutEnded();
-        owed.endAs(ReceiptKind.LEFT);
-        owed.tellSenders(ReceiptKind.LEFT);
+        PassedMessages pending = new PassedMessages(state, due.peer());
+        cached.messages().getOrDefault(due.name(), List.of()).forEach(pending::add);
+        pending.excludeEnded();
+        pending.endAs(ReceiptKind.LEFT);
+        pending.sendReceipts(ReceiptKind.LEFT);
         if (entries.last() < due.upTo()) {
             // Queued after the tasks for the other groups, so that one inbox read serves all of them.
             state.taskQueue()

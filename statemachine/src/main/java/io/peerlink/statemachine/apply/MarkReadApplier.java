@@ -39,14 +39,14 @@ final class MarkReadApplier {
         boolean unused = Conversations.isDirect(conversation)
                 && state.messages().of(conversation).lastSequence() == 0;
         // An id with a zero byte could form the key prefix of another peer's marks.
-        if (unused || conversation.indexOf(0) >= 0 || !Entitlements.isPart(transaction, conversation, reader)) {
+        if (unused || conversation.indexOf(0) >= 0 || !Entitlements.isParticipant(transaction, conversation, reader)) {
             return new RequestResult.Refused(Rejection.UNKNOWN_CONVERSATION);
         }
         long delivered = Marks.DELIVERED.watermark(transaction, conversation, reader);
         long upTo = request.getUpToSequence() == 0 ? delivered : request.getUpToSequence();
         if (Long.compareUnsigned(upTo, delivered) > 0) {
             // The mark stops at the last delivered message, so that no undelivered one is reported as read.
-            if (!mayName(reader, conversation, upTo)) {
+            if (!mayReferTo(reader, conversation, upTo)) {
                 return new RequestResult.Refused(Rejection.NOT_DELIVERED);
             }
             upTo = delivered;
@@ -57,20 +57,20 @@ final class MarkReadApplier {
             // Skip trimmed messages: their senders are no longer known, and scanning deleted rows is slow.
             long first = Math.max(before + 1, oldest);
             if (first <= upTo) {
-                long most = Math.max(1, Math.min(COST_MAX, state.looksLeft()));
-                tellSenders(
+                long costLimit = Math.max(1, Math.min(COST_MAX, state.scanBudgetLeft()));
+                sendReceipts(
                         new ScheduledTask(
                                 ScheduledTask.Type.READING, state.clockMs(), conversation, first, upTo, reader),
-                        (int) most);
+                        (int) costLimit);
             }
-            state.looked(1 + rows.takeCost());
+            state.chargeScan(1 + rows.takeCost());
             Marks.READ.raise(transaction, conversation, reader, new Marks.Step(upTo, state.clockMs()), oldest);
         }
         return new RequestResult.Done(conversation, state.clockMs());
     }
 
     /** Returns true if the reader's mark may refer to this message although it was not delivered to the reader. */
-    private boolean mayName(String reader, String conversation, long sequence) {
+    private boolean mayReferTo(String reader, String conversation, long sequence) {
         OpenConversation messages = state.messages().of(conversation);
         if (!state.entry().supports(Formats.APPLICATIONS)) {
             return sequence >= messages.firstSequence()
@@ -82,10 +82,10 @@ final class MarkReadApplier {
     }
 
     /** Continues the work that {@link #apply} deferred. */
-    void goOn(ScheduledTask due, RowBudget budget, long kept) {
+    void resume(ScheduledTask due, RowBudget budget, long reserve) {
         begin();
-        long most = Math.min(COST_MAX, budget.above(kept));
-        budget.charge(tellSenders(due, (int) Math.max(1, most)));
+        long costLimit = Math.min(COST_MAX, budget.above(reserve));
+        budget.charge(sendReceipts(due, (int) Math.max(1, costLimit)));
     }
 
     /**
@@ -93,9 +93,10 @@ final class MarkReadApplier {
      *
      * @return the cost of the work done
      */
-    private long tellSenders(ScheduledTask due, int costMax) {
+    private long sendReceipts(ScheduledTask due, int costMax) {
         long[] cost = new long[1];
-        // Each membership gets its own receipts, so that no range covers messages sent while the reader was not a member.
+        // Each membership gets its own receipts, so that no range covers messages sent while the reader was not a
+        // member.
         Interval passed = new Interval(due.number(), due.upTo());
         Entitlements.walk(state.transaction(), due.name(), due.peer(), passed, part -> {
             ReadMessages read = new ReadMessages(state, rows, due, part, costMax);

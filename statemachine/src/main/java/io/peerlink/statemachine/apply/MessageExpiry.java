@@ -59,15 +59,15 @@ final class MessageExpiry {
         for (Participant participant : participants.list()) {
             Interval part = participant.membership().clip(whole.first(), whole.last());
             rows += part.isEmpty() ? 0 : expire(messages, due.name(), participant.peer(), part);
-            done = participant.place();
+            done = participant.position();
             if (recipients.isPageFull(rows)) {
                 break;
             }
         }
-        if (participants.hasBehind(done)) {
-            state.taskQueue().put(due.behind(done, upToMs));
+        if (participants.hasMoreAfter(done)) {
+            state.taskQueue().put(due.after(done, upToMs));
         }
-        budget.charge(rows + run.spans() / SPANS_PER_ROW);
+        budget.charge(rows + run.spanCount() / SPANS_PER_ROW);
     }
 
     private @Nullable StoredRun run(ScheduledTask due) {
@@ -86,16 +86,17 @@ final class MessageExpiry {
     /** Expires the messages for one recipient, and returns the cost in rows. */
     private long expire(ExpiringMessages messages, String conversation, String peer, Interval membership) {
         long delivered = Marks.DELIVERED.watermark(state.transaction(), conversation, peer);
-        Interval lacked = membership.clip(delivered + 1, Interval.OPEN);
-        ExpiringMessages.Ended ended = messages.endedFor(peer, lacked, state.transaction());
+        Interval unconfirmed = membership.clip(delivered + 1, Interval.OPEN);
+        ExpiringMessages.Ended ended = messages.endedFor(peer, unconfirmed, state.transaction());
         for (Interval range : ended.ranges()) {
             UndeliveredRanges.put(state.transaction(), conversation, peer, range, ReceiptKind.EXPIRED, state.clockMs());
         }
         if (!ended.ranges().isEmpty()) {
             state.inboxes().messagesEnded(peer);
         }
-        ended.told()
-                .forEach((sender, told) -> told.ranges()
+        ended.receiptsBySender()
+                .forEach((sender, receiptsBySender) -> receiptsBySender
+                        .ranges()
                         .forEach(range -> state.inboxes()
                                 .of(sender)
                                 .appendReceipt(PassedMessages.receipt(

@@ -53,7 +53,7 @@ final class PassedMessages {
         private final List<Interval> ranges = new ArrayList<>();
         private final List<Map<String, List<Interval>>> senders = new ArrayList<>();
         /** Senders whose latest message gets no receipt, so that their next receipt starts a new range. */
-        private final Set<String> divided = new TreeSet<>();
+        private final Set<String> splitSenders = new TreeSet<>();
 
         private @Nullable Interval membership;
 
@@ -67,20 +67,23 @@ final class PassedMessages {
                 ranges.set(ranges.size() - 1, new Interval(last.first(), range.last()));
             } else {
                 ranges.add(range);
-                if (last == null || isOfTwoMemberships(last.last(), range.first())) {
+                if (last == null || crossesMemberships(last.last(), range.first())) {
                     senders.add(new TreeMap<>());
                 }
             }
             String sender = span.sender();
             if (span.noReceipts()) {
-                divided.add(sender);
+                splitSenders.add(sender);
                 return;
             }
-            List<Interval> told = senders.get(senders.size() - 1).computeIfAbsent(sender, any -> new ArrayList<>());
-            if (divided.remove(sender) || told.isEmpty()) {
-                told.add(range);
+            List<Interval> receiptRanges =
+                    senders.get(senders.size() - 1).computeIfAbsent(sender, any -> new ArrayList<>());
+            if (splitSenders.remove(sender) || receiptRanges.isEmpty()) {
+                receiptRanges.add(range);
             } else {
-                told.set(told.size() - 1, new Interval(told.get(told.size() - 1).first(), range.last()));
+                receiptRanges.set(
+                        receiptRanges.size() - 1,
+                        new Interval(receiptRanges.get(receiptRanges.size() - 1).first(), range.last()));
             }
         }
 
@@ -88,16 +91,16 @@ final class PassedMessages {
         private void add(Span span, List<Interval> left) {
             long next = span.range().first();
             for (Interval range : left) {
-                divideIf(next < range.first(), span.sender());
+                splitIf(next < range.first(), span.sender());
                 add(span, range);
                 next = range.last() + 1;
             }
-            divideIf(next <= span.range().last(), span.sender());
+            splitIf(next <= span.range().last(), span.sender());
         }
 
-        private void divideIf(boolean hasEnded, String sender) {
+        private void splitIf(boolean hasEnded, String sender) {
             if (hasEnded) {
-                divided.add(sender);
+                splitSenders.add(sender);
             }
         }
 
@@ -105,7 +108,7 @@ final class PassedMessages {
          * Returns true if the membership that contains {@code before} ends before {@code after}. Ranges arrive in ascending order, so each
          * membership is looked up once.
          */
-        private boolean isOfTwoMemberships(long before, long after) {
+        private boolean crossesMemberships(long before, long after) {
             if (Conversations.isDirect(conversation)) {
                 return false;
             }
@@ -127,7 +130,7 @@ final class PassedMessages {
     }
 
     /** Excludes messages that have already ended. Needs one lookup per conversation, regardless of the number of inbox rows. */
-    void withoutEnded() {
+    void excludeEnded() {
         conversations.forEach((conversation, passed) -> {
             long first = passed.spans.get(0).range().first();
             long last = passed.spans.get(passed.spans.size() - 1).range().last();
@@ -165,7 +168,7 @@ final class PassedMessages {
                 UndeliveredRanges.pass(transaction, conversation, peer, ending, oldest(conversation));
             } else {
                 UndeliveredRanges.Ending passed =
-                        UndeliveredRanges.divide(transaction, conversation, peer, ending, left.last());
+                        UndeliveredRanges.split(transaction, conversation, peer, ending, left.last());
                 UndeliveredRanges.pass(transaction, conversation, peer, passed, oldest(conversation));
             }
         }));
@@ -182,7 +185,7 @@ final class PassedMessages {
     }
 
     /** Appends one receipt per conversation, membership and sender. An ended message in between splits the receipt. */
-    void tellSenders(ReceiptKind kind) {
+    void sendReceipts(ReceiptKind kind) {
         conversations.forEach((conversation, passed) ->
                 passed.senders.forEach(membership -> membership.forEach((sender, ranges) -> ranges.forEach(range ->
                         state.inboxes().of(sender).appendReceipt(receipt(state, kind, peer, conversation, range))))));

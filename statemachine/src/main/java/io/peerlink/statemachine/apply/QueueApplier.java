@@ -128,7 +128,7 @@ final class QueueApplier {
     }
 
     private Outcome changeDead(OpenQueue queue, QueueCommand.ChangeDead change) {
-        if (state.looksLeft() == 0) {
+        if (state.scanBudgetLeft() == 0) {
             return new Outcome.Refused(Rejection.RATE_LIMITED);
         }
         JobLifecycle lifecycle = new JobLifecycle(state, queue);
@@ -148,7 +148,7 @@ final class QueueApplier {
             } else {
                 lifecycle.retryDead(dead);
             }
-            state.looked(1);
+            state.chargeScan(1);
             count += dead.run().getCount();
             next = dead.last() + 1;
         }

@@ -24,7 +24,7 @@ final class ReadMessages {
     private final int costMax;
     private final Map<String, List<Interval>> senders = new TreeMap<>();
     /** Senders whose latest message gets no receipt, so that their next receipt starts a new range. */
-    private final Set<String> divided = new TreeSet<>();
+    private final Set<String> splitSenders = new TreeSet<>();
 
     private long cost;
     private long last;
@@ -54,12 +54,12 @@ final class ReadMessages {
         StoredRun run = new StoredRun(row);
         Interval part = range.clip(first, first + run.length() - 1);
         for (long sequence = part.first(); sequence <= part.last(); sequence++) {
-            int place = (int) (sequence - first);
-            String sender = run.sender(place);
-            if (run.noReceipts(place)) {
-                divided.add(sender);
-            } else if (Entitlements.isOwed(conversation, sender, reader)) {
-                tell(sender, range, sequence);
+            int offset = (int) (sequence - first);
+            String sender = run.sender(offset);
+            if (run.noReceipts(offset)) {
+                splitSenders.add(sender);
+            } else if (Entitlements.receivesFrom(conversation, sender, reader)) {
+                addToReceipt(sender, range, sequence);
             }
         }
         cost += run.length() + row.getSerializedSize() / 1_024;
@@ -70,13 +70,13 @@ final class ReadMessages {
         return false;
     }
 
-    private void tell(String sender, Interval range, long sequence) {
-        List<Interval> told = senders.computeIfAbsent(sender, any -> new ArrayList<>());
-        Interval latest = told.isEmpty() ? null : told.get(told.size() - 1);
-        if (divided.remove(sender) || latest == null || latest.last() < range.first()) {
-            told.add(new Interval(sequence, sequence));
+    private void addToReceipt(String sender, Interval range, long sequence) {
+        List<Interval> ranges = senders.computeIfAbsent(sender, any -> new ArrayList<>());
+        Interval latest = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+        if (splitSenders.remove(sender) || latest == null || latest.last() < range.first()) {
+            ranges.add(new Interval(sequence, sequence));
         } else {
-            told.set(told.size() - 1, new Interval(latest.first(), sequence));
+            ranges.set(ranges.size() - 1, new Interval(latest.first(), sequence));
         }
     }
 

@@ -37,13 +37,13 @@ final class RecipientPager {
     Participants of(ScheduledTask task) {
 
         if (Conversations.isDirect(task.name())) {
-            return Participants.some(state.transaction(), task.name(), task.peer(), MEMBERSHIPS_MAX);
+            return Participants.page(state.transaction(), task.name(), task.peer(), MEMBERSHIPS_MAX);
         }
         Participants before = task.peer().isEmpty() ? known.get(task.name()) : null;
         if (before != null) {
             return before;
         }
-        Participants found = Participants.some(state.transaction(), task.name(), task.peer(), MEMBERSHIPS_MAX);
+        Participants found = Participants.page(state.transaction(), task.name(), task.peer(), MEMBERSHIPS_MAX);
         budget.charge(found.list().size());
         if (task.peer().isEmpty() && !found.hasMore()) {
             known.put(task.name(), found);

@@ -48,7 +48,7 @@ final class RegisterPeerApplier {
                 }
                 yield registered(command, true);
             }
-            case PEER -> command.getIssuer().isEmpty() ? again(command) : againForIssuer(command);
+            case PEER -> command.getIssuer().isEmpty() ? registerExisting(command) : registerExistingForIssuer(command);
             case GROUP, QUEUE, DELETED_GROUP -> new Outcome.Refused(Rejection.NAME_TAKEN);
             case UNRECOGNIZED -> throw new IllegalStateException("name " + name + " of unknown kind");
         };
@@ -70,7 +70,7 @@ final class RegisterPeerApplier {
         };
     }
 
-    private Outcome again(RegisterPeer command) {
+    private Outcome registerExisting(RegisterPeer command) {
         Outcome first = state.tokens()
                 .registeredWith(command.getName(), command.getIdempotencyKey(), state.clockMs() - REPEAT_WINDOW_MS);
         if (first != null) {
@@ -98,7 +98,7 @@ final class RegisterPeerApplier {
     }
 
     /** Handles an issuer's registration of an existing name. The issuer must already own the name, even if it has an unlock code. */
-    private Outcome againForIssuer(RegisterPeer command) {
+    private Outcome registerExistingForIssuer(RegisterPeer command) {
         PeerRecord peer = state.peers().find(command.getName());
         if (peer == null || !peer.getIssuer().equals(command.getIssuer())) {
             return new Outcome.Refused(Rejection.NAME_TAKEN);

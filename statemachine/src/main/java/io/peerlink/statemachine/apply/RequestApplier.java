@@ -41,9 +41,9 @@ final class RequestApplier {
     }
 
     /** Returns the number of the request's sequences, starting at index {@code from}, that share one result. */
-    int alike(String peer, Request request, int from) {
+    int countWithSameResult(String peer, Request request, int from) {
         return request.hasSendMessage()
-                ? sendMessage.alike(
+                ? sendMessage.countWithSameResult(
                         peer, request.getSendMessage(), bodies(request.getSendMessage(), from, Integer.MAX_VALUE))
                 : Math.max(1, request.getChecksumsCount()) - from;
     }
@@ -66,7 +66,8 @@ final class RequestApplier {
             case SET_PROFILE -> sinceQueues(() -> new ProfileApplier(state).setProfile(peer, request.getSetProfile()));
             case HIDE_PRESENCE ->
                 sinceQueues(() -> new ProfileApplier(state).hidePresence(peer, request.getHidePresence()));
-            // An unknown rejection number from a later version is still a rejection. The exact reason does not affect the state.
+            // An unknown rejection number from a later version is still a rejection. The exact reason does not affect
+            // the state.
             case REFUSED ->
                 new RequestResult.Refused(
                         Rejection.of(request.getRefused().getRejection()).orElse(Rejection.BAD_REQUEST));

@@ -23,8 +23,8 @@ final class RowBudget {
     }
 
     /** Like {@link #take}, but reserves {@code reserve} rows for other task types. */
-    boolean takeAbove(long kept) {
-        if (left <= kept) {
+    boolean takeAbove(long reserve) {
+        if (left <= reserve) {
             overdrawn = true;
             return false;
         }
@@ -33,8 +33,8 @@ final class RowBudget {
     }
 
     /** Returns the remaining budget minus the reserve. */
-    long above(long kept) {
-        return left - kept;
+    long above(long reserve) {
+        return left - reserve;
     }
 
     /** Charges a task's actual cost, which may overdraw the budget. */

@@ -32,7 +32,7 @@ final class SendMessageApplier {
      */
     private static final int POINTERS_MAX = 500_000;
 
-    private static final Members NOBODY = new Members(List.of(), List.of());
+    private static final Members NO_MEMBERS = new Members(List.of(), List.of());
 
     private final EntryState state;
     // Routes by sender and then by recipient name. Each is resolved once per entry.
@@ -71,7 +71,7 @@ final class SendMessageApplier {
             Rejection refusal = refusal(sender, request.getTo(), kind);
             if (refusal == null && kind == NameKind.GROUP) {
                 // Check the limit before resolving the members' inboxes, which is expensive for a large group.
-                refusal = tooMany();
+                refusal = fanOutRefusal();
             }
             if (refusal != null) {
                 return new RequestResult.Refused(refusal);
@@ -91,7 +91,7 @@ final class SendMessageApplier {
         }
         InboxAdmission admission =
                 direct ? new InboxAdmission(state, route.inboxes().get(0), sender, request) : null;
-        Rejection full = admission == null ? tooMany() : admission.refusal();
+        Rejection full = admission == null ? fanOutRefusal() : admission.refusal();
         if (full != null) {
             return new RequestResult.Refused(full);
         }
@@ -127,7 +127,7 @@ final class SendMessageApplier {
                 route.inboxes().size() - (direct ? 0 : 1));
     }
 
-    private @Nullable Rejection tooMany() {
+    private @Nullable Rejection fanOutRefusal() {
         return pointers >= POINTERS_MAX ? Rejection.FANOUT_LIMITED : null;
     }
 
@@ -166,13 +166,14 @@ final class SendMessageApplier {
     }
 
     /** Returns the number of leading messages that get the same admission decision. Each such part is applied separately. */
-    int alike(String sender, SendMessage request, List<ByteString> bodies) {
+    int countWithSameResult(String sender, SendMessage request, List<ByteString> bodies) {
         boolean limited = bodies.size() > 1
                 && (request.getInboxMax() != 0 || request.getInboxBytesMax() != 0)
                 && state.entry().hasQueuesAndChat()
                 && state.nameKind(request.getTo()) == NameKind.PEER;
         return limited
-                ? new InboxAdmission(state, state.inboxes().of(request.getTo()), sender, request).alike(bodies)
+                ? new InboxAdmission(state, state.inboxes().of(request.getTo()), sender, request)
+                        .countWithSameResult(bodies)
                 : bodies.size();
     }
 
@@ -217,11 +218,12 @@ final class SendMessageApplier {
         return known == null ? null : known.get(to);
     }
 
-    // Returns the members' inboxes. Lists are compared by identity, because comparing thousands of names costs as much as the lookups.
+    // Returns the members' inboxes. Lists are compared by identity, because comparing thousands of names costs as much
+    // as the lookups.
     @SuppressWarnings("ReferenceEquality")
     private List<OpenInbox> inboxesOfMembers(String group) {
         List<String> names = state.groups().members(group);
-        Members known = members.getOrDefault(group, NOBODY);
+        Members known = members.getOrDefault(group, NO_MEMBERS);
         if (known.names() != names) {
             known = new Members(names, inboxes(names, known));
             members.put(group, known);

@@ -19,7 +19,7 @@ final class SessionRequestsApplier {
      */
     private static final long OUTCOMES_MAX = 100_000;
 
-    private static final long ROWS_SURE = 200;
+    private static final long ROWS_GUARANTEED = 200;
 
     private final EntryState state;
     private final RequestApplier requests;
@@ -61,7 +61,7 @@ final class SessionRequestsApplier {
 
     /** Deletes outcomes below a sequence. The guaranteed minimum is enough for a client that settles its requests promptly. */
     private void settle(SessionLedger ledger, long below) {
-        state.looked(ledger.settleBelow(below, Math.max(ROWS_SURE, state.looksLeft())));
+        state.chargeScan(ledger.settleBelow(below, Math.max(ROWS_GUARANTEED, state.scanBudgetLeft())));
     }
 
     /** Executes or replays a request. If it covers several sequences, the first ones may be retries and the rest new. */
@@ -70,7 +70,7 @@ final class SessionRequestsApplier {
         for (int i = 0; i < checksums.size(); ) {
             long sequence = firstSequence + i;
             if (sequence == ledger.lastSequence() + 1) {
-                int count = requests.alike(ledger.peer(), request, i);
+                int count = requests.countWithSameResult(ledger.peer(), request, i);
                 RequestResult result = execute(ledger.peer(), request, i, count);
                 ledger.record(
                         result,
@@ -79,14 +79,14 @@ final class SessionRequestsApplier {
                 runs.add(sequence, count, result);
                 i += count;
             } else {
-                runs.add(sequence, 1, answer(ledger, sequence, checksums.get(i)));
+                runs.add(sequence, 1, replay(ledger, sequence, checksums.get(i)));
                 i++;
             }
         }
     }
 
     /** Returns the stored outcome of a retried sequence, or a rejection if the sequence is out of range or conflicts. */
-    private static RequestResult answer(SessionLedger ledger, long sequence, int checksum) {
+    private static RequestResult replay(SessionLedger ledger, long sequence, int checksum) {
         if (Long.compareUnsigned(sequence, ledger.lastSequence() + 1) > 0) {
             return new RequestResult.Refused(Rejection.SEQUENCE_GAP);
         }

@@ -22,7 +22,8 @@ final class SetBlockedApplier {
         if (caller == null) {
             return new RequestResult.Refused(Rejection.NOT_REGISTERED);
         }
-        // Unregistered names can be blocked too. A rejection would reveal whether a name is unknown or its peer blocks the caller.
+        // Unregistered names can be blocked too. A rejection would reveal whether a name is unknown or its peer blocks
+        // the caller.
         if (other.equals(peer)) {
             return new RequestResult.Refused(Rejection.NOT_YOURSELF);
         }

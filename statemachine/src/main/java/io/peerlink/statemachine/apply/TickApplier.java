@@ -25,7 +25,7 @@ final class TickApplier {
         long rowsMax = Math.max(1, Integer.toUnsignedLong(command.getRowsMax()));
         RowBudget budget = new RowBudget(rowsMax);
         // Reserve a quarter of the budget, so that heavy expiry or read traffic cannot starve history trimming.
-        long kept = rowsMax / 4;
+        long reserve = rowsMax / 4;
         RecipientPager recipients = new RecipientPager(state, budget);
         MessageExpiry expiry = new MessageExpiry(state, recipients, budget);
         HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
@@ -50,9 +50,9 @@ final class TickApplier {
         work(
                 ScheduledTask.Type.READING,
                 state.clockMs(),
-                due -> budget.takeAbove(kept),
-                due -> reading.goOn(due, budget, kept));
-        work(ScheduledTask.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(kept), expiry::expire);
+                due -> budget.takeAbove(reserve),
+                due -> reading.resume(due, budget, reserve));
+        work(ScheduledTask.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(reserve), expiry::expire);
         long retainedMs = state.clockMs() - Math.max(0, command.getHistoryRetentionMs());
         work(ScheduledTask.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
         if (state.entry().supports(Formats.SESSION_DELIVERY)) {
@@ -92,8 +92,8 @@ final class TickApplier {
         work(
                 ScheduledTask.Type.LEAVING,
                 state.clockMs(),
-                due -> leaving.isAtHand(due) || budget.take(),
-                due -> leaving.goOn(due, budget));
+                due -> leaving.isCached(due) || budget.take(),
+                due -> leaving.resume(due, budget));
         return new Outcome.Ticked(budget.isOverdrawn());
     }
 
@@ -102,9 +102,9 @@ final class TickApplier {
     }
 
     private void work(
-            ScheduledTask.Type type, long upToMs, Predicate<ScheduledTask> mayGoOn, Consumer<ScheduledTask> work) {
+            ScheduledTask.Type type, long upToMs, Predicate<ScheduledTask> mayRun, Consumer<ScheduledTask> work) {
         ScheduledTask due = state.taskQueue().next(type, upToMs);
-        while (due != null && mayGoOn.test(due)) {
+        while (due != null && mayRun.test(due)) {
             state.taskQueue().delete(due);
             work.accept(due);
             due = state.taskQueue().next(type, upToMs);

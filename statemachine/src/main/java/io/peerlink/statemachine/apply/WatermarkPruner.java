@@ -57,7 +57,8 @@ final class WatermarkPruner {
         if (!inProgress && Conversations.isDirect(run.name())) {
             resume(work);
         } else if (!inProgress) {
-            // Queue the task after the other runs that this tick deletes, so that one pass over the members covers all of them.
+            // Queue the task after the other runs that this tick deletes, so that one pass over the members covers all
+            // of them.
             state.taskQueue().put(work);
         }
     }
@@ -74,20 +75,20 @@ final class WatermarkPruner {
         long rows = 0;
         for (Participant participant : participants.list()) {
             forget(participant, progress);
-            done = participant.place();
+            done = participant.position();
             rows += ROWS_PER_PEER;
             if (recipients.isPageFull(rows + progress.rows())) {
                 break;
             }
         }
         budget.charge(rows + progress.rows());
-        if (participants.hasBehind(done)) {
-            state.taskQueue().put(task.behind(done, progress.last()));
+        if (participants.hasMoreAfter(done)) {
+            state.taskQueue().put(task.after(done, progress.last()));
             return;
         }
         conversation.forgotBelow(progress.last() + 1);
         if (conversation.forgottenBelow() < conversation.firstSequence()) {
-            state.taskQueue().put(task.behind("", progress.last()));
+            state.taskQueue().put(task.after("", progress.last()));
         }
     }
 

@@ -34,7 +34,8 @@ public record Checkpoint(Path directory, LogPosition position) {
      */
     public Checkpoint moveTo(Path parent) {
         Checkpoint named = at(parent, position);
-        // An existing directory can only come from an interrupted transfer, because a published checkpoint is never re-created.
+        // An existing directory can only come from an interrupted transfer, because a published checkpoint is never
+        // re-created.
         CheckpointFiles.delete(named.directory);
         try {
             Files.move(directory, named.directory, StandardCopyOption.ATOMIC_MOVE);
@@ -71,7 +72,8 @@ public record Checkpoint(Path directory, LogPosition position) {
 
     /** Returns the files to transfer, including the manifest, in sorted order. */
     public List<Path> files() {
-        // Use the manifest instead of listing the directory, because Ratis adds its own checksum files to a received checkpoint.
+        // Use the manifest instead of listing the directory, because Ratis adds its own checksum files to a received
+        // checkpoint.
         List<Path> files = new ArrayList<>();
         manifest().getFilesList().forEach(file -> files.add(directory.resolve(file.getName())));
         files.add(directory.resolve(Manifest.FILE_NAME));
@@ -139,7 +141,7 @@ public record Checkpoint(Path directory, LogPosition position) {
         Path copy = parent.resolve(directory.getFileName());
         CheckpointFiles.recreate(copy);
         for (Path file : files()) {
-            CheckpointFiles.bring(file, copy.resolve(file.getFileName()));
+            CheckpointFiles.linkOrCopy(file, copy.resolve(file.getFileName()));
         }
         return new Checkpoint(copy, position);
     }
@@ -157,7 +159,7 @@ public record Checkpoint(Path directory, LogPosition position) {
     /** Restores the checkpoint's database into a directory. Table files are immutable, so they are hard-linked. */
     public void restoreTo(Path liveDirectory) {
         for (CheckpointFile file : manifest().getFilesList()) {
-            CheckpointFiles.bring(directory.resolve(file.getName()), liveDirectory.resolve(file.getName()));
+            CheckpointFiles.linkOrCopy(directory.resolve(file.getName()), liveDirectory.resolve(file.getName()));
         }
     }
 

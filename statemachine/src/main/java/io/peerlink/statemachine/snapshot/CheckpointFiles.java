@@ -80,7 +80,7 @@ public final class CheckpointFiles {
     }
 
     /** Hard-links a table file, which is immutable. Copies any other file, and any table file that cannot be linked. */
-    static void bring(Path from, Path to) {
+    static void linkOrCopy(Path from, Path to) {
         try {
             if (isTable(from) && link(from, to)) {
                 return;
@@ -100,7 +100,8 @@ public final class CheckpointFiles {
             Files.createLink(to, from);
             return true;
         } catch (IOException | UnsupportedOperationException e) {
-            // The target is probably on another file system. The caller falls back to copying, and reports a failure of the copy.
+            // The target is probably on another file system. The caller falls back to copying, and reports a failure of
+            // the copy.
             return false;
         }
     }

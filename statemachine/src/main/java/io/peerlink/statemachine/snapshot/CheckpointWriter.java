@@ -33,11 +33,11 @@ public final class CheckpointWriter {
      * @param parent the directory of published checkpoints; only read
      * @param staging the staging directory; existing content is deleted
      */
-    public Checkpoint prepare(Path parent, Path place) {
-        CheckpointFiles.delete(place);
-        store.copyTo(place);
-        Content content = contents.apply(place);
-        Checkpoint checkpoint = new Checkpoint(place, content.position());
+    public Checkpoint prepare(Path parent, Path staging) {
+        CheckpointFiles.delete(staging);
+        store.copyTo(staging);
+        Content content = contents.apply(staging);
+        Checkpoint checkpoint = new Checkpoint(staging, content.position());
         complete(checkpoint, content.format(), parent);
         return checkpoint;
     }

@@ -48,7 +48,7 @@ final class Manifest {
             CheckpointManifest manifest = CheckpointManifest.parseFrom(bytes);
             Set<String> seen = new HashSet<>();
             for (CheckpointFile file : manifest.getFilesList()) {
-                if (!isFileBeside(file.getName())) {
+                if (!isPlainFileName(file.getName())) {
                     throw new CheckpointException(path + " names a file elsewhere: " + file.getName());
                 }
                 if (!seen.add(file.getName())) {
@@ -64,7 +64,7 @@ final class Manifest {
     }
 
     /** Returns true if the name cannot escape the directory. A manifest may come from the network, so its names are untrusted. */
-    private static boolean isFileBeside(String name) {
+    private static boolean isPlainFileName(String name) {
         return !name.isEmpty()
                 && name.indexOf('/') < 0
                 && name.indexOf(0) < 0

@@ -64,13 +64,13 @@ public final class Entitlements {
         }
         byte[] prefix = KeyCodec.prefix(conversation, peer);
         byte[] from = KeyCodec.append(prefix, first == null ? range.first() : first.first() - 1);
-        boolean[] goesOn = {true};
+        boolean[] proceed = {true};
         rows.scan(Tables.TENURES, from, KeyCodec.append(prefix, range.last()), row -> {
             Interval part = ended(row).clip(range.first(), range.last());
-            goesOn[0] = part.isEmpty() || visitor.visit(part);
-            return goesOn[0];
+            proceed[0] = part.isEmpty() || visitor.visit(part);
+            return proceed[0];
         });
-        var member = goesOn[0] ? rows.get(Tables.MEMBERS, KeyCodec.names(conversation, peer)) : null;
+        var member = proceed[0] ? rows.get(Tables.MEMBERS, KeyCodec.names(conversation, peer)) : null;
         if (member != null && member.getAfterSequence() < range.last()) {
             visitor.visit(new Interval(member.getAfterSequence() + 1, range.last()));
         }
@@ -80,7 +80,7 @@ public final class Entitlements {
      * Returns true if the peer is or was a participant. A past membership is pruned when none of its messages remain. After that, the peer
      * is recognized only if a message was delivered to it.
      */
-    public static boolean isPart(Rows rows, String conversation, String peer) {
+    public static boolean isParticipant(Rows rows, String conversation, String peer) {
         return Marks.DELIVERED.watermark(rows, conversation, peer) > 0
                 || latest(rows, conversation, peer, Interval.OPEN) != null;
     }
@@ -88,11 +88,11 @@ public final class Entitlements {
     /** Returns true if the peer was a recipient of this sender's message at this sequence. */
     public static boolean isRecipient(Rows rows, String conversation, long sequence, String sender, String peer) {
         Interval membership = latest(rows, conversation, peer, sequence);
-        return membership != null && membership.contains(sequence) && isOwed(conversation, sender, peer);
+        return membership != null && membership.contains(sequence) && receivesFrom(conversation, sender, peer);
     }
 
     /** Returns true if the peer receives this sender's messages. A peer receives its own only in a conversation with itself. */
-    public static boolean isOwed(String conversation, String sender, String peer) {
+    public static boolean receivesFrom(String conversation, String sender, String peer) {
         return !sender.equals(peer)
                 || (Conversations.isDirect(conversation)
                         && Conversations.otherSide(conversation, peer)
@@ -132,9 +132,9 @@ public final class Entitlements {
             String former = afterPeer;
             while (former != null && found < peersMax) {
                 // Seek to the next peer, skipping any number of past memberships of the previous one.
-                byte[] behind = KeyCodec.endOf(KeyCodec.prefix(conversation, former));
-                var next = Arrays.compareUnsigned(behind, endOfFormer) < 0
-                        ? rows.ceiling(Tables.TENURES, behind, endOfFormer)
+                byte[] nextPeerKey = KeyCodec.endOf(KeyCodec.prefix(conversation, former));
+                var next = Arrays.compareUnsigned(nextPeerKey, endOfFormer) < 0
+                        ? rows.ceiling(Tables.TENURES, nextPeerKey, endOfFormer)
                         : null;
                 former = next == null ? null : KeyCodec.nameAt(next.key(), prefix.length);
                 Interval ended = former == null ? null : latestEnded(rows, conversation, former, sequence);

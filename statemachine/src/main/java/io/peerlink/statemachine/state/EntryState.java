@@ -19,7 +19,7 @@ public final class EntryState {
      * The scan budget that all confirmations, read marks and session commands of one entry share. Each command has its own limit, but one
      * entry can hold a thousand commands, for example when the members of busy groups reconnect after a weekend.
      */
-    private static final long LOOKS_MAX = 50_000;
+    private static final long SCAN_BUDGET = 50_000;
 
     private final Transaction transaction;
     private final Entry entry;
@@ -35,7 +35,7 @@ public final class EntryState {
     private final Replies replies;
     private final TaskQueue taskQueue;
     private final RunningHash hashes;
-    private long looks;
+    private long scanned;
 
     /**
      * Describes the log entry being applied.
@@ -148,12 +148,12 @@ public final class EntryState {
     }
 
     /** Returns the number of inbox entries, messages or outcomes that this log entry may still scan. */
-    public long looksLeft() {
-        return Math.max(0, LOOKS_MAX - looks);
+    public long scanBudgetLeft() {
+        return Math.max(0, SCAN_BUDGET - scanned);
     }
 
-    public void looked(long at) {
-        looks += at;
+    public void chargeScan(long cost) {
+        scanned += cost;
     }
 
     /** Returns the kind of the name's owner, or {@code NAME_KIND_UNSPECIFIED} if the name is unused. */

@@ -76,7 +76,7 @@ public final class Groups {
         transaction.put(Tables.MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
         cache.changed(peer, 1);
         cache.changed(group, peer, true);
-        GroupRecord.Builder record = known(group);
+        GroupRecord.Builder record = existing(group);
         record.setMemberCount(record.getMemberCount() + 1).setOwnerCount(record.getOwnerCount() + owners(member));
         changed(group, record);
     }
@@ -84,14 +84,14 @@ public final class Groups {
     public void setRole(String group, String peer, MemberRecord member, Role role) {
         MemberRecord changed = member.toBuilder().setRole(role).build();
         transaction.put(Tables.MEMBERS, KeyCodec.names(group, peer), changed);
-        GroupRecord.Builder record = known(group);
+        GroupRecord.Builder record = existing(group);
         record.setOwnerCount(record.getOwnerCount() + owners(changed) - owners(member));
         changed(group, record);
     }
 
     /** Returns true if this member is the group's only owner. */
     public boolean isLastOwner(String group, MemberRecord member) {
-        return owners(member) == 1 && known(group).getOwnerCount() == 1;
+        return owners(member) == 1 && existing(group).getOwnerCount() == 1;
     }
 
     private static int owners(MemberRecord member) {
@@ -112,7 +112,7 @@ public final class Groups {
                         .setUntilSequence(untilSequence)
                         .setLeftAtMs(clockMs)
                         .build());
-        GroupRecord.Builder record = known(group);
+        GroupRecord.Builder record = existing(group);
         record.setMemberCount(record.getMemberCount() - 1).setOwnerCount(record.getOwnerCount() - owners(member));
         changed(group, record);
     }
@@ -175,7 +175,7 @@ public final class Groups {
 
     /** Records that a reader left, so that it cannot regain the right to send by rejoining. */
     public void rememberReader(String group, String peer) {
-        GroupRecord.Builder record = known(group);
+        GroupRecord.Builder record = existing(group);
         if (record.getFormerReaders() < FORMER_READERS_MAX) {
             transaction.put(Tables.FORMER_READERS, KeyCodec.names(group, peer), Empty.getDefaultInstance());
             store(group, record.setFormerReaders(record.getFormerReaders() + 1));
@@ -183,8 +183,8 @@ public final class Groups {
     }
 
     /** Returns true if the peer left as a reader, and deletes that record. Called on rejoining, when the role replaces the record. */
-    public boolean takeFormerReader(String group, String peer) {
-        GroupRecord.Builder record = known(group);
+    public boolean removeFormerReader(String group, String peer) {
+        GroupRecord.Builder record = existing(group);
         byte[] key = KeyCodec.names(group, peer);
         if (record.getFormerReaders() == 0 || transaction.get(Tables.FORMER_READERS, key) == null) {
             return false;
@@ -195,7 +195,7 @@ public final class Groups {
     }
 
     private void forgetReaders(String group) {
-        GroupRecord.Builder record = known(group);
+        GroupRecord.Builder record = existing(group);
         if (record.getFormerReaders() > 0) {
             byte[] prefix = KeyCodec.prefix(group);
             transaction.scan(Tables.FORMER_READERS, prefix, KeyCodec.endOf(prefix), row -> {
@@ -208,7 +208,7 @@ public final class Groups {
 
     /** Adjusts the group's count of pending invitations by 1 or -1. */
     public void countInvited(String group, int by) {
-        GroupRecord.Builder record = known(group);
+        GroupRecord.Builder record = existing(group);
         store(group, record.setInvited(record.getInvited() + by));
     }
 
@@ -222,14 +222,14 @@ public final class Groups {
                 Tables.BANS,
                 KeyCodec.names(group, peer),
                 BanRecord.newBuilder().setBy(by).setAtMs(clockMs).build());
-        GroupRecord.Builder record = known(group);
+        GroupRecord.Builder record = existing(group);
         store(group, record.setBanned(record.getBanned() + 1));
     }
 
     /** Lifts a ban, which must exist. */
     public void unban(String group, String peer) {
         transaction.delete(Tables.BANS, KeyCodec.names(group, peer));
-        GroupRecord.Builder record = known(group);
+        GroupRecord.Builder record = existing(group);
         store(group, record.setBanned(record.getBanned() - 1));
     }
 
@@ -239,7 +239,7 @@ public final class Groups {
     }
 
     /** Returns true if the group has reached the member limit. A limit of 0 means unlimited. */
-    public boolean hasMembers(String group, int limit) {
+    public boolean hasReachedMemberLimit(String group, int limit) {
         GroupRecord record = find(group);
         return limit != 0
                 && record != null
@@ -247,7 +247,7 @@ public final class Groups {
     }
 
     /** Returns true if the peer has reached the membership limit. A limit of 0 means unlimited. */
-    public boolean hasMemberships(String peer, int limit) {
+    public boolean hasReachedMembershipLimit(String peer, int limit) {
         return limit != 0 && Integer.compareUnsigned(memberships(peer), limit) >= 0;
     }
 
@@ -286,7 +286,7 @@ public final class Groups {
         store(group, record);
     }
 
-    private GroupRecord.Builder known(String group) {
+    private GroupRecord.Builder existing(String group) {
         GroupRecord record = find(group);
         if (record == null) {
             throw new IllegalStateException("no group " + group);

@@ -69,13 +69,13 @@ public final class Invites {
             return false;
         }
         InviteRecord invite = transaction.get(Tables.INVITES, hash.toByteArray());
-        boolean good = invite != null
+        boolean valid = invite != null
                 && invite.getExpiresAtMs() > clockMs
                 && invite.getUnlocks() == unlocks
                 && (invite.getName().isEmpty() || invite.getName().equals(name));
-        if (good) {
+        if (valid) {
             transaction.delete(Tables.INVITES, hash.toByteArray());
         }
-        return good;
+        return valid;
     }
 }

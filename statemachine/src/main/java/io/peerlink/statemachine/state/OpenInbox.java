@@ -132,13 +132,13 @@ public final class OpenInbox {
             boolean withoutReceipts,
             Accounting accounting) {
         boolean isCharged = accounting == Accounting.CHARGED;
-        boolean goesOn = count > 0
+        boolean extendsSpan = count > 0
                 && firstSequence == first + count
                 && inConversation.equals(conversation)
                 && bySender.equals(sender)
                 && withoutReceipts == noReceipts
                 && isCharged == charged;
-        if (goesOn) {
+        if (extendsSpan) {
             count += messages;
             bytes += bodyBytes;
         } else {
@@ -158,7 +158,7 @@ public final class OpenInbox {
             waitingGroupMessages += messages;
             waitingGroupBytes += bodyBytes;
         }
-        return goesOn;
+        return extendsSpan;
     }
 
     public void appendReceipt(ReceiptEntry receipt) {
@@ -189,7 +189,8 @@ public final class OpenInbox {
         InboxRows.walkRows(transaction, peer, from, upTo, (rowFirst, row) -> {
             InboxRows.walkSpans(rowFirst, row, from, upTo, (first, span) -> {
                 waitingBytes -= span.getMessages().getBytes();
-                // Receipts that predate this counter are confirmed first, so the count may be too low until the inbox drains.
+                // Receipts that predate this counter are confirmed first, so the count may be too low until the inbox
+                // drains.
                 waitingReceipts -= span.hasReceipt() && waitingReceipts > 0 ? 1 : 0;
                 if (span.hasMessages()) {
                     release(transaction, span.getMessages());

@@ -67,12 +67,12 @@ final class OutcomeSpans {
 
     static RequestResult resultAt(OutcomeRecord outcomes, long sequence) {
         int at = 0;
-        for (int behind = outcomes.getSpansCount(); behind - at > 1; ) {
-            int middle = (at + behind) >>> 1;
+        for (int end = outcomes.getSpansCount(); end - at > 1; ) {
+            int middle = (at + end) >>> 1;
             if (outcomes.getSpans(middle).getFirstSequence() <= sequence) {
                 at = middle;
             } else {
-                behind = middle;
+                end = middle;
             }
         }
         OutcomeSpan span = outcomes.getSpans(at);

@@ -20,14 +20,14 @@ public record Participants(List<Participant> list, boolean hasMore) {
      * @param position the position after which the next page can start
      * @param membership the sequences during which the peer was a member
      */
-    public record Participant(String place, String peer, Interval membership) {}
+    public record Participant(String position, String peer, Interval membership) {}
 
     /**
      * Reads one page: current memberships in name order, followed by past ones.
      *
      * @param after the position after which the page starts; empty for the first page
      */
-    public static Participants some(Rows rows, String conversation, String after, int max) {
+    public static Participants page(Rows rows, String conversation, String after, int max) {
         List<Participant> found = new ArrayList<>();
         if (Conversations.isDirect(conversation)) {
             Interval everything = new Interval(1, Interval.OPEN);
@@ -40,9 +40,9 @@ public record Participants(List<Participant> list, boolean hasMore) {
         byte[] prefix = KeyCodec.prefix(conversation);
         byte[] former = prefix;
         if (after.startsWith(LEFT)) {
-            int behindName = after.lastIndexOf(LEFT);
-            String peer = after.substring(LEFT.length(), behindName);
-            long number = Long.parseLong(after.substring(behindName + LEFT.length()));
+            int nameEnd = after.lastIndexOf(LEFT);
+            String peer = after.substring(LEFT.length(), nameEnd);
+            long number = Long.parseLong(after.substring(nameEnd + LEFT.length()));
             former = KeyCodec.after(KeyCodec.numbered(conversation, peer, number));
         } else {
             byte[] from = after.isEmpty() ? prefix : KeyCodec.after(KeyCodec.names(conversation, after));
@@ -75,7 +75,8 @@ public record Participants(List<Participant> list, boolean hasMore) {
     }
 
     /** Returns true if participants may follow this position, which is on the page or is the position that the page started after. */
-    public boolean hasBehind(String place) {
-        return hasMore || (!list.isEmpty() && !list.get(list.size() - 1).place().equals(place));
+    public boolean hasMoreAfter(String position) {
+        return hasMore
+                || (!list.isEmpty() && !list.get(list.size() - 1).position().equals(position));
     }
 }

@@ -67,7 +67,7 @@ public final class Peers {
 
     /** Binds the name of an issuer's peer to a subject; an empty one removes the binding. */
     public void bind(String name, ByteString subject) {
-        store(name, known(name).setSubject(subject));
+        store(name, existing(name).setSubject(subject));
         tokens.issuerAccessChanged();
     }
 
@@ -77,7 +77,7 @@ public final class Peers {
      * @return the invite that would have unlocked the name; empty if it was not locked
      */
     public ByteString assign(String name, String issuer, ByteString subject) {
-        ByteString unlock = known(name).getUnlock();
+        ByteString unlock = existing(name).getUnlock();
         store(name, changed(name, ByteString.EMPTY).setIssuer(issuer));
         bind(name, subject);
         return unlock;
@@ -97,7 +97,7 @@ public final class Peers {
      * @return the hash of the previous unlock invite; empty if there was none
      */
     public ByteString lock(String name, ByteString unlock) {
-        PeerRecord before = known(name).build();
+        PeerRecord before = existing(name).build();
         PeerRecord.Builder locked = changed(name, ByteString.EMPTY).setUnlock(unlock);
         locked.setLockedKey(before.getPublicKey().isEmpty() ? before.getLockedKey() : before.getPublicKey());
         store(name, locked);
@@ -107,7 +107,7 @@ public final class Peers {
     /** Returns the peer's record with a new key. Also revokes the published encryption key and all tokens, which the old key authorized. */
     private PeerRecord.Builder changed(String name, ByteString publicKey) {
         tokens.removeIf(name, any -> true);
-        PeerRecord.Builder record = known(name);
+        PeerRecord.Builder record = existing(name);
         if (!record.getIssuer().isEmpty()) {
             tokens.issuerAccessChanged();
         }
@@ -121,11 +121,11 @@ public final class Peers {
 
     /** Replaces a peer's published encryption key and its signature. */
     public void publish(String name, ByteString encryptionKey, ByteString signature) {
-        store(name, known(name).setEncryptionKey(encryptionKey).setEncryptionKeySignature(signature));
+        store(name, existing(name).setEncryptionKey(encryptionKey).setEncryptionKeySignature(signature));
     }
 
     public void hidePresence(String name, boolean hidden) {
-        store(name, known(name).setPresenceHidden(hidden));
+        store(name, existing(name).setPresenceHidden(hidden));
     }
 
     /** Returns a counter that increases with every block list change in this entry. */
@@ -135,7 +135,8 @@ public final class Peers {
 
     public boolean isBlocked(String peer, String blocked) {
         PeerRecord record = find(peer);
-        // Check the count first. Most peers have an empty block list, and missing rows are not cached, so each lookup would reach RocksDB.
+        // Check the count first. Most peers have an empty block list, and missing rows are not cached, so each lookup
+        // would reach RocksDB.
         return record != null
                 && record.getBlocked() > 0
                 && transaction.get(Tables.BLOCKS, KeyCodec.names(peer, blocked)) != null;
@@ -147,7 +148,7 @@ public final class Peers {
             return;
         }
         blockChanges++;
-        PeerRecord.Builder record = known(peer);
+        PeerRecord.Builder record = existing(peer);
         if (blocked) {
             transaction.put(Tables.BLOCKS, KeyCodec.names(peer, other), Empty.getDefaultInstance());
             store(peer, record.setBlocked(record.getBlocked() + 1));
@@ -192,7 +193,7 @@ public final class Peers {
     public void invite(String peer, String group, String by) {
         byte[] key = KeyCodec.names(peer, group);
         if (transaction.get(Tables.INVITATIONS, key) == null) {
-            PeerRecord.Builder record = known(peer);
+            PeerRecord.Builder record = existing(peer);
             store(peer, record.setInvitations(record.getInvitations() + 1));
         }
         transaction.put(
@@ -208,11 +209,11 @@ public final class Peers {
     /** Deletes an existing invitation, which was revoked, declined or accepted. */
     public void uninvite(String peer, String group) {
         transaction.delete(Tables.INVITATIONS, KeyCodec.names(peer, group));
-        PeerRecord.Builder record = known(peer);
+        PeerRecord.Builder record = existing(peer);
         store(peer, record.setInvitations(record.getInvitations() - 1));
     }
 
-    private PeerRecord.Builder known(String name) {
+    private PeerRecord.Builder existing(String name) {
         PeerRecord record = find(name);
         if (record == null) {
             throw new IllegalStateException("no peer " + name);

@@ -69,8 +69,8 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
     }
 
     /** Returns the follow-up task for the participants after this position. */
-    public ScheduledTask behind(String place, long to) {
-        return new ScheduledTask(type, timeMs, name, number, to, place);
+    public ScheduledTask after(String position, long to) {
+        return new ScheduledTask(type, timeMs, name, number, to, position);
     }
 
     static ScheduledTask group(Type type, long timeMs, long index) {

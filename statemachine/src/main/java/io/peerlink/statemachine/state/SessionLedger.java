@@ -235,7 +235,8 @@ public final class SessionLedger {
     /** The number of rows deleted, and the sequence below which the deletion is complete. */
     private record Deleted(long rows, long below) {}
 
-    // Deletes outcome rows. Starts at the row that holds {@code lowest} and stops by counting, so it never scans tombstones.
+    // Deletes outcome rows. Starts at the row that holds {@code lowest} and stops by counting, so it never scans
+    // tombstones.
     private Deleted deleteRows(long lowest, long below, long rowsMax) {
         if (lowest >= below) {
             return new Deleted(0, below);

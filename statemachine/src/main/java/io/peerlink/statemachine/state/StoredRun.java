@@ -53,7 +53,7 @@ public final class StoredRun {
         return row.getTerm() == 0 ? LogPosition.NONE : new LogPosition(row.getTerm(), row.getIndex());
     }
 
-    public int spans() {
+    public int spanCount() {
         return ends.length;
     }
 
@@ -62,15 +62,15 @@ public final class StoredRun {
      *
      * @param offset the zero-based offset of the first message in the run
      */
-    public record Alike(int place, int count, String sender, long expiresAtMs, boolean noReceipts) {}
+    public record Span(int offset, int count, String sender, long expiresAtMs, boolean noReceipts) {}
 
     /** Returns all spans in order. */
-    public List<Alike> alike() {
-        List<Alike> all = new ArrayList<>(ends.length);
+    public List<Span> spans() {
+        List<Span> all = new ArrayList<>(ends.length);
         for (int i = 0; i < ends.length; i++) {
             StoredSpan span = row.getSpans(i);
             int count = span.getBodiesCount();
-            all.add(new Alike(
+            all.add(new Span(
                     ends[i] - count,
                     count,
                     row.getSenders(span.getSender()),
@@ -81,12 +81,12 @@ public final class StoredRun {
     }
 
     /** Returns the sender of the message at a zero-based offset. */
-    public String sender(int place) {
-        return row.getSenders(row.getSpans(spanAt(place)).getSender());
+    public String sender(int offset) {
+        return row.getSenders(row.getSpans(spanAt(offset)).getSender());
     }
 
-    public long expiresAtMs(int place) {
-        return row.getSpans(spanAt(place)).getExpiresAtMs();
+    public long expiresAtMs(int offset) {
+        return row.getSpans(spanAt(offset)).getExpiresAtMs();
     }
 
     /** Returns the run's earliest expiry time after {@code timeMs}. */
@@ -97,27 +97,27 @@ public final class StoredRun {
                 .min();
     }
 
-    public String contentType(int place) {
-        return row.getSpans(spanAt(place)).getContentType();
+    public String contentType(int offset) {
+        return row.getSpans(spanAt(offset)).getContentType();
     }
 
-    public boolean noReceipts(int place) {
-        return row.getSpans(spanAt(place)).getNoReceipts();
+    public boolean noReceipts(int offset) {
+        return row.getSpans(spanAt(offset)).getNoReceipts();
     }
 
-    public ByteString metadata(int place) {
-        return row.getSpans(spanAt(place)).getMetadata();
+    public ByteString metadata(int offset) {
+        return row.getSpans(spanAt(offset)).getMetadata();
     }
 
     /** Returns the bodies from an offset to the end of its span. The list is never empty. */
-    public List<ByteString> bodiesFrom(int place) {
-        int index = spanAt(place);
+    public List<ByteString> bodiesFrom(int offset) {
+        int index = spanAt(offset);
         List<ByteString> bodies = row.getSpans(index).getBodiesList();
-        return bodies.subList(place - (ends[index] - bodies.size()), bodies.size());
+        return bodies.subList(offset - (ends[index] - bodies.size()), bodies.size());
     }
 
-    private int spanAt(int place) {
-        int found = Arrays.binarySearch(ends, place + 1);
+    private int spanAt(int offset) {
+        int found = Arrays.binarySearch(ends, offset + 1);
         return found >= 0 ? found : -found - 1;
     }
 }

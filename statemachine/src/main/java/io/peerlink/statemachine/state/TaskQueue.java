@@ -27,7 +27,7 @@ public final class TaskQueue {
     private final Transaction transaction;
     private final TaskProgress progress;
     private final long logIndex;
-    private final TreeMap<Slot, List<DueRun>> gathered = new TreeMap<>();
+    private final TreeMap<Slot, List<DueRun>> scheduled = new TreeMap<>();
     private @Nullable OpenGroup open;
     private boolean hasStored;
 
@@ -78,7 +78,8 @@ public final class TaskQueue {
             // An incarnation's task gets its own row, because rescheduling must be able to compute its key.
             putRow(task, DueRecord.getDefaultInstance());
         } else {
-            gathered.computeIfAbsent(new Slot(task.type(), task.timeMs()), any -> new ArrayList<>())
+            scheduled
+                    .computeIfAbsent(new Slot(task.type(), task.timeMs()), any -> new ArrayList<>())
                     .add(DueRun.newBuilder()
                             .setConversation(task.name())
                             .setFirstSequence(task.number())
@@ -137,9 +138,9 @@ public final class TaskQueue {
     /** Writes the newly scheduled tasks, and the remaining tasks of the row being executed. */
     void store() {
         closeGroup();
-        gathered.forEach(this::store);
-        hasStored |= !gathered.isEmpty();
-        gathered.clear();
+        scheduled.forEach(this::store);
+        hasStored |= !scheduled.isEmpty();
+        scheduled.clear();
     }
 
     private void store(Slot slot, List<DueRun> runs) {

@@ -115,8 +115,7 @@ public final class UndeliveredRanges {
     }
 
     /** Splits an ended range after {@code sequence}, and returns the first part. */
-    public static Ending divide(
-            Transaction transaction, String conversation, String peer, Ending whole, long sequence) {
+    public static Ending split(Transaction transaction, String conversation, String peer, Ending whole, long sequence) {
         Interval first = new Interval(whole.range().first(), sequence);
         put(transaction, conversation, peer, first, whole.kind(), whole.atMs());
         Interval rest = new Interval(sequence + 1, whole.range().last());

@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  */
 final class EncodedChanges {
     /** The size of each row's header: table number, key length and value length. */
-    private static final int HEAD_BYTES = 3 * Integer.BYTES;
+    private static final int HEADER_BYTES = 3 * Integer.BYTES;
 
     private static final int DELETED = -1;
 
@@ -37,7 +37,7 @@ final class EncodedChanges {
         int bytes = 0;
         for (Change[] table : changes.values()) {
             for (Change change : table) {
-                bytes += HEAD_BYTES + change.key().bytes().length + change.length();
+                bytes += HEADER_BYTES + change.key().bytes().length + change.length();
             }
         }
         byte[] rows = new byte[bytes];
@@ -46,7 +46,7 @@ final class EncodedChanges {
             for (Map.Entry<ColumnFamily, Change[]> table : changes.entrySet()) {
                 int family = table.getKey().number();
                 for (Change change : table.getValue()) {
-                    writeHead(family, change, output);
+                    writeHeader(family, change, output);
                     change.encode(rows, output);
                 }
             }
@@ -57,7 +57,7 @@ final class EncodedChanges {
         return new EncodedChanges(rows);
     }
 
-    private static void writeHead(int family, Change change, CodedOutputStream output) throws IOException {
+    private static void writeHeader(int family, Change change, CodedOutputStream output) throws IOException {
         byte[] key = change.key().bytes();
         writeInt(family, output);
         writeInt(key.length, output);

@@ -97,7 +97,7 @@ public final class KeyCodec {
     }
 
     /** Returns the offset of the key part that follows the name at {@code at}. */
-    public static int behindName(byte[] key, int at) {
+    public static int offsetAfterName(byte[] key, int at) {
         int end = at;
         while (end < key.length && key[end] != 0) {
             end++;

@@ -36,8 +36,8 @@ final class RocksSettings implements AutoCloseable {
                 .setAtomicFlush(true)
                 .setDbWriteBufferSize(64 * MIB)
                 .setMaxBackgroundJobs(2)
-                // Compaction writes files of up to 64 MB. Syncing one at once stalled the Raft log's fsyncs, and thus all clients, for 100
-                // to 180 ms.
+                // Compaction writes files of up to 64 MB. Syncing one at once stalled the Raft log's fsyncs, and thus
+                // all clients, for 100 to 180 ms.
                 .setBytesPerSync(512 * KIB)
                 .setStrictBytesPerSync(true)
                 .setMaxOpenFiles(1024)

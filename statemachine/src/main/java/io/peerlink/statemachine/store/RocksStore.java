@@ -51,7 +51,7 @@ public final class RocksStore implements AutoCloseable {
     private final ReadOptions readOptions;
     private final RowCache cache = new RowCache();
     private final LastKeyCache lastKeys = new LastKeyCache();
-    private final WriteBehind behind = new WriteBehind(this::write);
+    private final WriteBehind writeBehind = new WriteBehind(this::write);
     private boolean closed;
 
     private RocksStore(Path directory) {
@@ -110,14 +110,14 @@ public final class RocksStore implements AutoCloseable {
 
     /** Begins the transaction of one entry. */
     public Transaction begin() {
-        return new Transaction(this, cache, lastKeys, readOptions, behind);
+        return new Transaction(this, cache, lastKeys, readOptions, writeBehind);
     }
 
     /** Writes the buffered rows to RocksDB. Thread-safe. Blocks during a RocksDB write stall. */
     public void flush() {
         lockOpen();
         try {
-            behind.flush();
+            writeBehind.flush();
         } finally {
             open.readLock().unlock();
         }
@@ -150,7 +150,7 @@ public final class RocksStore implements AutoCloseable {
     public void copyTo(Path directory) {
         lockOpen();
         try {
-            behind.flush();
+            writeBehind.flush();
             run("checkpoint", () -> {
                 try (org.rocksdb.Checkpoint checkpoint = org.rocksdb.Checkpoint.create(db)) {
                     checkpoint.createCheckpoint(directory.toString());
@@ -245,7 +245,7 @@ public final class RocksStore implements AutoCloseable {
             if (!closed) {
                 closed = true;
                 try {
-                    behind.flush();
+                    writeBehind.flush();
                 } finally {
                     closeHandles();
                 }
@@ -275,7 +275,8 @@ public final class RocksStore implements AutoCloseable {
 
     /** Writes changes that have already been encoded. */
     private void write(Map<ColumnFamily, Change[]> changes) {
-        // The perf level is per thread. By default RocksDB counts every key comparison, which took a ninth of the apply time.
+        // The perf level is per thread. By default RocksDB counts every key comparison, which took a ninth of the apply
+        // time.
         db.setPerfLevel(PerfLevel.DISABLE);
         run("write", () -> {
             for (ColumnFamily family : changes.keySet()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowCache {
     /** The tables that apply reads by key. It rarely reads messages and marks that way. */
-    private static final Set<ColumnFamily> KEPT = EnumSet.of(
+    private static final Set<ColumnFamily> CACHED_TABLES = EnumSet.of(
             ColumnFamily.NAMES,
             ColumnFamily.PEERS,
             ColumnFamily.INCARNATIONS,
@@ -35,7 +35,7 @@ final class RowCache {
     private final Map<ColumnFamily, Map<RowKey, MessageLite>> tables = new EnumMap<>(ColumnFamily.class);
 
     RowCache() {
-        KEPT.forEach(family -> tables.put(family, new LruCache<>(ROWS_PER_TABLE_MAX)));
+        CACHED_TABLES.forEach(family -> tables.put(family, new LruCache<>(ROWS_PER_TABLE_MAX)));
     }
 
     /** Returns the cached row, or null. */

@@ -20,7 +20,7 @@ public final class Transaction implements Rows {
     private final RowCache cache;
     private final LastKeyCache lastKeys;
     private final ReadOptions options;
-    private final WriteBehind behind;
+    private final WriteBehind writeBehind;
     /** This entry's changes. */
     private final Changes own = new Changes();
     /** The overlay on the stored rows: this entry's changes plus the buffered changes of earlier entries. */
@@ -29,13 +29,13 @@ public final class Transaction implements Rows {
     /** This entry's changes in key order. Empty until the commit. */
     private Map<ColumnFamily, Change[]> changed = Map.of();
 
-    Transaction(RocksStore store, RowCache cache, LastKeyCache lastKeys, ReadOptions options, WriteBehind behind) {
+    Transaction(RocksStore store, RowCache cache, LastKeyCache lastKeys, ReadOptions options, WriteBehind writeBehind) {
         this.store = store;
         this.cache = cache;
         this.lastKeys = lastKeys;
         this.options = options;
-        this.behind = behind;
-        Changes overlay = behind.takeOverlay();
+        this.writeBehind = writeBehind;
+        Changes overlay = writeBehind.takeOverlay();
         this.all = overlay == null ? own : overlay;
         lastKeys.begin();
     }
@@ -75,7 +75,7 @@ public final class Transaction implements Rows {
     }
 
     /** Returns the row with exactly this key if it is in the overlay or the cache, or else null. */
-    private <V extends MessageLite> @Nullable Row<V> atHand(Table<V> table, byte[] key) {
+    private <V extends MessageLite> @Nullable Row<V> findInMemory(Table<V> table, byte[] key) {
         RowKey wanted = new RowKey(key);
         Change change = all.get(table.family(), wanted);
         MessageLite value = change == null ? cache.get(table.family(), wanted) : change.value();
@@ -84,7 +84,7 @@ public final class Transaction implements Rows {
 
     @Override
     public <V extends MessageLite> @Nullable Row<V> floor(Table<V> table, byte[] lowest, byte[] key) {
-        Row<V> exact = Arrays.compareUnsigned(lowest, key) <= 0 ? atHand(table, key) : null;
+        Row<V> exact = Arrays.compareUnsigned(lowest, key) <= 0 ? findInMemory(table, key) : null;
         if (exact != null) {
             return exact;
         }
@@ -126,7 +126,7 @@ public final class Transaction implements Rows {
             return;
         }
         // Many scans end at their first row. If that row is in memory, they need no iterator.
-        Row<V> first = atHand(table, from);
+        Row<V> first = findInMemory(table, from);
         if (first == null) {
             scanStored(table, from, end, visitor);
         } else if (visitor.visit(first)) {
@@ -201,7 +201,7 @@ public final class Transaction implements Rows {
         EncodedChanges sealed = EncodedChanges.of(Map.of(table.family(), last));
         changed.put(table.family(), last);
         all.put(table.family(), last[0]);
-        behind.add(changed, encoded.bytes() + sealed.bytes(), all);
+        writeBehind.add(changed, encoded.bytes() + sealed.bytes(), all);
         lastKeys.commit();
     }
 

@@ -39,7 +39,8 @@ final class WriteBehind {
         if (taken != null && unwritten != null) {
             return taken;
         }
-        // If the previous transaction did not commit, its overlay holds a partial entry and was never returned. Flush and start again.
+        // If the previous transaction did not commit, its overlay holds a partial entry and was never returned. Flush
+        // and start again.
         flush();
         overlayBytes = 0;
         return null;

@@ -25,7 +25,7 @@ final class AccessReader {
     private AccessReader() {}
 
     /** Returns the second name of each key whose first name is {@code name}. */
-    static List<String> namesBehind(Rows rows, Table<Empty> table, String name, String after, int max) {
+    static List<String> secondNames(Rows rows, Table<Empty> table, String name, String after, int max) {
         List<String> names = new ArrayList<>();
         byte[] prefix = KeyCodec.prefix(name);
         rows.scan(table, from(name, after), KeyCodec.endOf(prefix), row -> {

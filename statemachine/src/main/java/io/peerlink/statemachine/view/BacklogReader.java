@@ -8,10 +8,10 @@ import io.peerlink.statemachine.store.ReadSnapshot;
 /** Sums the unconfirmed inbox entries of all peers from their cursors. An instance serves one call. */
 final class BacklogReader {
     /** Sorts after every name, because names are ASCII. */
-    private static final byte[] BEHIND_ALL_NAMES = {(byte) 0xff};
+    private static final byte[] END = {(byte) 0xff};
 
     private final int peersMax;
-    private int looked;
+    private int scanned;
     private long entries;
     private long peers;
     private boolean complete = true;
@@ -22,16 +22,16 @@ final class BacklogReader {
 
     static Backlog read(ReadSnapshot rows, int peersMax) {
         BacklogReader reader = new BacklogReader(peersMax);
-        rows.scan(Tables.CURSORS, new byte[0], BEHIND_ALL_NAMES, row -> reader.add(row.value()));
+        rows.scan(Tables.CURSORS, new byte[0], END, row -> reader.add(row.value()));
         return new Backlog(reader.entries, reader.peers, reader.complete);
     }
 
     private boolean add(CursorRecord cursor) {
-        if (looked == peersMax) {
+        if (scanned == peersMax) {
             complete = false;
             return false;
         }
-        looked++;
+        scanned++;
         long waiting = cursor.getHead() - cursor.getConfirmed();
         if (waiting > 0) {
             entries += waiting;

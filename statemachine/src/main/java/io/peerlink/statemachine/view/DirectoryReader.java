@@ -50,7 +50,7 @@ final class DirectoryReader {
                     Tables.DIRECTORY,
                     from,
                     KeyCodec.endOf(start),
-                    row -> visit(row.key(), KeyCodec.behindName(row.key(), 0), profilesMax));
+                    row -> visit(row.key(), KeyCodec.offsetAfterName(row.key(), 0), profilesMax));
         }
         return new ProfilePage(List.copyOf(found), more ? ByteString.copyFrom(lastKey) : ByteString.EMPTY);
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * ascending sequence order, as in the inbox. An instance serves one query.
  */
 final class EndedMessages {
-    private static final int PORTION = 256;
+    private static final int BATCH_SIZE = 256;
 
     private final Rows rows;
     private final String peer;
@@ -28,28 +28,28 @@ final class EndedMessages {
     private record Known(Interval covered, List<UndeliveredRanges.Ending> endings) {}
 
     /** Returns the parts of {@code first..last} that have not ended, in ascending order. */
-    List<Interval> owed(String conversation, long first, long last) {
-        List<Interval> owed = new ArrayList<>();
+    List<Interval> pending(String conversation, long first, long last) {
+        List<Interval> pending = new ArrayList<>();
         long from = first;
         while (from <= last) {
-            Known portion = portion(conversation, from);
-            long upTo = Math.min(last, portion.covered().last());
-            owed.addAll(UndeliveredRanges.subtract(from, upTo, portion.endings()));
+            Known batch = batch(conversation, from);
+            long upTo = Math.min(last, batch.covered().last());
+            pending.addAll(UndeliveredRanges.subtract(from, upTo, batch.endings()));
             from = upTo + 1;
         }
-        return List.copyOf(owed);
+        return List.copyOf(pending);
     }
 
-    private Known portion(String conversation, long sequence) {
-        Known portion = known.get(conversation);
-        if (portion == null || !portion.covered().contains(sequence)) {
-            var endings = UndeliveredRanges.within(rows, conversation, peer, sequence, Interval.OPEN, PORTION);
-            long last = endings.size() < PORTION
+    private Known batch(String conversation, long sequence) {
+        Known batch = known.get(conversation);
+        if (batch == null || !batch.covered().contains(sequence)) {
+            var endings = UndeliveredRanges.within(rows, conversation, peer, sequence, Interval.OPEN, BATCH_SIZE);
+            long last = endings.size() < BATCH_SIZE
                     ? Interval.OPEN
-                    : endings.get(PORTION - 1).range().last();
-            portion = new Known(new Interval(sequence, last), endings);
-            known.put(conversation, portion);
+                    : endings.get(BATCH_SIZE - 1).range().last();
+            batch = new Known(new Interval(sequence, last), endings);
+            known.put(conversation, batch);
         }
-        return portion;
+        return batch;
     }
 }

@@ -131,16 +131,16 @@ final class InboxReader {
         // Clip the range to the entries that this page can reach, which bounds the cost of the call.
         last = Math.min(last, first + deliveriesMax + SKIPPED_MAX);
         long next = first;
-        for (Interval owed : ended.owed(span.getConversation(), first, last)) {
-            skipped += owed.first() - next;
+        for (Interval pending : ended.pending(span.getConversation(), first, last)) {
+            skipped += pending.first() - next;
             // Advance past the skipped messages even if the page ends here, or the next page would skip them again.
-            upTo = firstInbox + (owed.first() - first) - 1;
-            next = owed.last() + 1;
-            for (long sequence = owed.first(); sequence <= owed.last(); ) {
+            upTo = firstInbox + (pending.first() - first) - 1;
+            next = pending.last() + 1;
+            for (long sequence = pending.first(); sequence <= pending.last(); ) {
                 if (isFull(deliveriesMax, bytesMax)) {
                     return;
                 }
-                long messagesMax = Math.min(owed.last() - sequence + 1, deliveriesMax - deliveries);
+                long messagesMax = Math.min(pending.last() - sequence + 1, deliveriesMax - deliveries);
                 var found = messages.find(span.getConversation(), sequence);
                 if (found == null) {
                     // History trimming deleted it, which it does only to confirmed messages.
@@ -148,11 +148,11 @@ final class InboxReader {
                     sequence++;
                     continue;
                 }
-                MessagesView alike = found.view(sequence, messagesMax, bytesMax - bytes);
-                entries.add(new InboxEntry.MessagesEntry(firstInbox + (sequence - first), alike));
-                deliveries += alike.bodies().size();
-                bytes += alike.bodyBytes() + alike.metadata().size();
-                sequence += alike.bodies().size();
+                MessagesView batch = found.view(sequence, messagesMax, bytesMax - bytes);
+                entries.add(new InboxEntry.MessagesEntry(firstInbox + (sequence - first), batch));
+                deliveries += batch.bodies().size();
+                bytes += batch.bodyBytes() + batch.metadata().size();
+                sequence += batch.bodies().size();
                 upTo = firstInbox + (sequence - first) - 1;
             }
         }

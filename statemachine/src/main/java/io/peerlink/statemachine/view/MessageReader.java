@@ -33,7 +33,7 @@ final class MessageReader {
         }
 
         String sender(long sequence) {
-            return run.sender(place(sequence));
+            return run.sender(offset(sequence));
         }
 
         /** Returns the single message with this sequence. */
@@ -48,30 +48,30 @@ final class MessageReader {
          * @param bytesMax the result ends with the message that reaches this many body bytes
          */
         MessagesView view(long sequence, long messagesMax, long bytesMax) {
-            int place = place(sequence);
-            List<ByteString> alike = run.bodiesFrom(place);
+            int offset = offset(sequence);
+            List<ByteString> bodies = run.bodiesFrom(offset);
             int messages = 0;
             long bytes = 0;
             do {
-                bytes += alike.get(messages).size();
+                bytes += bodies.get(messages).size();
                 messages++;
-            } while (messages < alike.size() && messages < messagesMax && bytes < bytesMax);
+            } while (messages < bodies.size() && messages < messagesMax && bytes < bytesMax);
             return new MessagesView(
                     conversation,
                     sequence,
-                    run.sender(place),
+                    run.sender(offset),
                     run.sentAtMs(),
-                    run.expiresAtMs(place),
-                    run.contentType(place),
-                    alike.subList(0, messages),
-                    run.metadata(place));
+                    run.expiresAtMs(offset),
+                    run.contentType(offset),
+                    bodies.subList(0, messages),
+                    run.metadata(offset));
         }
 
         long expiresAtMs(long sequence) {
-            return run.expiresAtMs(place(sequence));
+            return run.expiresAtMs(offset(sequence));
         }
 
-        private int place(long sequence) {
+        private int offset(long sequence) {
             return (int) (sequence - first);
         }
     }

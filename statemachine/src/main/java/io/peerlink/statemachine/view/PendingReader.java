@@ -45,9 +45,9 @@ final class PendingReader {
 
     private void add(MessageSpan span, int oldestMax) {
         long first = span.getFirstSequence();
-        for (Interval owed : ended.owed(span.getConversation(), first, first + span.getCount() - 1)) {
-            count += owed.last() - owed.first() + 1;
-            for (long sequence = owed.first(); sequence <= owed.last() && oldest.size() < oldestMax; sequence++) {
+        for (Interval pending : ended.pending(span.getConversation(), first, first + span.getCount() - 1)) {
+            count += pending.last() - pending.first() + 1;
+            for (long sequence = pending.first(); sequence <= pending.last() && oldest.size() < oldestMax; sequence++) {
                 oldest.add(new PendingView(span.getConversation(), sequence, span.getSender()));
             }
         }

@@ -32,9 +32,9 @@ final class PushedEntriesReader {
                 long toInbox = at - run.getFirstSequence();
                 long next = run.getFirstSequence();
                 long end = next + run.getCount() - 1;
-                for (Interval owed : endings.owed(run.getConversation(), next, end)) {
-                    add(ended, next + toInbox, owed.first() - 1 + toInbox);
-                    next = owed.last() + 1;
+                for (Interval pending : endings.pending(run.getConversation(), next, end)) {
+                    add(ended, next + toInbox, pending.first() - 1 + toInbox);
+                    next = pending.last() + 1;
                 }
                 add(ended, next + toInbox, end + toInbox);
             }

@@ -125,10 +125,10 @@ final class SnapshotQueueView implements QueueView {
                     sequence++;
                     continue;
                 }
-                MessagesView alike = withExpiry(
+                MessagesView batch = withExpiry(
                         found.view(sequence, Math.min(last, row.last()) - sequence + 1, Long.MAX_VALUE), row);
-                jobs.add(alike);
-                sequence += alike.bodies().size();
+                jobs.add(batch);
+                sequence += batch.bodies().size();
             }
         }
         return jobs;

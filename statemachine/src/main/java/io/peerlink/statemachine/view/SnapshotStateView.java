@@ -50,7 +50,7 @@ public final class SnapshotStateView implements StateView {
     public SnapshotStateView(RocksStore store, RunningHash hashes) {
         this.store = store;
         this.hashes = hashes;
-        this.applied = ask(rows -> {
+        this.applied = query(rows -> {
             var record = rows.get(Tables.APPLIED, Tables.appliedKey());
             if (record == null) {
                 return new Applied(LogPosition.NONE, 0, 0, Formats.BASELINE);
@@ -97,7 +97,7 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Optional<InboxState> inboxState(String peer) {
-        return ask(rows -> Optional.ofNullable(rows.get(Tables.CURSORS, KeyCodec.name(peer)))
+        return query(rows -> Optional.ofNullable(rows.get(Tables.CURSORS, KeyCodec.name(peer)))
                 .map(cursor -> new InboxState(cursor.getConfirmed(), cursor.getHead(), cursor.getWaitingBytes())));
     }
 
@@ -122,7 +122,7 @@ public final class SnapshotStateView implements StateView {
     private InboxPage readInbox(
             String peer, InboxReader.Start start, InboxFilter filter, int deliveriesMax, long bytesMax) {
         Function<Rows, InboxPage> page = rows -> inbox(rows, peer).read(start, filter, deliveriesMax, bytesMax);
-        return newestWithInbox(peer, start).map(page).orElseGet(() -> ask(page::apply));
+        return newestWithInbox(peer, start).map(page).orElseGet(() -> query(page::apply));
     }
 
     /** Returns the last entry's changes if they contain the whole inbox from the start position on. */
@@ -136,12 +136,12 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public List<InboxRange> endedInInbox(String peer, long first, long last) {
-        return ask(rows -> new PushedEntriesReader(rows, new MessageReader(rows, runs), peer).ended(first, last));
+        return query(rows -> new PushedEntriesReader(rows, new MessageReader(rows, runs), peer).ended(first, last));
     }
 
     @Override
     public boolean contradictsInboxEntry(String peer, long inboxSequence, long atMs) {
-        return ask(rows ->
+        return query(rows ->
                 new PushedEntriesReader(rows, new MessageReader(rows, runs), peer).contradicts(inboxSequence, atMs));
     }
 
@@ -153,94 +153,94 @@ public final class SnapshotStateView implements StateView {
             boolean lackingOnly,
             String afterPeer,
             int recipientsMax) {
-        return ask(rows -> new StatusReader(rows, new MessageReader(rows, runs), conversation, sequence)
+        return query(rows -> new StatusReader(rows, new MessageReader(rows, runs), conversation, sequence)
                 .read(viewer, lackingOnly, afterPeer, recipientsMax));
     }
 
     @Override
     public Optional<MessageStatus> trace(
             String conversation, long sequence, boolean lackingOnly, String afterPeer, int recipientsMax) {
-        return ask(rows -> new StatusReader(rows, new MessageReader(rows, runs), conversation, sequence)
+        return query(rows -> new StatusReader(rows, new MessageReader(rows, runs), conversation, sequence)
                 .read(null, lackingOnly, afterPeer, recipientsMax));
     }
 
     @Override
     public PeerPage peers(PeerFilter filter, String afterPeer, int peersMax) {
-        return ask(rows -> new PeerListReader(rows, filter, peersMax).read(afterPeer));
+        return query(rows -> new PeerListReader(rows, filter, peersMax).read(afterPeer));
     }
 
     @Override
     public PendingPage pending(String peer, Optional<String> sender, int oldestMax, int entriesMax) {
-        return ask(rows -> new PendingReader(rows, peer).read(sender, oldestMax, entriesMax));
+        return query(rows -> new PendingReader(rows, peer).read(sender, oldestMax, entriesMax));
     }
 
     @Override
     public Optional<HistoryPage> history(String viewer, String conversation, long beforeSequence, int messagesMax) {
-        return ask(rows -> new HistoryReader(rows, new MessageReader(rows, runs), conversation)
+        return query(rows -> new HistoryReader(rows, new MessageReader(rows, runs), conversation)
                 .read(viewer, beforeSequence, messagesMax));
     }
 
     @Override
     public Optional<List<Long>> sentBy(String sender, String conversation, long first, long last) {
-        return ask(rows -> new MessageReader(rows, runs).sentBy(sender, conversation, first, last));
+        return query(rows -> new MessageReader(rows, runs).sentBy(sender, conversation, first, last));
     }
 
     @Override
     public List<String> groupsOf(String peer, String afterGroup, int groupsMax) {
-        return ask(rows -> AccessReader.memberships(rows, peer, NameKind.GROUP, afterGroup, groupsMax));
+        return query(rows -> AccessReader.memberships(rows, peer, NameKind.GROUP, afterGroup, groupsMax));
     }
 
     @Override
     public List<InvitationView> invitationsOf(String peer, String afterGroup, int groupsMax) {
-        return ask(rows -> AccessReader.invitations(rows, peer, afterGroup, groupsMax));
+        return query(rows -> AccessReader.invitations(rows, peer, afterGroup, groupsMax));
     }
 
     @Override
     public List<String> blockedBy(String peer, String afterName, int namesMax) {
-        return ask(rows -> AccessReader.namesBehind(rows, Tables.BLOCKS, peer, afterName, namesMax));
+        return query(rows -> AccessReader.secondNames(rows, Tables.BLOCKS, peer, afterName, namesMax));
     }
 
     @Override
     public boolean isBlocked(String peer, String other) {
-        return ask(rows -> rows.get(Tables.BLOCKS, KeyCodec.names(peer, other)) != null);
+        return query(rows -> rows.get(Tables.BLOCKS, KeyCodec.names(peer, other)) != null);
     }
 
     @Override
     public List<InviteView> invites(ByteString afterHash, int invitesMax) {
-        return ask(rows -> AccessReader.invites(rows, afterHash, invitesMax));
+        return query(rows -> AccessReader.invites(rows, afterHash, invitesMax));
     }
 
     @Override
     public Optional<List<MemberView>> members(String group, String afterPeer, int membersMax) {
-        return ask(rows -> AccessReader.members(rows, group, afterPeer, membersMax));
+        return query(rows -> AccessReader.members(rows, group, afterPeer, membersMax));
     }
 
     @Override
     public boolean isMember(String group, String peer) {
-        return ask(rows -> rows.get(Tables.MEMBERS, KeyCodec.names(group, peer)) != null);
+        return query(rows -> rows.get(Tables.MEMBERS, KeyCodec.names(group, peer)) != null);
     }
 
     @Override
     public Optional<PeerKeysView> peerKeys(String peer) {
-        return askWritten(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
+        return queryFlushed(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
                 .map(record -> new PeerKeysView(
                         record.getPublicKey(), record.getEncryptionKey(), record.getEncryptionKeySignature())));
     }
 
     @Override
     public Optional<TokenView> token(String peer, ByteString hash) {
-        return askWritten(rows -> Optional.ofNullable(Tokens.find(rows, peer, hash)));
+        return queryFlushed(rows -> Optional.ofNullable(Tokens.find(rows, peer, hash)));
     }
 
     @Override
     public Optional<JwtOwner> jwtOwner(String peer) {
-        return askWritten(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
+        return queryFlushed(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
                 .map(record -> new JwtOwner(Peers.activeIssuer(record), record.getSubject())));
     }
 
     @Override
     public List<TokenView> tokens(String peer) {
-        return askWritten(rows -> Tokens.all(rows, peer));
+        return queryFlushed(rows -> Tokens.all(rows, peer));
     }
 
     @Override
@@ -250,7 +250,7 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Backlog backlog(int peersMax) {
-        return askWritten(rows -> BacklogReader.read(rows, peersMax));
+        return queryFlushed(rows -> BacklogReader.read(rows, peersMax));
     }
 
     @Override
@@ -265,19 +265,19 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public StateDigest digest() {
-        return ask(DigestReader::digest);
+        return query(DigestReader::digest);
     }
 
     /** Reads without flushing, for callers that must not block during a RocksDB write stall: session attachment and metrics. */
-    private <T> T askWritten(Function<ReadSnapshot, T> question) {
+    private <T> T queryFlushed(Function<ReadSnapshot, T> reader) {
         try (ReadSnapshot rows = store.writtenSnapshot()) {
-            return question.apply(rows);
+            return reader.apply(rows);
         }
     }
 
-    private <T> T ask(Function<ReadSnapshot, T> question) {
+    private <T> T query(Function<ReadSnapshot, T> reader) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return question.apply(rows);
+            return reader.apply(rows);
         }
     }
 }

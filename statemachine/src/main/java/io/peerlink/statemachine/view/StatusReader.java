@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the state of one message for each of its recipients. An instance serves one call. */
 final class StatusReader {
-    private static final int PORTION = 256;
+    private static final int BATCH_SIZE = 256;
 
     private final ReadSnapshot rows;
     private final MessageReader messages;
@@ -41,8 +41,8 @@ final class StatusReader {
     Optional<MessageStatus> read(@Nullable String viewer, boolean lackingOnly, String afterPeer, int recipientsMax) {
         var record = rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation));
         // Do not seek for a trimmed message, because the seek would iterate over tombstones.
-        boolean isGone = sequence <= 0 || record == null || sequence < record.getFirstSequence();
-        var found = isGone ? null : messages.find(conversation, sequence);
+        boolean isMissing = sequence <= 0 || record == null || sequence < record.getFirstSequence();
+        var found = isMissing ? null : messages.find(conversation, sequence);
         if (found == null) {
             return Optional.empty();
         }
@@ -61,17 +61,17 @@ final class StatusReader {
         long sentAtMs = found.run().sentAtMs();
         List<RecipientView> recipients = new ArrayList<>();
         String after = afterPeer;
-        List<String> portion;
+        List<String> batch;
         do {
-            portion = Entitlements.recipients(rows, conversation, sequence, sender, after, PORTION);
-            for (String peer : portion) {
+            batch = Entitlements.recipients(rows, conversation, sequence, sender, after, BATCH_SIZE);
+            for (String peer : batch) {
                 RecipientView recipient = recipient(peer, sentAtMs);
                 if (!lackingOnly || recipient.state() == RecipientState.SENT) {
                     recipients.add(recipient);
                 }
                 after = peer;
             }
-        } while (portion.size() == PORTION && recipients.size() <= recipientsMax);
+        } while (batch.size() == BATCH_SIZE && recipients.size() <= recipientsMax);
         return Optional.of(new MessageStatus(
                 sender,
                 found.run().position(),

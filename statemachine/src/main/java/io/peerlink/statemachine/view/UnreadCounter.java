@@ -70,9 +70,9 @@ final class UnreadCounter {
             if (found == null) {
                 return;
             }
-            for (StoredRun.Alike alike : found.run().alike()) {
-                long first = found.first() + alike.place();
-                add(alike.sender(), range.clip(first, first + alike.count() - 1));
+            for (StoredRun.Span span : found.run().spans()) {
+                long first = found.first() + span.offset();
+                add(span.sender(), range.clip(first, first + span.count() - 1));
             }
             cost += ROW_BYTES + found.run().bytes();
             sequence = found.first() - 1;
@@ -80,7 +80,7 @@ final class UnreadCounter {
     }
 
     private void add(String sender, Interval part) {
-        if (!part.isEmpty() && Entitlements.isOwed(conversation, sender, peer)) {
+        if (!part.isEmpty() && Entitlements.receivesFrom(conversation, sender, peer)) {
             unread += part.last() - part.first() + 1;
         }
     }

@@ -51,7 +51,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void opensTheStateItWasMadeFrom() {
+    void restoresTheStateAtCreationTime() {
         register("alice");
         StateDigest digest = machine.view().digest();
         Checkpoint checkpoint = machine.checkpoint(parent, position());
@@ -83,7 +83,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void isNotChangedByLifeAfterIt() {
+    void isNotChangedByLaterEntries() {
         register("alice");
         Checkpoint first = machine.checkpoint(parent, position());
         for (int i = 0; i < 20; i++) {
@@ -145,7 +145,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void whatTheNewestOneHoldsIsNotReadAgain() throws IOException {
+    void reusesChecksumsFromTheNewestCheckpoint() throws IOException {
         register("alice");
         Checkpoint newest = machine.checkpoint(parent, position());
         CheckpointManifest.Builder wrong = newest.manifest().toBuilder();
@@ -170,7 +170,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void isMadeOncePerPosition() {
+    void isCreatedOncePerPosition() {
         register("alice");
 
         assertThat(machine.checkpoint(parent, position())).isEqualTo(machine.checkpoint(parent, position()));
@@ -178,7 +178,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void listsFinishedOnesNewestFirst() throws IOException {
+    void listsCompleteCheckpointsNewestFirst() throws IOException {
         register("alice");
         machine.checkpoint(parent, new LogPosition(1, 9));
         machine.checkpoint(parent, new LogPosition(2, 10));
@@ -195,7 +195,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void replacesLeftoversOfAnAttempt() throws IOException {
+    void replacesLeftoversOfAFailedAttempt() throws IOException {
         register("alice");
         Path leftover = Files.createDirectories(parent.resolve(".tmp-1_0"));
         Files.writeString(leftover.resolve("half"), "a file");
@@ -208,7 +208,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void shipsItsFilesAndManifestButNothingLaidBeside() throws IOException {
+    void listsOnlyTheManifestAndItsFiles() throws IOException {
         register("alice");
         Checkpoint checkpoint = machine.checkpoint(parent, position());
         Files.writeString(checkpoint.directory().resolve("CURRENT.md5"), "from Ratis");
@@ -244,7 +244,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void namesTheMissingAndTheShortFile() throws IOException {
+    void namesAMissingOrTruncatedFile() throws IOException {
         register("alice");
         machine.checkpoint(parent, position());
         Checkpoint copy = copy();

@@ -26,7 +26,7 @@ final class EncodedChangesTest {
 
     /** Detects a RocksDB version with a different WriteBatch format, which would misread the hand-built batches. */
     @Test
-    void theBatchIsWhatRocksDbWouldMakeOfTheSameRows() throws RocksDBException {
+    void batchMatchesRocksDbSerialization() throws RocksDBException {
         RocksDB.loadLibrary();
         List<ColumnFamilyHandle> families = new ArrayList<>();
         try (DBOptions options = new DBOptions().setCreateIfMissing(true).setCreateMissingColumnFamilies(true);

@@ -17,7 +17,7 @@ final class KeyCodecTest {
     private record Parts(String first, String second, long number) {}
 
     @Test
-    void ordersKeysAsTheirParts() {
+    void keysSortByTheirParts() {
         List<Parts> parts = new ArrayList<>();
         for (String first : NAMES) {
             for (String second : NAMES) {
@@ -36,23 +36,23 @@ final class KeyCodecTest {
     }
 
     @Test
-    void readsBackWhatItWrote() {
+    void decodesEncodedKeys() {
         byte[] key = KeyCodec.numbered("alice~bob", "bob", 77);
 
         assertThat(KeyCodec.nameAt(key, 0)).isEqualTo("alice~bob");
-        assertThat(KeyCodec.nameAt(key, KeyCodec.behindName(key, 0))).isEqualTo("bob");
+        assertThat(KeyCodec.nameAt(key, KeyCodec.offsetAfterName(key, 0))).isEqualTo("bob");
         assertThat(KeyCodec.lastNumber(key)).isEqualTo(77);
         assertThat(KeyCodec.nameAt(KeyCodec.names("team", "bob"), 5)).isEqualTo("bob");
     }
 
     @Test
-    void keepsItsBytes() {
+    void encodingIsStable() {
         assertThat(HexFormat.of().formatHex(KeyCodec.numbered("ab", "c", 258)))
                 .isEqualTo("6162" + "00" + "63" + "00" + "0000000000000102");
     }
 
     @Test
-    void enclosesAPrefixOnly() {
+    void prefixRangeContainsOnlyKeysWithThatPrefix() {
         byte[] prefix = KeyCodec.prefix("a");
         byte[] end = KeyCodec.endOf(prefix);
 

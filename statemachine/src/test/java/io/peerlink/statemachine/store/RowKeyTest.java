@@ -17,31 +17,31 @@ final class RowKeyTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 30})
     void keysThatDifferInTheirLastNumberSpreadOverAHashTable(int nameLength) {
-        Map<Integer, Integer> places = new HashMap<>();
+        Map<Integer, Integer> buckets = new HashMap<>();
         for (long number = 1; number <= KEYS; number++) {
-            places.merge(place(KeyCodec.numbered("n".repeat(nameLength), number)), 1, Integer::sum);
+            buckets.merge(bucket(KeyCodec.numbered("n".repeat(nameLength), number)), 1, Integer::sum);
         }
-        assertThat(places).hasSizeGreaterThan(KEYS / 2);
-        assertThat(places.values()).allMatch(keys -> keys < 12);
+        assertThat(buckets).hasSizeGreaterThan(KEYS / 2);
+        assertThat(buckets.values()).allMatch(keys -> keys < 12);
     }
 
     @Test
     void namesSpreadOverAHashTable() {
-        Map<Integer, Integer> places = new HashMap<>();
+        Map<Integer, Integer> buckets = new HashMap<>();
         for (int number = 1; number <= KEYS; number++) {
-            places.merge(place(("sender-" + number).getBytes(StandardCharsets.UTF_8)), 1, Integer::sum);
+            buckets.merge(bucket(("sender-" + number).getBytes(StandardCharsets.UTF_8)), 1, Integer::sum);
         }
-        assertThat(places).hasSizeGreaterThan(KEYS / 2);
+        assertThat(buckets).hasSizeGreaterThan(KEYS / 2);
     }
 
     /** Returns the key's bucket in a {@link HashMap} with {@code KEYS} buckets. */
-    private static int place(byte[] key) {
+    private static int bucket(byte[] key) {
         int hash = new RowKey(key).hashCode();
         return (hash ^ (hash >>> 16)) & (KEYS - 1);
     }
 
     @Test
-    void isEqualAndOrderedAsItsBytesAre() {
+    void equalityAndOrderFollowTheBytes() {
         Random random = new Random(1);
         for (int i = 0; i < 10_000; i++) {
             byte[] one = key(random);

@@ -24,7 +24,7 @@ final class StoredRangeTest {
     private static final Empty ROW = Empty.getDefaultInstance();
     private static final int DELETED = 1_000;
     private static final byte[] BOB = KeyCodec.prefix("bob");
-    private static final byte[] BEHIND_BOB = KeyCodec.endOf(BOB);
+    private static final byte[] AFTER_BOB = KeyCodec.endOf(BOB);
 
     @TempDir
     Path directory;
@@ -54,24 +54,25 @@ final class StoredRangeTest {
     }
 
     @Test
-    void transactionPassesNothingOfTheNeighbours() {
+    void transactionDoesNotScanAdjacentTombstones() {
         assertStaysWithBob(store.begin());
     }
 
     @Test
-    void snapshotPassesNothingOfTheNeighbours() {
+    void snapshotDoesNotScanAdjacentTombstones() {
         try (ReadSnapshot snapshot = store.snapshot()) {
             assertStaysWithBob(snapshot);
         }
     }
 
     @Test
-    void rowThatIsHeldBackIsFoundWithoutThoseDeletedBeforeIt() {
+    void bufferedRowIsFoundWithoutScanningTombstones() {
         byte[] carol = KeyCodec.prefix("carol");
         commit(transaction -> transaction.put(TABLE, KeyCodec.append(carol, DELETED), ROW));
         Transaction next = store.begin();
 
-        assertThat(passedBy(() -> assertThat(next.floorKey(TABLE, carol, KeyCodec.append(carol, DELETED + 1)))
+        assertThat(tombstonesSkippedBy(() -> assertThat(
+                                next.floorKey(TABLE, carol, KeyCodec.append(carol, DELETED + 1)))
                         .isEqualTo(KeyCodec.append(carol, DELETED))))
                 .isZero();
     }
@@ -83,7 +84,7 @@ final class StoredRangeTest {
     }
 
     @Test
-    void endingsThatAreNotThereAreLookedForOnce() {
+    void absenceOfEndingsIsCached() {
         assertReadsOnce(ColumnFamily.ENDINGS, (rows, table) -> rows.scanFrom(table, BOB, 1, row -> true));
     }
 
@@ -93,24 +94,25 @@ final class StoredRangeTest {
         commit(transaction -> transaction.delete(table, KeyCodec.append(BOB, 5)));
         store.flush();
 
-        commit(transaction ->
-                assertThat(passedBy(() -> read.accept(transaction, table))).isPositive());
-        commit(transaction ->
-                assertThat(passedBy(() -> read.accept(transaction, table))).isZero());
+        commit(transaction -> assertThat(tombstonesSkippedBy(() -> read.accept(transaction, table)))
+                .isPositive());
+        commit(transaction -> assertThat(tombstonesSkippedBy(() -> read.accept(transaction, table)))
+                .isZero());
     }
 
     private void assertStaysWithBob(Rows rows) {
-        assertThat(passedBy(() -> rows.ceiling(TABLE, KeyCodec.prefix("alice"), BEHIND_BOB)))
-                .as("what is asked for is passed, and counted")
+        assertThat(tombstonesSkippedBy(() -> rows.ceiling(TABLE, KeyCodec.prefix("alice"), AFTER_BOB)))
+                .as("tombstones inside the range are counted")
                 .isEqualTo(DELETED);
-        assertThat(passedBy(() -> rows.ceiling(TABLE, BOB, BEHIND_BOB))).isZero();
-        assertThat(passedBy(() -> rows.floor(TABLE, BOB, KeyCodec.append(BOB, 1))))
+        assertThat(tombstonesSkippedBy(() -> rows.ceiling(TABLE, BOB, AFTER_BOB)))
                 .isZero();
-        assertThat(passedBy(() -> rows.floorKey(TABLE, BOB, KeyCodec.append(BOB, 1))))
+        assertThat(tombstonesSkippedBy(() -> rows.floor(TABLE, BOB, KeyCodec.append(BOB, 1))))
+                .isZero();
+        assertThat(tombstonesSkippedBy(() -> rows.floorKey(TABLE, BOB, KeyCodec.append(BOB, 1))))
                 .isZero();
     }
 
-    private long passedBy(Runnable read) {
+    private long tombstonesSkippedBy(Runnable read) {
         counting.setPerfLevel(PerfLevel.ENABLE_COUNT);
         PerfContext counts = counting.getPerfContext();
         counts.reset();

@@ -51,14 +51,14 @@ final class TransactionTest {
         Random random = new Random(1);
         TreeMap<Long, Long> expected = new TreeMap<>();
         // Reopen the store repeatedly, so that it also runs with an empty cache.
-        for (int life = 0; life < 20; life++) {
+        for (int opening = 0; opening < 20; opening++) {
             try (RocksStore store = RocksStore.open(directory)) {
-                live(store, table, expected, random);
+                runEntries(store, table, expected, random);
             }
         }
     }
 
-    private static void live(
+    private static void runEntries(
             RocksStore store, Table<ConversationRecord> table, NavigableMap<Long, Long> expected, Random random) {
         for (int entry = 0; entry < 10; entry++) {
             NavigableMap<Long, Long> committed = new TreeMap<>(expected);
@@ -115,7 +115,7 @@ final class TransactionTest {
     }
 
     @Test
-    void remembersNoEndOfAnEntryThatBrokeOff() {
+    void abortedTransactionLeavesNoCachedLastKey() {
         try (RocksStore store = RocksStore.open(directory)) {
             Transaction broken = store.begin();
             broken.put(NUMBERED, key(7), record(7));

@@ -28,7 +28,7 @@ final class WriteBehindTest {
 
     private final List<MessageLite> written = new ArrayList<>();
     private boolean failing;
-    private final WriteBehind behind = new WriteBehind(tables -> {
+    private final WriteBehind writeBehind = new WriteBehind(tables -> {
         if (failing) {
             throw new StoreException("write failed");
         }
@@ -37,14 +37,14 @@ final class WriteBehindTest {
 
     /** Applies an entry that sets one row and counts as a quarter of the write buffer. */
     private void apply(long value, Runnable meanwhile) {
-        Changes overlay = Objects.requireNonNullElseGet(behind.takeOverlay(), Changes::new);
+        Changes overlay = Objects.requireNonNullElseGet(writeBehind.takeOverlay(), Changes::new);
         overlay.put(TABLE.family(), new Change(new RowKey(KEY), Int64Value.of(value)));
         meanwhile.run();
-        behind.add(overlay.inOrder(), QUARTER, overlay);
+        writeBehind.add(overlay.inOrder(), QUARTER, overlay);
     }
 
     @Test
-    void aRowThatEachEntryChangesIsWrittenOnceForMany() {
+    void rowChangedByEveryEntryIsWrittenOncePerFlush() {
         for (long value = 1; value <= 9; value++) {
             apply(value, () -> {});
         }
@@ -53,27 +53,27 @@ final class WriteBehindTest {
     }
 
     @Test
-    void theOverlayEndsAlthoughReadersHaveEverythingWrittenAmidEachEntry() {
+    void overlayIsReleasedEvenIfReadersFlushDuringEveryEntry() {
         for (long value = 1; value <= 4; value++) {
-            apply(value, behind::flush);
+            apply(value, writeBehind::flush);
         }
 
-        assertThat(behind.takeOverlay()).isNull();
+        assertThat(writeBehind.takeOverlay()).isNull();
     }
 
     @Test
-    void aWriteThatFailsForAReaderLosesNothing() {
+    void failedFlushKeepsTheBufferedRows() {
         apply(1, () -> {});
         failing = true;
-        assertThatThrownBy(behind::flush).isInstanceOf(StoreException.class);
+        assertThatThrownBy(writeBehind::flush).isInstanceOf(StoreException.class);
         failing = false;
-        behind.flush();
+        writeBehind.flush();
 
         assertThat(written).containsExactly(Int64Value.of(1));
     }
 
     @Test
-    void anEntryThatBreaksOffLeavesNoTrace() {
+    void abortedEntryLeavesNoChanges() {
         try (RocksStore store = RocksStore.open(directory)) {
             count(store);
             Transaction broken = store.begin();
@@ -84,7 +84,7 @@ final class WriteBehindTest {
     }
 
     @Test
-    void aReaderOnAnotherThreadSeesAllThatWasCommittedAndOnlyWholeEntries() {
+    void concurrentReaderSeesAllCommittedEntriesAtomically() {
         int entries = 20_000;
         try (RocksStore store = RocksStore.open(directory)) {
             AtomicLong committed = new AtomicLong();
