@@ -65,7 +65,7 @@ final class ChatSignals {
         }
         switch (signal.getKindCase()) {
             case SENT -> {
-                if (MessageForm.isSound(signal.getSent())) {
+                if (MessageForm.isWellFormed(signal.getSent())) {
                     HistoryMessage.of(signal.getSent(), opener).forEach(message -> call(() -> target.onSent(message)));
                 }
             }

@@ -54,7 +54,7 @@ public final class ClientBuilder {
     private RouterTrust trust = RouterTrust.plainText();
     private boolean ownConnection;
     private @Nullable Path endToEndDirectory;
-    private boolean visits;
+    private boolean keepsPublishedKey;
     private boolean reportFailures;
 
     ClientBuilder() {}
@@ -101,8 +101,8 @@ public final class ClientBuilder {
     }
 
     /** Sets the peer name and key with which the client authenticates. This, {@link #token} or {@link #jwt} is required. */
-    public ClientBuilder identity(Identity who) {
-        credential = new Credential.Key(who);
+    public ClientBuilder identity(Identity identity) {
+        credential = new Credential.Key(identity);
         return this;
     }
 
@@ -274,7 +274,7 @@ public final class ClientBuilder {
      */
     public ClientBuilder endToEnd(Path directory) {
         endToEndDirectory = directory;
-        visits = false;
+        keepsPublishedKey = false;
         return this;
     }
 
@@ -284,7 +284,7 @@ public final class ClientBuilder {
      */
     public ClientBuilder endToEndVisiting(Path directory) {
         endToEndDirectory = directory;
-        visits = true;
+        keepsPublishedKey = true;
         return this;
     }
 
@@ -322,33 +322,41 @@ public final class ClientBuilder {
      * run on the shared threads unless {@link #callbackExecutor} is also set.
      */
     public PeerLinkClient build(Platform platform) {
-        Credential who = credential;
-        if (who == null) {
+        Credential peerCredential = credential;
+        if (peerCredential == null) {
             throw new IllegalStateException(
                     "an identity is required: call identity(Identity.loadOrCreate(directory, name)) or token(...)");
         }
-        if (endToEndDirectory != null && !(who instanceof Credential.Key)) {
+        if (endToEndDirectory != null && !(peerCredential instanceof Credential.Key)) {
             throw new IllegalStateException("end-to-end encryption needs an identity, not a token");
         }
         SessionSettings settings = new SessionSettings(
-                who, registerIfUnknown, inviteCode, servers, connectTimeout, ackTimeout, requestTimeout, agent, trust);
+                peerCredential,
+                registerIfUnknown,
+                inviteCode,
+                servers,
+                connectTimeout,
+                ackTimeout,
+                requestTimeout,
+                agent,
+                trust);
         ReceiptBook receipts = new ReceiptBook();
         if (reportFailures) {
             receipts.reportFailures();
         }
         Callbacks callbacks = new Callbacks(callbackExecutor, connectionListener, errorListener, receipts);
-        Duration patience = onFull == OverflowPolicy.BLOCK ? requestTimeout : Duration.ZERO;
-        Outbox outbox = new Outbox(maxInFlight, maxBufferedBytes, patience, callbacks.completions());
+        Duration blockTimeout = onFull == OverflowPolicy.BLOCK ? requestTimeout : Duration.ZERO;
+        Outbox outbox = new Outbox(maxInFlight, maxBufferedBytes, blockTimeout, callbacks.completions());
         Session session = new Session(settings, outbox, callbacks, callbacks.answers(), platform);
         Optional<SealedSends> sealed = Optional.ofNullable(endToEndDirectory)
                 .map(directory -> new SealedSends(
-                        endToEnd(((Credential.Key) who).identity(), directory, session, platform),
+                        endToEnd(((Credential.Key) peerCredential).identity(), directory, session, platform),
                         session,
                         outbox,
                         callbacks));
         Inbox inbox = new Inbox(
                 new InboxSettings(
-                        who.name(),
+                        peerCredential.name(),
                         credit,
                         prefetchBytes,
                         Optional.ofNullable(cursorStore),
@@ -357,16 +365,16 @@ public final class ClientBuilder {
                 callbacks.deliveries(),
                 session,
                 receipts);
-        sealed.ifPresent(sends -> sends.publishWhenAttached(!visits));
+        sealed.ifPresent(sends -> sends.publishWhenAttached(!keepsPublishedKey));
         session.start(inbox);
         return new SessionClient(
                 settings, new SessionClient.Parts(session, outbox, inbox, receipts, callbacks, sealed));
     }
 
-    private static EndToEnd endToEnd(Identity who, Path directory, Session session, Platform platform) {
+    private static EndToEnd endToEnd(Identity identity, Path directory, Session session, Platform platform) {
         return new EndToEnd(
-                who,
-                new EndToEnd.Surroundings(
+                identity,
+                new EndToEnd.Dependencies(
                         directory,
                         peer -> session.queries()
                                 .getPeerKeys(GetPeerKeysRequest.newBuilder()

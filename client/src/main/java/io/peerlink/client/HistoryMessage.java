@@ -18,25 +18,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryMessage {
     private final Messages run;
-    private final int place;
+    private final int offset;
     private final Opener opener;
     /** Decrypted lazily, because decryption costs more than all other processing of a page. Guarded by this. */
     private @Nullable Opened opened;
 
-    private HistoryMessage(Messages run, int place, Opener opener) {
+    private HistoryMessage(Messages run, int offset, Opener opener) {
         this.run = run;
-        this.place = place;
+        this.offset = offset;
         this.opener = opener;
     }
 
     /** Returns the messages of a run in order. */
     static Stream<HistoryMessage> of(Messages run, Opener opener) {
-        return IntStream.range(0, run.getBodiesCount()).mapToObj(place -> new HistoryMessage(run, place, opener));
+        return IntStream.range(0, run.getBodiesCount()).mapToObj(offset -> new HistoryMessage(run, offset, opener));
     }
 
     /** Returns the first message of a run, or throws PROTOCOL_VIOLATION if the run is empty or malformed. */
     static HistoryMessage first(Messages run, Opener opener) {
-        if (run.getBodiesCount() == 0 || !MessageForm.isSound(run)) {
+        if (run.getBodiesCount() == 0 || !MessageForm.isWellFormed(run)) {
             throw new PeerLinkException(
                     ErrorCode.PROTOCOL_VIOLATION, "the router returned a malformed message", "", false);
         }
@@ -46,7 +46,7 @@ public final class HistoryMessage {
     private synchronized Opened opened() {
         Opened known = opened;
         if (known == null) {
-            known = opener.open(run, place, Opener.Source.HISTORY);
+            known = opener.open(run, offset, Opener.Source.HISTORY);
             opened = known;
         }
         return known;
@@ -54,7 +54,7 @@ public final class HistoryMessage {
 
     /** Returns the message's id. */
     public MessageId id() {
-        return new MessageId(run.getConversation(), run.getFirstSequence() + place);
+        return new MessageId(run.getConversation(), run.getFirstSequence() + offset);
     }
 
     /** Returns the sender's name. */

@@ -204,7 +204,7 @@ public final class OutgoingMessage {
      * Returns the validation error, if any. The client must check this itself: a router closes the stream on an oversized frame, and the
      * client would resend that frame on every reconnect.
      */
-    Optional<PeerLinkException> fault(int bodyBytesMax) {
+    Optional<PeerLinkException> validate(int bodyBytesMax) {
         if (to.length() > NAME_LENGTH_MAX) {
             return Optional.of(PendingRequest.badName());
         }
@@ -218,7 +218,7 @@ public final class OutgoingMessage {
         }
         return body.length > bodyBytesMax
                 ? Optional.of(PendingRequest.tooLarge(body.length, bodyBytesMax))
-                : metadata.fault();
+                : metadata.validate();
     }
 
     ContentMetadata metadata() {
@@ -231,7 +231,7 @@ public final class OutgoingMessage {
     }
 
     /** Returns the content type as it is sent, which is empty for the default. */
-    String givenContentType() {
+    String wireContentType() {
         return contentType;
     }
 

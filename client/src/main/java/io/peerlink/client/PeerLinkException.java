@@ -51,7 +51,7 @@ public sealed class PeerLinkException extends RuntimeException permits NoReplyEx
 
     /** Includes the code and the hint, so that they appear in stack traces. */
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // getMessage stays plain for callers that display the code and hint separately.
+    @SuppressWarnings("OverrideThrowableToString") // getMessage omits the code and hint, which have accessors.
     public String toString() {
         return getClass().getName() + ": " + code + " " + getMessage()
                 + (hint.isEmpty() ? "" : " (hint: " + hint + ")");

@@ -31,7 +31,7 @@ import java.util.function.Function;
 final class Reads {
     private static final int PAGE = 1_000;
     /** The maximum number of items that one result accumulates in memory. */
-    private static final int LINES_MAX = 100 * PAGE;
+    private static final int ITEMS_MAX = 100 * PAGE;
 
     private final Queries queries;
     private final Opener opener;
@@ -56,30 +56,30 @@ final class Reads {
     }
 
     private CompletableFuture<MessageStatus> status(
-            MessageId id, GetStatusRequest request, List<MessageStatus.RecipientStatus> lines) {
+            MessageId id, GetStatusRequest request, List<MessageStatus.RecipientStatus> items) {
         return queries.getStatus(request).thenCompose(page -> {
-            page.getRecipientsList().forEach(recipient -> lines.add(line(recipient)));
-            if (goesOn(page.getMore(), page.getRecipientsCount(), lines)) {
-                String last = lines.get(lines.size() - 1).peer();
-                return status(id, request.toBuilder().setAfterPeer(last).build(), lines);
+            page.getRecipientsList().forEach(recipient -> items.add(recipientStatus(recipient)));
+            if (hasNextPage(page.getMore(), page.getRecipientsCount(), items)) {
+                String last = items.get(items.size() - 1).peer();
+                return status(id, request.toBuilder().setAfterPeer(last).build(), items);
             }
-            return CompletableFuture.completedFuture(status(id, page, lines));
+            return CompletableFuture.completedFuture(status(id, page, items));
         });
     }
 
     private static MessageStatus status(
-            MessageId id, GetStatusResponse page, List<MessageStatus.RecipientStatus> lines) {
+            MessageId id, GetStatusResponse page, List<MessageStatus.RecipientStatus> items) {
         return new MessageStatus(
                 id,
                 page.getSender(),
                 new MessageStatus.LogPlace(page.getLogTerm(), page.getLogIndex()),
                 Instant.ofEpochMilli(page.getSentAtMs()),
                 Instant.ofEpochMilli(page.getExpiresAtMs()),
-                lines,
+                items,
                 page.hasJob() ? Optional.of(JobStatus.of(page.getJob())) : Optional.empty());
     }
 
-    private MessageStatus.RecipientStatus line(RecipientStatus recipient) {
+    private MessageStatus.RecipientStatus recipientStatus(RecipientStatus recipient) {
         MessageStatus.State state = switch (recipient.getState()) {
             case STATE_SENT, RECIPIENT_STATE_UNSPECIFIED, UNRECOGNIZED -> MessageStatus.State.SENT;
             case STATE_DELIVERED -> MessageStatus.State.DELIVERED;
@@ -155,7 +155,7 @@ final class Reads {
     }
 
     private HistoryPage history(GetHistoryResponse answer) {
-        if (!answer.getMessagesList().stream().allMatch(MessageForm::isSound)) {
+        if (!answer.getMessagesList().stream().allMatch(MessageForm::isWellFormed)) {
             throw new PeerLinkException(
                     ErrorCode.PROTOCOL_VIOLATION, "the router returned a malformed history page", "", false);
         }
@@ -239,30 +239,30 @@ final class Reads {
                 GroupMember::peer);
     }
 
-    private record Rows<L>(List<L> lines, boolean more) {}
+    private record Rows<L>(List<L> items, boolean more) {}
 
     /** Fetches all pages. Each request starts after the name of the previous page's last item. */
     private static <R, L> CompletableFuture<List<L>> pages(
             String after,
-            Function<String, CompletableFuture<R>> ask,
+            Function<String, CompletableFuture<R>> fetch,
             Function<R, Rows<L>> read,
             Function<L, String> name) {
-        return pages(after, answer -> ask.apply(answer).thenApply(read), name, new ArrayList<>());
+        return pages(after, answer -> fetch.apply(answer).thenApply(read), name, new ArrayList<>());
     }
 
     private static <L> CompletableFuture<List<L>> pages(
-            String after, Function<String, CompletableFuture<Rows<L>>> ask, Function<L, String> name, List<L> lines) {
-        return ask.apply(after).thenCompose(page -> {
-            lines.addAll(page.lines());
-            if (goesOn(page.more(), page.lines().size(), lines)) {
-                return pages(name.apply(lines.get(lines.size() - 1)), ask, name, lines);
+            String after, Function<String, CompletableFuture<Rows<L>>> fetch, Function<L, String> name, List<L> items) {
+        return fetch.apply(after).thenCompose(page -> {
+            items.addAll(page.items());
+            if (hasNextPage(page.more(), page.items().size(), items)) {
+                return pages(name.apply(items.get(items.size() - 1)), fetch, name, items);
             }
-            return CompletableFuture.completedFuture(List.copyOf(lines));
+            return CompletableFuture.completedFuture(List.copyOf(items));
         });
     }
 
     /** Returns true if another page should be fetched. An empty page ends the loop even if it reports more, to prevent an endless loop. */
-    private static boolean goesOn(boolean more, int pageLines, List<?> lines) {
-        return more && pageLines > 0 && lines.size() < LINES_MAX;
+    private static boolean hasNextPage(boolean more, int pageItems, List<?> items) {
+        return more && pageItems > 0 && items.size() < ITEMS_MAX;
     }
 }

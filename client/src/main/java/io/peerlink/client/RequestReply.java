@@ -85,9 +85,9 @@ final class RequestReply implements Replies {
     }
 
     @Override
-    public SendReceipt send(Messages request, int place, byte[] body, String contentType) {
+    public SendReceipt send(Messages request, int offset, byte[] body, String contentType) {
         OutgoingMessage reply = OutgoingMessage.bytes(request.getSender(), body, contentType)
-                .inReplyTo(new MessageId(request.getConversation(), request.getFirstSequence() + place))
+                .inReplyTo(new MessageId(request.getConversation(), request.getFirstSequence() + offset))
                 .withoutReceipts();
         if (request.getExpiresAtMs() != 0) {
             reply = reply.withTtl(ttl(Duration.ofMillis(request.getExpiresAtMs() - request.getSentAtMs())));

@@ -49,7 +49,7 @@ final class SealedSends {
     void seal(OutgoingMessage message, PendingRequest.Sending sending) {
         endToEnd.seal(
                         message.to(),
-                        message.givenContentType(),
+                        message.wireContentType(),
                         UnsafeByteOperations.unsafeWrap(message.sharedBody()),
                         message.metadata())
                 .whenComplete((body, failure) -> {
@@ -72,7 +72,7 @@ final class SealedSends {
                 .thenCompose(attached -> endToEnd.unpublished(replaces))
                 .thenCompose(
                         request -> request.map(this::publish).orElseGet(() -> CompletableFuture.completedFuture(null)))
-                .whenComplete((done, failure) -> callbacks.answers().execute(() -> told(failure)));
+                .whenComplete((done, failure) -> callbacks.answers().execute(() -> onPublished(failure)));
     }
 
     private CompletableFuture<Void> publish(PublishKeys request) {
@@ -84,7 +84,7 @@ final class SealedSends {
         return publishing.future();
     }
 
-    private void told(@Nullable Throwable failure) {
+    private void onPublished(@Nullable Throwable failure) {
         if (failure == null) {
             published.complete(null);
             return;
@@ -100,24 +100,24 @@ final class SealedSends {
     }
 
     CompletableFuture<PeerKeys> keys(String peer) {
-        return answered(endToEnd.keys(peer));
+        return completeOnCallbackThread(endToEnd.keys(peer));
     }
 
     CompletableFuture<PeerKeys> accept(String peer, String fingerprint) {
-        return answered(endToEnd.accept(peer, fingerprint));
+        return completeOnCallbackThread(endToEnd.accept(peer, fingerprint));
     }
 
-    private <T> CompletableFuture<T> answered(CompletableFuture<T> answer) {
-        CompletableFuture<T> told = new CompletableFuture<>();
-        BiConsumer<T, @Nullable Throwable> tell = (value, failure) -> {
+    private <T> CompletableFuture<T> completeOnCallbackThread(CompletableFuture<T> answer) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        BiConsumer<T, @Nullable Throwable> completer = (value, failure) -> {
             if (failure == null) {
-                told.complete(value);
+                result.complete(value);
             } else {
-                told.completeExceptionally(unwrapped(failure));
+                result.completeExceptionally(unwrapped(failure));
             }
         };
-        answer.whenComplete((value, failure) -> callbacks.answers().execute(() -> tell.accept(value, failure)));
-        return told;
+        answer.whenComplete((value, failure) -> callbacks.answers().execute(() -> completer.accept(value, failure)));
+        return result;
     }
 
     private static PeerLinkException unwrapped(Throwable failure) {

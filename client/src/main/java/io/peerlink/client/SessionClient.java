@@ -100,7 +100,8 @@ final class SessionClient implements PeerLinkClient {
             return this;
         } catch (PeerLinkException e) {
             if (state() != ConnectionState.REFUSED) {
-                // After build().connect() fails, the caller has no reference to close. The client would otherwise attach later and leak.
+                // After build().connect() fails, the caller has no reference to close. The client would otherwise
+                // attach later and leak.
                 close();
             }
             throw e;
@@ -231,13 +232,13 @@ final class SessionClient implements PeerLinkClient {
                 .map(known -> known.limits().bodyBytesMax())
                 .filter(limit -> limit > 0)
                 .orElse(Integer.MAX_VALUE);
-        Optional<PeerLinkException> fault = message.fault(bodyBytesMax);
-        if (fault.isPresent()) {
-            return CompletableFuture.failedFuture(fault.get());
+        Optional<PeerLinkException> invalid = message.validate(bodyBytesMax);
+        if (invalid.isPresent()) {
+            return CompletableFuture.failedFuture(invalid.get());
         }
         Send.Builder send = Send.newBuilder()
                 .setTo(message.to())
-                .setContentType(message.givenContentType())
+                .setContentType(message.wireContentType())
                 .setNoReceipts(!message.wantsReceipts())
                 .setIdempotencyKey(message.idempotencyKey().orElse(""));
         message.ttl().ifPresent(ttl -> send.setTtlMs(Math.max(1, ttl.toMillis())));

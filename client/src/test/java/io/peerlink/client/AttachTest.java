@@ -32,7 +32,7 @@ class AttachTest extends ClientFixture {
     }
 
     @Test
-    void followsTheRedirectToAServerItDidNotKnow() {
+    void followsARedirectToAnUnconfiguredServer() {
         FakeRouter leader = router("r1");
         FakeRouter follower = router("r2").follows(leader);
 
@@ -43,7 +43,7 @@ class AttachTest extends ClientFixture {
 
     /** Behind a port mapping, the address that the leader advertises can belong to an unrelated router. */
     @Test
-    void aGivenAddressWinsOverAnAdvertisedOneOfAnotherCluster() {
+    void prefersAConfiguredAddressToAnAdvertisedOneOfAnotherCluster() {
         FakeRouter unrelated = router("other");
         unrelated.clusterId = "another-cluster";
         FakeRouter leader = router("r1");
@@ -63,7 +63,7 @@ class AttachTest extends ClientFixture {
 
     /** During an election, a router behind a load balancer may redirect to an address that leads to an unrelated server. */
     @Test
-    void aBadRedirectIsNotFinalOnceTheGivenAddressHasWorked() {
+    void badRedirectIsNotFatalOnceAConfiguredAddressHasWorked() {
         FakeRouter unrelated = router("other");
         unrelated.clusterId = "another-cluster";
         FakeRouter balancer = router("r1");
@@ -94,7 +94,7 @@ class AttachTest extends ClientFixture {
 
     /** A caller that retries {@code build().connect()} has no reference to the failed clients, so it cannot close them. */
     @Test
-    void aConnectThatFailsLeavesNothingThatAttachesLater() {
+    void failedConnectClosesTheClient() {
         FakeRouter router = router("r1");
         router.leader = false;
         PeerLinkClient late = start(builder(router).connectTimeout(Duration.ofMillis(50)));
@@ -117,7 +117,7 @@ class AttachTest extends ClientFixture {
     }
 
     @Test
-    void tellsADefiniteRefusal() {
+    void reportsAPermanentRejection() {
         FakeRouter router = router("r1");
         connect(router);
 
@@ -132,7 +132,7 @@ class AttachTest extends ClientFixture {
 
     /** If the call reported a rejection, the application would discard the new key and lose its name. */
     @Test
-    void aKeyThatCountsThoughNobodySaidSoIsNotCalledRefused() {
+    void keyRotationWithoutAResponseHasAnUnknownOutcome() {
         FakeRouter router = router("r1");
         PeerLinkClient client = connect(router);
         Identity next = Identity.generate("alice");
@@ -152,7 +152,7 @@ class AttachTest extends ClientFixture {
 
     /** If one leader is reachable at two addresses, the Attach on the abandoned connection can arrive first. */
     @Test
-    void attachesAgainWhenItsOwnEarlierAttemptOvertookIt() {
+    void retriesAnAttachThatWasReplacedByItsOwnEarlierAttempt() {
         FakeRouter router = router("r1");
         AtomicBoolean first = new AtomicBoolean(true);
         router.refusal = frame -> frame.hasAttach() && first.getAndSet(false)
@@ -165,7 +165,7 @@ class AttachTest extends ClientFixture {
     }
 
     @Test
-    void leavesForGoodIfNobodySpeaksTls() {
+    void failsPermanentlyIfNoRouterUsesTls() {
         FakeRouter router = router("r1");
         FakeRouter other = router("r2");
 
@@ -191,7 +191,7 @@ class AttachTest extends ClientFixture {
     }
 
     @Test
-    void ignoresALeaderOfThePast() {
+    void ignoresADeposedLeader() {
         FakeRouter now = router("r1");
         FakeRouter past = router("r2").follows(now);
         now.term = 7;
@@ -209,7 +209,7 @@ class AttachTest extends ClientFixture {
 
     /** A leader with a stalled disk settles no requests, but is still the leader. */
     @Test
-    void aProbeThatFindsTheSameRouterByAnotherNameLeavesItsStreamAlone() {
+    void probeKeepsTheStreamIfItFindsTheSameRouterAtAnotherAddress() {
         FakeRouter router = router("r1");
         String otherName = router.address().replace("127.0.0.1", "localhost");
         PeerLinkClient client = start(
@@ -227,7 +227,7 @@ class AttachTest extends ClientFixture {
 
     /** A restored cluster may have lower terms. Without the epoch, the client would treat its leader as deposed and retry forever. */
     @Test
-    void endsWithAClusterThatWasRestored() {
+    void failsAfterTheClusterIsRestoredFromABackup() {
         FakeRouter router = router("r1");
         router.term = 7;
         PeerLinkClient client = connect(router);
@@ -243,7 +243,7 @@ class AttachTest extends ClientFixture {
     }
 
     @Test
-    void tellsItsListenerWhatHappens() {
+    void reportsConnectionEventsInOrder() {
         FakeRouter router = router("r1");
         List<String> events = new CopyOnWriteArrayList<>();
         PeerLinkClient client = start(builder(router)

@@ -10,7 +10,7 @@ class ClusterHistoryTest extends ClientFixture {
     private final FakeRouter router = router("r1");
 
     @Test
-    void whenTheRouterContradictsItsNewestEntry() {
+    void failsWhenTheRouterContradictsTheNewestInboxEntry() {
         addMessages(3);
         PeerLinkClient client = connect(router);
         client.subscribe(message -> {});
@@ -26,7 +26,7 @@ class ClusterHistoryTest extends ClientFixture {
     }
 
     @Test
-    void whenTheTermOfOneRouterFalls() {
+    void failsWhenARoutersTermDecreases() {
         router.leads(5);
         PeerLinkClient client = connect(router);
 

@@ -20,7 +20,7 @@ class CursorStoreTest extends ClientFixture {
     private final List<String> handled = new CopyOnWriteArrayList<>();
 
     @Test
-    void showsNothingTwiceAcrossARestartWithADurableCursor(@TempDir Path directory) {
+    void storedCursorPreventsRedeliveryAfterARestart(@TempDir Path directory) {
         addMessages(5);
         Path file = directory.resolve("cursor");
         PeerLinkClient before =
@@ -41,7 +41,7 @@ class CursorStoreTest extends ClientFixture {
     }
 
     @Test
-    void anInterruptedThreadStoresItsCursorAndSpoilsNoneBehindIt(@TempDir Path directory) {
+    void fileStoreWorksOnAnInterruptedThread(@TempDir Path directory) {
         CursorStore store = CursorStore.file(directory.resolve("cursor"));
         store.save(FakeCluster.ID, "alice", 1);
 
@@ -55,7 +55,7 @@ class CursorStoreTest extends ClientFixture {
     }
 
     @Test
-    void aReceiptMovesNoDurableCursorPastAMessageThatIsNotConfirmed(@TempDir Path directory) {
+    void receiptDoesNotAdvanceTheStoredCursorPastAnUnconfirmedMessage(@TempDir Path directory) {
         addMessages(1);
         cluster.addReceipt(io.peerlink.protocol.v1.ReceiptKind.DELIVERED, "bob", 1, 1);
         CursorStore store = CursorStore.file(directory.resolve("cursor"));
@@ -113,7 +113,7 @@ class CursorStoreTest extends ClientFixture {
     }
 
     @Test
-    void aMarkWaitsForTheStoredCursorAndNoLonger() {
+    void readMarkWaitsUntilTheStoredCursorIsLoaded() {
         addMessages(1);
         CompletableFuture<Long> answer = new CompletableFuture<>();
         PeerLinkClient client = start(builder(router).cursorStore(store(answer::join, saved -> {})));
@@ -128,7 +128,7 @@ class CursorStoreTest extends ClientFixture {
     }
 
     @Test
-    void confirmingOnSeveralThreadsStoresNoLowerCursorLast() throws Exception {
+    void concurrentAcksNeverLowerTheStoredCursor() throws Exception {
         addMessages(2);
         CompletableFuture<Void> storing = new CompletableFuture<>();
         CompletableFuture<Void> slow = new CompletableFuture<>();
@@ -160,7 +160,7 @@ class CursorStoreTest extends ClientFixture {
     }
 
     @Test
-    void ignoresADurableCursorOfAnEarlierLife(@TempDir Path directory) {
+    void ignoresAStoredCursorFromAnEarlierClusterHistory(@TempDir Path directory) {
         Path file = directory.resolve("cursor");
         CursorStore.file(file).save(FakeCluster.ID, "alice", 50);
         addMessages(3);
@@ -175,7 +175,7 @@ class CursorStoreTest extends ClientFixture {
 
     /** The next session would treat a stored cursor as proof that the skipped messages were handled. */
     @Test
-    void aSessionForReceiptsAloneConfirmsThemAndStoresNothing() {
+    void receiptsOnlySessionAcksButStoresNoCursor() {
         addMessages(1);
         cluster.addReceipt(io.peerlink.protocol.v1.ReceiptKind.DELIVERED, "bob", 1, 1);
         List<Long> stored = new CopyOnWriteArrayList<>();

@@ -45,16 +45,16 @@ class EndToEndTest extends ClientFixture {
     }
 
     private List<Send> sends() {
-        return cluster.carriedOut().stream()
+        return cluster.executed().stream()
                 .filter(request -> request.hasSend())
                 .map(request -> request.getSend())
                 .toList();
     }
 
-    private static Messages delivered(long place, ByteString body) {
+    private static Messages delivered(long sequence, ByteString body) {
         return Messages.newBuilder()
                 .setConversation("alice~bob")
-                .setFirstSequence(place)
+                .setFirstSequence(sequence)
                 .setSender("alice")
                 .setContentType(SEALED)
                 .addBodies(body)
@@ -62,7 +62,7 @@ class EndToEndTest extends ClientFixture {
     }
 
     @Test
-    void whatOneSealsTheOtherReadsAndTheRouterDoesNot() {
+    void recipientCanReadASealedMessageButTheRouterCannot() {
         PeerLinkClient bob = bob();
         PeerLinkClient alice = alice();
 
@@ -103,24 +103,24 @@ class EndToEndTest extends ClientFixture {
         bob();
         PeerLinkClient alice = alice();
         alice.keyPublished().join();
-        router.keysShown = new CompletableFuture<>();
+        router.keyLookupGate = new CompletableFuture<>();
         CompletableFuture<SendReceipt> first = alice.sendAsync(text("1").sealed());
         CompletableFuture<SendReceipt> second = alice.sendAsync(text("2"));
         CompletableFuture<SendReceipt> third = alice.sendAsync(text("3").sealed());
-        await().until(() -> router.keyQuestions.contains("bob"));
+        await().until(() -> router.keyLookups.contains("bob"));
         assertThat(sends()).isEmpty();
 
-        router.keysShown.complete(null);
+        router.keyLookupGate.complete(null);
         CompletableFuture.allOf(first, second, third).join();
 
         assertThat(sends()).extracting(Send::getContentType).containsExactly(SEALED, "", SEALED);
-        assertThat(router.keyQuestions.stream().filter("bob"::equals))
-                .as("bob's own question, and one of alice's")
+        assertThat(router.keyLookups.stream().filter("bob"::equals))
+                .as("one lookup by bob and one by alice")
                 .hasSize(2);
     }
 
     @Test
-    void aHandlerOnTheOnlyThreadMaySendSealed() throws Exception {
+    void handlerOnASingleThreadExecutorCanSendSealedMessages() throws Exception {
         bob();
         ExecutorService one = Executors.newSingleThreadExecutor();
         try {
@@ -194,7 +194,7 @@ class EndToEndTest extends ClientFixture {
     }
 
     @Test
-    void saysWhyItCannotSeal() {
+    void reportsWhyAMessageCannotBeSealed() {
         PeerLinkClient alice = alice();
         alice.keyPublished().join();
         cluster.keys.put("bob", ByteString.copyFrom(BOB.publicKey()));

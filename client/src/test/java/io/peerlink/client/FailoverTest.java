@@ -46,7 +46,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void goesWhereALeavingRouterPoints() {
+    void followsTheRedirectOfARouterThatShutsDown() {
         PeerLinkClient client = connect(first);
         moveLeadership();
 
@@ -59,7 +59,7 @@ class FailoverTest extends ClientFixture {
 
     /** Docker Compose generates host names with underscores, which gRPC rejects. */
     @Test
-    void searchesOnWhenItIsPointedToWhereNobodyCanConnect() {
+    void keepsSearchingAfterARedirectToAnInvalidAddress() {
         connect(first);
 
         first.streams.forEach(stream -> stream.send(RouterFrame.newBuilder()
@@ -70,7 +70,7 @@ class FailoverTest extends ClientFixture {
 
     /** If thousands of clients kept retrying, they would delay the election and each other. */
     @Test
-    void waitsWhereItIsToldWhoLeadsInsteadOfAskingAgain() {
+    void waitsAtAnUndecidedRouterInsteadOfPolling() {
         FakeRouter third = router("r3").follows(first);
         PeerLinkClient client = connect(first, second, third);
         List<FakeRouter> others = List.of(second, third);
@@ -109,7 +109,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void waitsForTheRouterThatALeavingOnePointsToBeforeItTroublesOthers() {
+    void givesTheRedirectTargetAHeadStart() {
         FakeRouter third = router("r3").follows(first);
         PeerLinkClient client = connect(first, second, third);
         second.frozen = true;
@@ -119,7 +119,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void triesAllAtOnceWhenTheRouterPointedToRefuses() {
+    void triesAllRoutersImmediatelyIfTheRedirectTargetIsDown() {
         FakeRouter gone = router("r3");
         String goneAddress = gone.address();
         gone.close();
@@ -139,7 +139,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void hasProvedItsNameWhenTheRouterThatItWaitsForTakesOver() {
+    void attachesWithoutANewHandshakeWhenAnUndecidedRouterBecomesLeader() {
         first.leader = false;
         first.undecided = true;
         PeerLinkClient client = start(builder(first));
@@ -154,7 +154,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void leavesARouterThatDoesNotKnowForOneThatLeads() {
+    void prefersALeaderToAnUndecidedRouter() {
         second.undecided = true;
         PeerLinkClient client = start(builder(second));
         await().until(() -> second.frames(ClientFrame.KindCase.ATTACH).size() == 1);
@@ -166,7 +166,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void goesToTheRouterThatTakesOverInsteadOfTheOneItWaitedFor() {
+    void switchesToTheRouterThatWinsTheElection() {
         first.leader = false;
         first.undecided = true;
         second.undecided = true;
@@ -176,19 +176,19 @@ class FailoverTest extends ClientFixture {
                 == 1);
 
         boolean waitsForFirst = !first.frames(ClientFrame.KindCase.ATTACH).isEmpty();
-        FakeRouter taker = waitsForFirst ? second : first;
+        FakeRouter winner = waitsForFirst ? second : first;
         FakeRouter other = waitsForFirst ? first : second;
-        taker.leads(2);
-        other.leaderAddress = taker.address();
-        taker.decide();
+        winner.leads(2);
+        other.leaderAddress = winner.address();
+        winner.decide();
         other.decide();
 
         await().until(() -> client.state() == ConnectionState.ATTACHED);
-        assertThat(client.attachment().orElseThrow().router()).isEqualTo(taker.id);
+        assertThat(client.attachment().orElseThrow().router()).isEqualTo(winner.id);
     }
 
     @Test
-    void isNotSentToAndFroAtFullSpeedByTwoThatPointAtEachOther() {
+    void mutualRedirectsCauseNoBusyLoop() {
         first.leader = false;
         first.leaderAddress = second.address();
         long begun = System.nanoTime();
@@ -217,7 +217,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void givesAStreamUpForALeaderOnlyNotForARouterThatDoesNotKnow() {
+    void abandonsAStreamOnlyForADecidedLeader() {
         PeerLinkClient client =
                 start(builder(first, second).ackTimeout(Duration.ofMillis(400))).connect();
         second.undecided = true;
@@ -237,7 +237,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void noticesASilentLeaderAlsoWhenIdle() {
+    void detectsASilentLeaderWhileIdle() {
         PeerLinkClient client =
                 start(builder(first, second).ackTimeout(Duration.ofMillis(400))).connect();
         first.frozen = true;
@@ -259,7 +259,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void takesANewLeaderWhenTheOldOneSettlesNothing() {
+    void switchesLeaderWhenTheOldOneSettlesNoRequests() {
         PeerLinkClient client =
                 start(builder(first, second).ackTimeout(Duration.ofMillis(400))).connect();
         first.ignoresRequests = true;
@@ -307,7 +307,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void resendsFromTheLowestAfterAGap() {
+    void resendsFromTheLowestUnsettledSequenceAfterAGap() {
         PeerLinkClient client = connect(first);
         client.send(text("a"));
         cluster.gaps = 2;
@@ -322,7 +322,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void givesAnIncarnationUpWhenTheGapStays() {
+    void startsANewIncarnationAfterRepeatedGaps() {
         PeerLinkClient client = connect(first);
         client.send(text("a"));
         cluster.gaps = 1_000;
@@ -335,7 +335,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void doesNotFightOverItsSession() {
+    void doesNotReconnectAfterItsSessionIsReplaced() {
         PeerLinkClient client = connect(first);
 
         first.streams.forEach(stream ->
@@ -346,7 +346,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void losesNothingAndDoublesNothingWhileTheLeaderKeepsChanging() throws Exception {
+    void sendsExactlyOnceAcrossRepeatedLeaderChanges() throws Exception {
         PeerLinkClient client = connect(first, second);
         List<CompletableFuture<SendReceipt>> sends = new ArrayList<>();
         Thread sender = new Thread(() -> {
@@ -374,7 +374,7 @@ class FailoverTest extends ClientFixture {
     }
 
     @Test
-    void asksAgainWithAFreshToken() {
+    void retriesAQueryWithTheNewSessionToken() {
         PeerLinkClient client = connect(first, second);
         first.frozen = true;
         CompletableFuture<List<String>> groups = client.groups();

@@ -26,7 +26,7 @@ final class FakeCluster {
     final Map<String, PublishKeys> published = new ConcurrentHashMap<>();
     final Map<Long, List<OutcomeRun>> outcomes = new HashMap<>();
     final List<String> accepted = new ArrayList<>();
-    final List<Request> carriedOut = new ArrayList<>();
+    final List<Request> executed = new ArrayList<>();
     final List<Delivery> inbox = new ArrayList<>();
     long cursor;
     /** The number of upcoming requests that get a spurious SEQUENCE_GAP. An incarnation's first request is exempt. */
@@ -54,7 +54,7 @@ final class FakeCluster {
     }
 
     /** Executes a request once. A retry gets the first outcome. */
-    synchronized OutcomeRun carryOut(long incarnation, long sequence, Request request) {
+    synchronized OutcomeRun execute(long incarnation, long sequence, Request request) {
         List<OutcomeRun> known = outcomes.computeIfAbsent(incarnation, number -> new ArrayList<>());
         if (sequence <= known.size()) {
             return known.get((int) sequence - 1);
@@ -65,7 +65,7 @@ final class FakeCluster {
             return run.setRefused(error(io.peerlink.protocol.v1.ErrorCode.SEQUENCE_GAP, "a hole"))
                     .build();
         }
-        carriedOut.add(request);
+        executed.add(request);
         if (request.getKindCase() == Request.KindCase.KIND_NOT_SET) {
             run.setRefused(error(io.peerlink.protocol.v1.ErrorCode.BAD_REQUEST, "empty"));
         } else if (!request.hasSend()) {
@@ -138,8 +138,8 @@ final class FakeCluster {
                 .build());
     }
 
-    synchronized List<Request> carriedOut() {
-        return List.copyOf(carriedOut);
+    synchronized List<Request> executed() {
+        return List.copyOf(executed);
     }
 
     synchronized void addReceipt(ReceiptKind kind, String peer, long from, long upTo) {

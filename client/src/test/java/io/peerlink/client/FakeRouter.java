@@ -52,7 +52,7 @@ final class FakeRouter implements AutoCloseable {
     final Set<String> connections = ConcurrentHashMap.newKeySet();
 
     final List<String> queryTokens = new CopyOnWriteArrayList<>();
-    final List<String> keyQuestions = new CopyOnWriteArrayList<>();
+    final List<String> keyLookups = new CopyOnWriteArrayList<>();
     final RouterGrpc.RouterImplBase service;
     volatile boolean leader = true;
     /** If set, the router receives frames but never responds, like a suspended process with open sockets. */
@@ -66,7 +66,7 @@ final class FakeRouter implements AutoCloseable {
     volatile boolean undecided;
 
     /** Key lookups do not respond until this future completes. */
-    volatile CompletableFuture<Void> keysShown = CompletableFuture.completedFuture(null);
+    volatile CompletableFuture<Void> keyLookupGate = CompletableFuture.completedFuture(null);
 
     volatile String leaderAddress = "";
     volatile String clusterId = FakeCluster.ID;
@@ -97,7 +97,7 @@ final class FakeRouter implements AutoCloseable {
                     .addService(queries())
                     .addService(clusterService())
                     .addService(accounts())
-                    .intercept(new Doorkeeper())
+                    .intercept(new SessionTokenInterceptor())
                     .build()
                     .start();
         } catch (IOException e) {
@@ -169,8 +169,8 @@ final class FakeRouter implements AutoCloseable {
 
             @Override
             public void getPeerKeys(GetPeerKeysRequest request, StreamObserver<GetPeerKeysResponse> answer) {
-                keyQuestions.add(request.getPeer());
-                keysShown.thenRun(() -> {
+                keyLookups.add(request.getPeer());
+                keyLookupGate.thenRun(() -> {
                     PublishKeys published =
                             cluster.published.getOrDefault(request.getPeer(), PublishKeys.getDefaultInstance());
                     answer.onNext(GetPeerKeysResponse.newBuilder()
@@ -217,7 +217,7 @@ final class FakeRouter implements AutoCloseable {
         server.shutdownNow();
     }
 
-    private final class Doorkeeper implements ServerInterceptor {
+    private final class SessionTokenInterceptor implements ServerInterceptor {
         @Override
         public <Q, R> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

@@ -38,7 +38,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
     private int credit;
     private boolean ended;
     /** Whether the router's known leader is the one that the client reported as lost. */
-    private boolean lostLeaderWith;
+    private boolean knowsOnlyLostLeader;
 
     private @Nullable Attach waiting;
 
@@ -92,7 +92,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
     private void hello(ClientFrame frame) {
         name = frame.getHello().getName();
         String lost = frame.getHello().getLostLeader();
-        lostLeaderWith = !router.leader && !lost.isEmpty() && lost.equals(router.leaderAddress);
+        knowsOnlyLostLeader = !router.leader && !lost.isEmpty() && lost.equals(router.leaderAddress);
         if (router.leader || isUndecided()) {
             send(RouterFrame.newBuilder()
                     .setChallenge(Challenge.newBuilder()
@@ -106,7 +106,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
     }
 
     private boolean isUndecided() {
-        return router.undecided || lostLeaderWith;
+        return router.undecided || knowsOnlyLostLeader;
     }
 
     private void refuseAsFollower() {
@@ -120,7 +120,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
     synchronized void decided() {
         Attach attach = waiting;
         waiting = null;
-        lostLeaderWith = false;
+        knowsOnlyLostLeader = false;
         if (attach != null) {
             attach(attach);
         }
@@ -194,7 +194,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
             if (single.hasPublishKeys()) {
                 router.cluster.published.put(name, single.getPublishKeys());
             }
-            outcomes.addRuns(router.cluster.carryOut(incarnation, sequence, single));
+            outcomes.addRuns(router.cluster.execute(incarnation, sequence, single));
             sequence++;
         }
         if (!router.mute) {

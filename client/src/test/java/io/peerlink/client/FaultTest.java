@@ -34,7 +34,7 @@ class FaultTest extends ClientFixture {
     }
 
     @Test
-    void timeoutsOutliveATickThatFailed() {
+    void timeoutsStillFireAfterAFailedTick() {
         try (PeerLinkClient client = client().connect()) {
             failing = "tick";
             await().until(() -> failing.isEmpty());

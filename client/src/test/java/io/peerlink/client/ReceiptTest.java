@@ -13,7 +13,7 @@ class ReceiptTest extends ClientFixture {
     private final FakeRouter router = router("r1");
 
     @Test
-    void hearsOfMessagesThatItDidNotSendItself() {
+    void receivesReceiptsForMessagesOfOtherSessions() {
         cluster.addReceipt(ReceiptKind.DELIVERED, "bob", 1, 17);
         List<Receipt> receipts = new CopyOnWriteArrayList<>();
         PeerLinkClient client = connect(router);
@@ -76,7 +76,7 @@ class ReceiptTest extends ClientFixture {
     }
 
     @Test
-    void knowsWhatWasHeardBeforeItTracked() {
+    void newTrackerSeesEarlierReceipts() {
         cluster.addReceipt(ReceiptKind.DELIVERED, "bob", 1, 1);
         PeerLinkClient client = connect(router);
         client.subscribe(message -> {});
@@ -89,7 +89,7 @@ class ReceiptTest extends ClientFixture {
     }
 
     @Test
-    void aFinalStateStays() {
+    void finalStateIsNotOverwritten() {
         PeerLinkClient client = connect(router);
         client.subscribe(message -> {});
         DeliveryTracker tracker = client.track(MessageId.parse("alice~bob/2"));
@@ -104,7 +104,7 @@ class ReceiptTest extends ClientFixture {
     }
 
     @Test
-    void closingFailsWhatIsNotKnownAlsoIfItIsAskedForLater() {
+    void closingFailsPendingAndLaterTrackerFutures() {
         cluster.addReceipt(ReceiptKind.DELIVERED, "bob", 1, 1);
         PeerLinkClient client = connect(router);
         client.subscribe(message -> {});
@@ -119,7 +119,7 @@ class ReceiptTest extends ClientFixture {
     }
 
     @Test
-    void aRefusalFailsWhatIsNotKnown() {
+    void permanentRejectionFailsPendingTrackerFutures() {
         PeerLinkClient client = connect(router);
         CompletableFuture<Instant> open =
                 client.track(MessageId.parse("alice~bob/1")).delivered("bob");

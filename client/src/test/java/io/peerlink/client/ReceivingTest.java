@@ -37,7 +37,7 @@ class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void dropsRepeats() {
+    void dropsDuplicates() {
         addMessages(3);
         PeerLinkClient client = connect(router);
         client.subscribe(message -> handled.add(message.text()));
@@ -57,7 +57,7 @@ class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void handlesMessagesThatShareADeliveryOneByOneAndDropsThoseItHad() {
+    void splitsABatchedDeliveryAndDropsItsDuplicates() {
         addMessages(1);
         List<String> ids = new CopyOnWriteArrayList<>();
         connect(router).subscribe(message -> {
@@ -85,7 +85,7 @@ class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void goesOnBehindWhatItHasAfterAReconnect() throws Exception {
+    void resumesAfterTheLastReceivedEntryOnReconnect() throws Exception {
         addMessages(10);
         CountDownLatch gate = new CountDownLatch(1);
         PeerLinkClient client = connect(router);
@@ -120,7 +120,7 @@ class ReceivingTest extends ClientFixture {
 
     /** Routers cap the credit at one million. A client that returned credit in quarters of a larger value would stall. */
     @Test
-    void asksForNoMoreCreditThanRoutersTake() {
+    void capsCreditAtTheRoutersMaximum() {
         start(builder(router).credit(5_000_000)).connect().subscribe(message -> {});
 
         await().until(() -> router.frames(ClientFrame.KindCase.SUBSCRIBE).size() == 1);
@@ -132,7 +132,7 @@ class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void confirmsManuallyInAnyOrderButNeverPastAnOpenOne() {
+    void manualAcksNeverAdvanceTheCursorPastAnUnackedMessage() {
         addMessages(3);
         List<IncomingMessage> messages = new CopyOnWriteArrayList<>();
         PeerLinkClient client = connect(router);
@@ -211,7 +211,7 @@ class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void marksAConversationReadFromOutside() {
+    void marksAConversationReadOutsideTheHandler() {
         addMessages(2);
         PeerLinkClient client = connect(router);
         client.subscribe(message -> handled.add(message.text()));
@@ -224,7 +224,7 @@ class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void aClosedSubscriptionHandlesNoMore() {
+    void closedSubscriptionStopsDelivery() {
         CompletableFuture<Subscription> subscription = new CompletableFuture<>();
         PeerLinkClient client = connect(router);
         subscription.complete(client.subscribe(message -> {
@@ -240,7 +240,7 @@ class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void aClosedSubscriptionConfirmsAlsoAfterAReconnect() {
+    void closedSubscriptionStillAcksAfterAReconnect() {
         addMessages(2);
         List<IncomingMessage> messages = new CopyOnWriteArrayList<>();
         PeerLinkClient client = connect(router);
@@ -255,7 +255,7 @@ class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void aLookConfirmsNothingHoweverMuchThereIs() {
+    void peekSendsNoAcksEvenBeyondTheCredit() {
         cluster.addReceipt(io.peerlink.protocol.v1.ReceiptKind.DELIVERED, "bob", 1, 1);
         addMessages(50);
         PeerLinkClient client = start(builder(router).credit(8)).connect();

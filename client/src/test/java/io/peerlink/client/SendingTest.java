@@ -30,7 +30,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void tellsWhereTheMessageIs() {
+    void sendReturnsTheMessageId() {
         PeerLinkClient client = connect(router("r1"));
 
         SendReceipt receipt = client.send(text("hello"));
@@ -53,7 +53,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void tellsARefusal() {
+    void reportsARejectedSend() {
         PeerLinkClient client = connect(router("r1"));
 
         assertThatThrownBy(() -> client.send(OutgoingMessage.text("nobody", "x")))
@@ -63,7 +63,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void namesTheGroupThatNobodyHas() {
+    void unknownNameErrorIncludesTheGroup() {
         PendingRequest.Doing<String> join = new PendingRequest.Doing<>(
                 Request.newBuilder()
                         .setJoinGroup(JoinGroup.newBuilder().setGroup("none"))
@@ -77,7 +77,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void stackTracesTellCodeAndHint() {
+    void stackTracesIncludeCodeAndHint() {
         assertThat(new PeerLinkException(ErrorCode.INBOX_FULL, "no room", "wait", true))
                 .hasToString("io.peerlink.client.PeerLinkException: INBOX_FULL no room (hint: wait)");
         assertThat(new PeerLinkException(ErrorCode.INBOX_FULL, "no room", "", true))
@@ -85,7 +85,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void keepsCallOrderAndPutsManyIntoAFrame() {
+    void keepsCallOrderAndBatchesRequestsIntoFrames() {
         FakeRouter router = router("r1");
         router.leader = false;
         PeerLinkClient client = start(builder(router).maxInFlight(5_000));
@@ -99,7 +99,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void neverHasMoreOnTheStreamThanTheRouterAllows() {
+    void respectsTheRoutersInFlightLimit() {
         FakeRouter router = router("r1");
         router.unsettledMax = 10;
         router.mute = true;
@@ -117,7 +117,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void failsAtOnceWhenFullAndToldTo() {
+    void failPolicyRejectsASendWhenTheWindowIsFull() {
         FakeRouter router = router("r1");
         router.mute = true;
         PeerLinkClient client = start(builder(router).maxInFlight(3).onFull(OverflowPolicy.FAIL))
@@ -130,7 +130,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void boundsTheBytesToo() {
+    void sendWindowLimitsBytes() {
         FakeRouter router = router("r1");
         router.mute = true;
         PeerLinkClient client = start(builder(router).maxBufferedBytes(1_000).onFull(OverflowPolicy.FAIL))
@@ -197,7 +197,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void aCallbackMayWaitForAnswers() {
+    void callbackMayBlockOnAQuery() {
         FakeRouter router = router("r1");
         PeerLinkClient client = connect(router);
 
@@ -212,7 +212,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void aHandlerMaySendIntoAFullWindowOnTheOnlyThread() {
+    void handlerOnASingleThreadExecutorMaySendIntoAFullWindow() {
         cluster.addMessage("bob", "x");
         ExecutorService only = Executors.newSingleThreadExecutor();
         PeerLinkClient client = start(builder(router("r1")).maxInFlight(1).callbackExecutor(only))
@@ -256,7 +256,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void aBodyThatTurnsOutTooLargeHoldsUpNoOther() {
+    void oversizedQueuedBodyDoesNotBlockLaterSends() {
         FakeRouter router = router("r1");
         router.bodyBytesMax = 10;
         router.leader = false;
@@ -285,7 +285,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void saysUnknownWhenASentRequestGetsNoOutcomeInTime() {
+    void sentRequestTimesOutWithAnUnknownOutcome() {
         FakeRouter router = router("r1");
         router.mute = true;
         PeerLinkClient client =
@@ -333,7 +333,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void drainWaitsForNothingThatIsSentLater() throws Exception {
+    void drainDoesNotWaitForLaterSends() throws Exception {
         FakeRouter router = router("r1");
         router.mute = true;
         PeerLinkClient client = connect(router);
@@ -346,7 +346,7 @@ class SendingTest extends ClientFixture {
         CompletableFuture<SendReceipt> second = client.sendAsync(text("2"));
         await().until(() -> cluster.accepted().size() == 2);
 
-        OutcomeRun outcome = cluster.carryOut(1, 1, Request.getDefaultInstance());
+        OutcomeRun outcome = cluster.execute(1, 1, Request.getDefaultInstance());
         router.streams
                 .get(0)
                 .send(RouterFrame.newBuilder().setOutcomes(Outcomes.newBuilder().addRuns(outcome)));
@@ -378,7 +378,7 @@ class SendingTest extends ClientFixture {
     }
 
     @Test
-    void forgetsItsIncarnationOnlyWhenNothingIsOpen() {
+    void closeReleasesTheIncarnationWhenAllRequestsAreSettled() {
         FakeRouter router = router("r1");
         PeerLinkClient client = connect(router);
         client.send(text("x"));

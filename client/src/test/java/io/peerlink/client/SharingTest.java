@@ -15,7 +15,7 @@ class SharingTest extends ClientFixture {
     private final FakeRouter router = router("r1");
 
     @Test
-    void clientsShareConnectionsUnlessTheyWantTheirOwn() {
+    void clientsShareConnectionsUnlessConfiguredOtherwise() {
         connectSome("shares", 3 * threads);
         assertThat(router.connections).hasSize(threads);
 
@@ -25,7 +25,7 @@ class SharingTest extends ClientFixture {
     }
 
     @Test
-    void nobodyBeginsOnAConnectionThatFellSilentAndWhoIsThereStays() {
+    void silentConnectionGetsNoNewSessionsButKeepsExistingOnes() {
         List<PeerLinkClient> patient = connectSome("patient", threads);
         PeerLinkClient hasty = start(named("hasty").ackTimeout(Duration.ofMillis(400)));
         hasty.connect();
@@ -41,7 +41,7 @@ class SharingTest extends ClientFixture {
     }
 
     @Test
-    void allComeBackWhenTheirConnectionBreaks() {
+    void allClientsReconnectWhenTheirConnectionBreaks() {
         List<PeerLinkClient> all = connectSome("breaks", 3 * threads);
         router.breakStreams();
         all.forEach(client -> assertThat(client.sendAsync(text("x"))).succeedsWithin(Duration.ofSeconds(20)));
@@ -49,7 +49,7 @@ class SharingTest extends ClientFixture {
     }
 
     @Test
-    void whoAsksALotLeavesRoomForTheOthers() {
+    void limitsTheConcurrentQueriesOfOneClient() {
         PeerLinkClient curious = start(named("curious")).connect();
         router.frozen = true;
         List<CompletableFuture<List<String>>> answers =

@@ -40,7 +40,7 @@ final class BodyCharsetTest {
     }
 
     @Test
-    void binaryDataIsSupportedButIsNoText() {
+    void binaryCharsetIsSupportedButDoesNotDecodeAsText() {
         assertThat(BodyCharset.isSupported("image/png; charset=binary")).isTrue();
         assertThat(BodyCharset.decodeStrictly("image/png; charset=binary", new byte[] {(byte) 0x89}))
                 .isEmpty();

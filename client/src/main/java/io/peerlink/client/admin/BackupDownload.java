@@ -32,7 +32,7 @@ final class BackupDownload {
 
     private final Path directory;
     private final Iterator<BackupPart> parts;
-    private ByteBuffer piece = ByteBuffer.allocate(0);
+    private ByteBuffer chunk = ByteBuffer.allocate(0);
 
     BackupDownload(Path directory, Iterator<BackupPart> parts) {
         this.directory = directory;
@@ -41,7 +41,7 @@ final class BackupDownload {
 
     BackupInfo run() throws IOException {
         if (!parts.hasNext()) {
-            throw broken("the router sent no data");
+            throw invalidBackup("the router sent no data");
         }
         BackupInfo info = info(parts.next().getHeader());
         // The backup contains all peers' messages, so only the owner may read it.
@@ -49,12 +49,12 @@ final class BackupDownload {
         for (BackupInfo.File file : info.files()) {
             receive(file);
         }
-        if (piece.hasRemaining() || parts.hasNext()) {
-            throw broken("the router sent more data than its header announced");
+        if (chunk.hasRemaining() || parts.hasNext()) {
+            throw invalidBackup("the router sent more data than its header announced");
         }
         for (BackupInfo.File file : info.files()) {
             if (crc(directory.resolve(file.name())) != file.crc32c()) {
-                throw broken(file.name() + " does not match its checksum after writing");
+                throw invalidBackup(file.name() + " does not match its checksum after writing");
             }
         }
         Path temporary = directory.resolve(MANIFEST + ".tmp");
@@ -85,7 +85,7 @@ final class BackupDownload {
     /** Rejects names that could escape the directory. The router is not trusted to choose paths. */
     private static void requirePlain(String name) {
         if (!PLAIN_NAME.matcher(name).matches() || name.equals(MANIFEST)) {
-            throw broken("the header contains an invalid file name, cluster id or router id");
+            throw invalidBackup("the header contains an invalid file name, cluster id or router id");
         }
     }
 
@@ -93,26 +93,26 @@ final class BackupDownload {
         try (FileChannel out = SecretFile.create(directory.resolve(file.name()))) {
             long missing = file.sizeBytes();
             while (missing > 0) {
-                if (!piece.hasRemaining()) {
-                    piece = nextPiece();
+                if (!chunk.hasRemaining()) {
+                    chunk = nextChunk();
                 }
-                ByteBuffer mine = piece.slice();
-                mine.limit((int) Math.min(missing, mine.remaining()));
-                int written = out.write(mine);
-                piece.position(piece.position() + written);
+                ByteBuffer part = chunk.slice();
+                part.limit((int) Math.min(missing, part.remaining()));
+                int written = out.write(part);
+                chunk.position(chunk.position() + written);
                 missing -= written;
             }
             out.force(true);
         }
     }
 
-    private ByteBuffer nextPiece() {
+    private ByteBuffer nextChunk() {
         if (!parts.hasNext()) {
-            throw broken("the stream ended early");
+            throw invalidBackup("the stream ended early");
         }
         ByteString content = parts.next().getContent();
         if (content.isEmpty()) {
-            throw broken("the router sent an empty chunk");
+            throw invalidBackup("the router sent an empty chunk");
         }
         return content.asReadOnlyByteBuffer();
     }
@@ -134,7 +134,7 @@ final class BackupDownload {
         }
     }
 
-    private static PeerLinkException broken(String what) {
+    private static PeerLinkException invalidBackup(String what) {
         return new PeerLinkException(
                 ErrorCode.PROTOCOL_VIOLATION, "invalid backup: " + what, "take the backup again", true);
     }

@@ -184,8 +184,8 @@ public final class ClusterAdmin {
     }
 
     private List<RouterAddress> change(ChangeMembersRequest request) {
-        Duration patience = timeout.compareTo(CHANGE_TIMEOUT_MIN) > 0 ? timeout : CHANGE_TIMEOUT_MIN;
-        return onLeader(leader -> decide(leader, patience, router -> router.changeMembers(request)))
+        Duration callTimeout = timeout.compareTo(CHANGE_TIMEOUT_MIN) > 0 ? timeout : CHANGE_TIMEOUT_MIN;
+        return onLeader(leader -> mutate(leader, callTimeout, router -> router.changeMembers(request)))
                 .getRoutersList()
                 .stream()
                 .map(router ->
@@ -203,7 +203,7 @@ public final class ClusterAdmin {
         TransferLeadershipRequest request = TransferLeadershipRequest.newBuilder()
                 .setRouterId(routerId.orElse(""))
                 .build();
-        return onLeader(leader -> decide(leader, timeout, router -> router.transferLeadership(request)))
+        return onLeader(leader -> mutate(leader, timeout, router -> router.transferLeadership(request)))
                 .getLeaderId();
     }
 
@@ -220,7 +220,7 @@ public final class ClusterAdmin {
                 .setName(name.orElse(""))
                 .setTtlMs(ttl.toMillis())
                 .build();
-        long expiresAtMs = onLeader(leader -> decide(leader, timeout, router -> router.createInvite(request)))
+        long expiresAtMs = onLeader(leader -> mutate(leader, timeout, router -> router.createInvite(request)))
                 .getExpiresAtMs();
         return new InviteCode(code, Instant.ofEpochMilli(expiresAtMs));
     }
@@ -260,9 +260,9 @@ public final class ClusterAdmin {
      */
     public void revokeInvite(String codeOrHash) {
         RevokeInviteRequest request = RevokeInviteRequest.newBuilder()
-                .setCodeHash(InviteCode.hashOrHash(codeOrHash))
+                .setCodeHash(InviteCode.toCodeHash(codeOrHash))
                 .build();
-        onLeader(leader -> decide(leader, timeout, router -> router.revokeInvite(request)));
+        onLeader(leader -> mutate(leader, timeout, router -> router.revokeInvite(request)));
     }
 
     /**
@@ -280,7 +280,7 @@ public final class ClusterAdmin {
                 .setCodeHash(InviteCode.hash(code))
                 .setTtlMs(ttl.toMillis())
                 .build();
-        long expiresAtMs = onLeader(leader -> decide(leader, timeout, router -> router.lockPeer(request)))
+        long expiresAtMs = onLeader(leader -> mutate(leader, timeout, router -> router.lockPeer(request)))
                 .getExpiresAtMs();
         return new InviteCode(code, Instant.ofEpochMilli(expiresAtMs));
     }
@@ -291,7 +291,7 @@ public final class ClusterAdmin {
      */
     public void freeName(String name) {
         FreeNameRequest request = FreeNameRequest.newBuilder().setName(name).build();
-        onLeader(leader -> decide(leader, timeout, router -> router.freeName(request)));
+        onLeader(leader -> mutate(leader, timeout, router -> router.freeName(request)));
     }
 
     /**
@@ -307,7 +307,7 @@ public final class ClusterAdmin {
                 .setIssuer(issuer)
                 .setSubject(subject.orElse(""))
                 .build();
-        onLeader(leader -> decide(leader, timeout, router -> router.assignPeer(request)));
+        onLeader(leader -> mutate(leader, timeout, router -> router.assignPeer(request)));
     }
 
     /**
@@ -468,9 +468,9 @@ public final class ClusterAdmin {
     }
 
     /** Makes a call that changes state. If there is no response, the outcome is unknown. */
-    private <T> T decide(String leader, Duration patience, Function<AdministrationBlockingStub, T> task) {
+    private <T> T mutate(String leader, Duration callTimeout, Function<AdministrationBlockingStub, T> task) {
         try {
-            return call(leader, patience, task);
+            return call(leader, callTimeout, task);
         } catch (PeerLinkException e) {
             if (e.code() != ErrorCode.UNAVAILABLE) {
                 throw e;
@@ -485,12 +485,12 @@ public final class ClusterAdmin {
         }
     }
 
-    private <T> T call(String hostPort, Duration patience, Function<AdministrationBlockingStub, T> task) {
+    private <T> T call(String hostPort, Duration callTimeout, Function<AdministrationBlockingStub, T> task) {
         ManagedChannel channel = channels.openWatched(hostPort);
         try {
             AdministrationBlockingStub stub =
                     operator.applyTo(AdministrationGrpc.newBlockingStub(channel), channel, timeout);
-            return task.apply(stub.withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS));
+            return task.apply(stub.withDeadlineAfter(callTimeout.toNanos(), TimeUnit.NANOSECONDS));
         } catch (StatusRuntimeException e) {
             throw ErrorMapper.of(hostPort, e);
         } finally {

@@ -95,10 +95,13 @@ public final class ClusterClient implements AutoCloseable {
         GetLeaderRequest request = GetLeaderRequest.newBuilder()
                 .setTargetRouterId(route.routerId())
                 .build();
-        GetLeaderResponse answer = ask(route.address(), channel -> stub(channel).getLeader(request));
-        route.requireResponder(answer.getRouterId());
+        GetLeaderResponse response =
+                call(route.address(), channel -> stub(channel).getLeader(request));
+        route.requireResponder(response.getRouterId());
         return new Leadership(
-                answer.getRouterId(), answer.getReady(), leader(answer.getLeaderId(), answer.getLeaderAddress()));
+                response.getRouterId(),
+                response.getReady(),
+                leader(response.getLeaderId(), response.getLeaderAddress()));
     }
 
     /**
@@ -109,36 +112,37 @@ public final class ClusterClient implements AutoCloseable {
      *     if it requires an operator key, or another error from the router
      */
     public RouterInfo router(String hostPort) {
-        return ask(hostPort, GetRouterRequest.getDefaultInstance());
+        return status(hostPort, GetRouterRequest.getDefaultInstance());
     }
 
     /** Like {@link #router}, but includes load statistics. */
     public RouterInfo routerWithLoad(String hostPort) {
-        return ask(hostPort, GetRouterRequest.newBuilder().setWithLoad(true).build());
+        return status(hostPort, GetRouterRequest.newBuilder().setWithLoad(true).build());
     }
 
     /** Like {@link #router}, but includes a digest of the router's whole state. This is slow if the state is large. */
     public RouterInfo routerWithDigest(String hostPort) {
-        return ask(hostPort, GetRouterRequest.newBuilder().setWithDigest(true).build());
+        return status(
+                hostPort, GetRouterRequest.newBuilder().setWithDigest(true).build());
     }
 
     /** Returns a router's log formats. Fails like {@link #router}. */
     public LogFormats logFormats(String hostPort) {
-        GetRouterResponse answer = getRouter(hostPort, GetRouterRequest.getDefaultInstance());
+        GetRouterResponse response = getRouter(hostPort, GetRouterRequest.getDefaultInstance());
         return new LogFormats(
-                Math.max(UNREPORTED_FORMAT, answer.getClusterFormat()),
-                Math.max(UNREPORTED_FORMAT, answer.getSupportedFormat()));
+                Math.max(UNREPORTED_FORMAT, response.getClusterFormat()),
+                Math.max(UNREPORTED_FORMAT, response.getSupportedFormat()));
     }
 
     WebEndpoint webEndpoint(String hostPort) {
-        GetChallengeResponse router = ask(hostPort, this::challenge);
+        GetChallengeResponse router = call(hostPort, this::challenge);
         return new WebEndpoint(
                 Optional.of(router.getWebUrl()).filter(url -> !url.isEmpty()),
                 router.getProofNeeded() || router.getWebTokenNeeded());
     }
 
     String peerName(String hostPort, String token) {
-        return ask(
+        return call(
                 hostPort,
                 channel -> OperatorCredential.withBearer(AccountsGrpc.newBlockingStub(channel), token)
                         .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
@@ -154,7 +158,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Signs a token for the cluster of this router, and returns it if the router accepts it. */
     OperatorToken createToken(String hostPort, Identity key, Duration ttl) {
-        return ask(hostPort, channel -> {
+        return call(hostPort, channel -> {
             String clusterId = challenge(channel).getClusterId();
             OperatorToken token = OperatorToken.create(key, clusterId, ttl);
             var unused = OperatorCredential.of(token)
@@ -164,7 +168,7 @@ public final class ClusterClient implements AutoCloseable {
         });
     }
 
-    private RouterInfo ask(String hostPort, GetRouterRequest request) {
+    private RouterInfo status(String hostPort, GetRouterRequest request) {
         return describe(getRouter(hostPort, request));
     }
 
@@ -172,17 +176,17 @@ public final class ClusterClient implements AutoCloseable {
         Route route = Route.parse(hostPort);
         GetRouterRequest targeted =
                 request.toBuilder().setTargetRouterId(route.routerId()).build();
-        GetRouterResponse answer = ask(
+        GetRouterResponse response = call(
                 route.address(),
                 channel -> operator.applyTo(stub(channel), channel, timeout).getRouter(targeted));
-        route.requireResponder(answer.getRouterId());
-        return answer;
+        route.requireResponder(response.getRouterId());
+        return response;
     }
 
-    private <T> T ask(String hostPort, Function<ManagedChannel, T> question) {
+    private <T> T call(String hostPort, Function<ManagedChannel, T> rpc) {
         ManagedChannel channel = channels.open(hostPort);
         try {
-            return question.apply(channel);
+            return rpc.apply(channel);
         } catch (StatusRuntimeException e) {
             throw ErrorMapper.of(hostPort, e);
         } finally {
@@ -198,34 +202,35 @@ public final class ClusterClient implements AutoCloseable {
         return routerId.isEmpty() ? Optional.empty() : Optional.of(new Leadership.Leader(routerId, address));
     }
 
-    private static RouterInfo describe(GetRouterResponse answer) {
+    private static RouterInfo describe(GetRouterResponse response) {
         return new RouterInfo(
-                answer.getRouterId(),
-                answer.getClusterId(),
-                answer.getVersion(),
-                role(answer.getRole()),
-                answer.getReady(),
-                answer.getTerm(),
-                leader(answer.getLeaderId(), answer.getLeaderAddress()),
-                new RouterInfo.LogState(answer.getCommitIndex(), answer.getAppliedIndex(), answer.getCheckpointIndex()),
-                answer.getSessions(),
-                Duration.ofMillis(answer.getUptimeMs()),
-                new RouterInfo.Disk(answer.getDiskFreeBytes(), answer.getDiskTotalBytes()),
-                Instant.ofEpochMilli(answer.getClockMs()),
-                answer.getRoutersList().stream()
+                response.getRouterId(),
+                response.getClusterId(),
+                response.getVersion(),
+                role(response.getRole()),
+                response.getReady(),
+                response.getTerm(),
+                leader(response.getLeaderId(), response.getLeaderAddress()),
+                new RouterInfo.LogState(
+                        response.getCommitIndex(), response.getAppliedIndex(), response.getCheckpointIndex()),
+                response.getSessions(),
+                Duration.ofMillis(response.getUptimeMs()),
+                new RouterInfo.Disk(response.getDiskFreeBytes(), response.getDiskTotalBytes()),
+                Instant.ofEpochMilli(response.getClockMs()),
+                response.getRoutersList().stream()
                         .map(router -> new RouterInfo.RouterAddress(
                                 router.getRouterId(), router.getClientAddress(), router.getRaftAddress()))
                         .toList(),
-                answer.getDigest().isEmpty() ? Optional.empty() : Optional.of(digest(answer)),
-                answer.hasLoad() ? Optional.of(load(answer.getLoad())) : Optional.empty());
+                response.getDigest().isEmpty() ? Optional.empty() : Optional.of(digest(response)),
+                response.hasLoad() ? Optional.of(load(response.getLoad())) : Optional.empty());
     }
 
-    private static RouterInfo.StateDigest digest(GetRouterResponse answer) {
+    private static RouterInfo.StateDigest digest(GetRouterResponse response) {
         HexFormat hex = HexFormat.of();
         return new RouterInfo.StateDigest(
-                hex.formatHex(answer.getDigest().toByteArray()),
-                hex.formatHex(answer.getContentDigest().toByteArray()),
-                answer.getDigestIndex());
+                hex.formatHex(response.getDigest().toByteArray()),
+                hex.formatHex(response.getContentDigest().toByteArray()),
+                response.getDigestIndex());
     }
 
     private static RouterInfo.Load load(RouterLoad load) {

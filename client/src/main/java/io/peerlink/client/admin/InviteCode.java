@@ -34,7 +34,7 @@ public record InviteCode(String code, Instant expiresAt) {
         return ByteString.copyFrom(OperatorProofs.sha256(code.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static ByteString hashOrHash(String codeOrHash) {
+    static ByteString toCodeHash(String codeOrHash) {
         if (HASH.matcher(codeOrHash).matches()) {
             return ByteString.copyFrom(HexFormat.of().parseHex(codeOrHash));
         }

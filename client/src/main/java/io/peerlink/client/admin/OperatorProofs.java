@@ -45,18 +45,18 @@ final class OperatorProofs implements ClientInterceptor {
 
     /** Fetches a challenge from the router, blocking. The returned interceptor authenticates the next call on this channel. */
     static OperatorProofs challenged(Identity operator, Channel channel, Duration timeout) {
-        AtomicReference<@Nullable SSLSession> shown = new AtomicReference<>();
+        AtomicReference<@Nullable SSLSession> tlsSession = new AtomicReference<>();
         GetChallengeResponse challenge = AdministrationGrpc.newBlockingStub(channel)
-                .withInterceptors(new Certificates(shown))
+                .withInterceptors(new TlsSessionRecorder(tlsSession))
                 .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .getChallenge(GetChallengeRequest.getDefaultInstance());
         return new OperatorProofs(
-                operator, challenge, Fingerprint.shownIn(shown.get()).bytes());
+                operator, challenge, Fingerprint.shownIn(tlsSession.get()).bytes());
     }
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        return new Proven<>(method, next.newCall(method, options));
+        return new SignedCall<>(method, next.newCall(method, options));
     }
 
     private byte[] proof(String method, byte[] request) {
@@ -85,13 +85,13 @@ final class OperatorProofs implements ClientInterceptor {
     }
 
     /** Delays the start of the call until the request is sent, because the proof signs the request. Like any gRPC call, not thread-safe. */
-    private final class Proven<Q, R> extends SimpleForwardingClientCall<Q, R> {
+    private final class SignedCall<Q, R> extends SimpleForwardingClientCall<Q, R> {
         private final MethodDescriptor<Q, R> method;
         private @Nullable Listener<R> listener;
         private Metadata headers = new Metadata();
         private int requested;
 
-        private Proven(MethodDescriptor<Q, R> method, ClientCall<Q, R> call) {
+        private SignedCall(MethodDescriptor<Q, R> method, ClientCall<Q, R> call) {
             super(call);
             this.method = method;
         }
@@ -125,11 +125,11 @@ final class OperatorProofs implements ClientInterceptor {
     }
 
     /** Captures the TLS session of the connection that carries a call. */
-    private static final class Certificates implements ClientInterceptor {
-        private final AtomicReference<@Nullable SSLSession> shown;
+    private static final class TlsSessionRecorder implements ClientInterceptor {
+        private final AtomicReference<@Nullable SSLSession> tlsSession;
 
-        private Certificates(AtomicReference<@Nullable SSLSession> shown) {
-            this.shown = shown;
+        private TlsSessionRecorder(AtomicReference<@Nullable SSLSession> tlsSession) {
+            this.tlsSession = tlsSession;
         }
 
         @Override
@@ -142,7 +142,7 @@ final class OperatorProofs implements ClientInterceptor {
                             new SimpleForwardingClientCallListener<>(responses) {
                                 @Override
                                 public void onHeaders(Metadata answered) {
-                                    shown.set(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+                                    tlsSession.set(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
                                     super.onHeaders(answered);
                                 }
                             },

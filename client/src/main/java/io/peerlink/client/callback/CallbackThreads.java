@@ -23,7 +23,7 @@ public final class CallbackThreads implements Executor {
 
     private final Executor threads;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean isOneOnItsWay = new AtomicBoolean();
+    private final AtomicBoolean wakeupPending = new AtomicBoolean();
 
     public CallbackThreads() {
         this(new ThreadPoolExecutor(
@@ -50,17 +50,18 @@ public final class CallbackThreads implements Executor {
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
-        callOne();
+        wakeThread();
     }
 
-    private void callOne() {
-        if (isOneOnItsWay.compareAndSet(false, true)) {
+    private void wakeThread() {
+        if (wakeupPending.compareAndSet(false, true)) {
             try {
                 threads.execute(this::work);
             } catch (OutOfMemoryError e) {
-                // No more threads can be created. An existing thread will run the task, or the retry will start a new one.
-                isOneOnItsWay.set(false);
-                DelayedRetry.schedule(this::callOne);
+                // No more threads can be created. An existing thread will run the task, or the retry will start a new
+                // one.
+                wakeupPending.set(false);
+                DelayedRetry.schedule(this::wakeThread);
                 LOGGER.warn("cannot start another callback thread; retrying", e);
             }
         }
@@ -68,11 +69,11 @@ public final class CallbackThreads implements Executor {
 
     private void work() {
         // Clear the flag before polling, so that any task added from now on wakes another thread.
-        isOneOnItsWay.set(false);
+        wakeupPending.set(false);
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             try {
                 if (!tasks.isEmpty()) {
-                    callOne();
+                    wakeThread();
                 }
             } finally {
                 task.run();

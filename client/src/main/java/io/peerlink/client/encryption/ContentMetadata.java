@@ -54,7 +54,7 @@ public record ContentMetadata(List<Header> headers, String inReplyTo) {
     }
 
     /** Applies the routers' limits, which they cannot enforce for a sealed message. */
-    public Optional<PeerLinkException> fault() {
+    public Optional<PeerLinkException> validate() {
         if (inReplyTo.length() > ID_LENGTH_MAX) {
             return Optional.of(new PeerLinkException(ErrorCode.BAD_ID, "in_reply_to is not a message id", "", false));
         }

@@ -63,10 +63,11 @@ final class EncryptionKey {
             SecretFile.writeIfAbsent(file, newKey());
         }
         List<HybridDecrypt> decrypts = new ArrayList<>();
-        KeysetHandle present = read(file, decrypts);
-        Pattern ofName = Pattern.compile(Pattern.quote(identity.name()) + "(\\.[0-9a-f]{16})?" + Pattern.quote(SUFFIX));
-        SecretFile.others(file, ofName).forEach(former -> read(former, decrypts));
-        return new EncryptionKey(present, decrypts);
+        KeysetHandle current = read(file, decrypts);
+        Pattern peerKeyFiles =
+                Pattern.compile(Pattern.quote(identity.name()) + "(\\.[0-9a-f]{16})?" + Pattern.quote(SUFFIX));
+        SecretFile.others(file, peerKeyFiles).forEach(former -> read(former, decrypts));
+        return new EncryptionKey(current, decrypts);
     }
 
     private static String tag(Identity identity) {

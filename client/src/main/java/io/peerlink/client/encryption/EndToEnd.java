@@ -32,7 +32,7 @@ public final class EndToEnd {
     public static final int OVERHEAD_BYTES = 1_024;
 
     /** How long a recipient's keys are cached. They are then fetched again, in case the recipient has published a new key. */
-    private static final long FRESH_NANOS = 60_000_000_000L;
+    private static final long CACHE_NANOS = 60_000_000_000L;
 
     private static final int RECIPIENTS_MAX = 1_000;
     private static final Executor WORK = ForkJoinPool.commonPool();
@@ -42,7 +42,7 @@ public final class EndToEnd {
     private final KnownPeers peers;
     private final Sealer sealer;
     private final Opener opener;
-    private final Surroundings surroundings;
+    private final Dependencies dependencies;
     /** An LRU cache. Guarded by itself. */
     private final Map<String, Recipient> recipients = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -59,31 +59,31 @@ public final class EndToEnd {
      * @param cluster returns the cluster's id; called only after the client has attached
      * @param nanoTime the monotonic clock
      */
-    public record Surroundings(
+    public record Dependencies(
             Path directory,
             Function<String, CompletableFuture<GetPeerKeysResponse>> lookup,
             Supplier<String> cluster,
             LongSupplier nanoTime) {}
 
-    private record Recipient(CompletableFuture<PublishedKeys> keys, long askedNanos) {}
+    private record Recipient(CompletableFuture<PublishedKeys> keys, long fetchedNanos) {}
 
     /**
      * Loads or generates this identity's encryption key, and loads the peer's former keys.
      *
      * @throws PeerLinkException BAD_IDENTITY if a key cannot be read or written
      */
-    public EndToEnd(Identity identity, Surroundings surroundings) {
+    public EndToEnd(Identity identity, Dependencies dependencies) {
         this.identity = identity;
-        this.surroundings = surroundings;
-        this.own = EncryptionKey.loadOrCreate(surroundings.directory(), identity);
-        this.peers = new KnownPeers(surroundings.directory().resolve("known_peers"));
+        this.dependencies = dependencies;
+        this.own = EncryptionKey.loadOrCreate(dependencies.directory(), identity);
+        this.peers = new KnownPeers(dependencies.directory().resolve("known_peers"));
         this.sealer = new Sealer(identity, own);
         this.opener = new SealedOpener(
                 identity,
                 own,
                 peers,
-                new SeenMessages(surroundings.directory(), identity.name()),
-                surroundings.cluster());
+                new SeenMessages(dependencies.directory(), identity.name()),
+                dependencies.cluster());
     }
 
     /** Returns the decryptor for received messages. */
@@ -107,7 +107,7 @@ public final class EndToEnd {
         }
         return recipient(to).thenApply(key -> {
             try {
-                return sealer.seal(surroundings.cluster().get(), to, key, contentType, body, metadata);
+                return sealer.seal(dependencies.cluster().get(), to, key, contentType, body, metadata);
             } catch (GeneralSecurityException e) {
                 throw new PeerLinkException(
                         ErrorCode.FORGED_KEY, "the encryption key published by " + to + " is invalid", "", false, e);
@@ -116,13 +116,13 @@ public final class EndToEnd {
     }
 
     private CompletableFuture<byte[]> recipient(String peer) {
-        long now = surroundings.nanoTime().getAsLong();
+        long now = dependencies.nanoTime().getAsLong();
         synchronized (recipients) {
             Recipient known = recipients.get(peer);
-            if (known != null && now - known.askedNanos() < FRESH_NANOS && isStillTrusted(known)) {
+            if (known != null && now - known.fetchedNanos() < CACHE_NANOS && isStillTrusted(known)) {
                 return known.keys().thenApply(PublishedKeys::encryptionKey);
             }
-            CompletableFuture<PublishedKeys> keys = ask(peer).thenApply(this::trusted);
+            CompletableFuture<PublishedKeys> keys = fetchKeys(peer).thenApply(this::verifyAndPin);
             recipients.put(peer, new Recipient(keys, now));
             // Do not cache failures. Current waiters get the error, and the next caller retries the lookup.
             keys.whenComplete((done, failure) -> {
@@ -152,8 +152,8 @@ public final class EndToEnd {
         }
     }
 
-    private CompletableFuture<PublishedKeys> ask(String peer) {
-        return surroundings
+    private CompletableFuture<PublishedKeys> fetchKeys(String peer) {
+        return dependencies
                 .lookup()
                 .apply(peer)
                 .thenApplyAsync(
@@ -171,9 +171,9 @@ public final class EndToEnd {
     }
 
     /** Verifies the published keys against the pinned key and their signature, and pins the key of a new peer. */
-    private PublishedKeys trusted(PublishedKeys published) {
+    private PublishedKeys verifyAndPin(PublishedKeys published) {
         String peer = published.peer();
-        String cluster = surroundings.cluster().get();
+        String cluster = dependencies.cluster().get();
         Standing standing = peers.standing(peer, published.identityKey());
         if (standing == Standing.OTHER || standing == Standing.FORMER) {
             throw changed(published);
@@ -211,11 +211,11 @@ public final class EndToEnd {
 
     /** Returns the keys that the routers report for a peer, together with the pinned key. Pins nothing. */
     public CompletableFuture<PeerKeys> keys(String peer) {
-        return ask(peer).thenApply(this::described);
+        return fetchKeys(peer).thenApply(this::describe);
     }
 
-    private PeerKeys described(PublishedKeys published) {
-        String cluster = surroundings.cluster().get();
+    private PeerKeys describe(PublishedKeys published) {
+        String cluster = dependencies.cluster().get();
         Optional<String> remembered =
                 peers.key(published.peer()).map(key -> Fingerprint.of(key).text());
         Map<String, byte[]> both = new LinkedHashMap<>();
@@ -235,7 +235,7 @@ public final class EndToEnd {
      * @param fingerprint the fingerprint that the user verified; a mismatch fails with PEER_KEY_CHANGED
      */
     public CompletableFuture<PeerKeys> accept(String peer, String fingerprint) {
-        return ask(peer).thenApply(published -> {
+        return fetchKeys(peer).thenApply(published -> {
             if (!published.fingerprint().equals(fingerprint)) {
                 throw new PeerLinkException(
                         ErrorCode.PEER_KEY_CHANGED,
@@ -248,7 +248,7 @@ public final class EndToEnd {
             synchronized (recipients) {
                 recipients.remove(peer);
             }
-            return described(published);
+            return describe(published);
         });
     }
 
@@ -259,12 +259,12 @@ public final class EndToEnd {
      * @param replaces whether to replace another encryption key of the same identity; if false, the key is published only if there is none
      */
     public CompletableFuture<Optional<PublishKeys>> unpublished(boolean replaces) {
-        return ask(identity.name()).thenApply(published -> {
-            String cluster = surroundings.cluster().get();
+        return fetchKeys(identity.name()).thenApply(published -> {
+            String cluster = dependencies.cluster().get();
             peers.accept(identity.name(), identity.publicKey());
-            boolean there = published.isSigned(cluster)
+            boolean upToDate = published.isSigned(cluster)
                     && (!replaces || published.keys().getEncryptionKey().equals(ByteString.copyFrom(own.publicKey())));
-            return there ? Optional.empty() : Optional.of(PublishedKeys.request(identity, cluster, own.publicKey()));
+            return upToDate ? Optional.empty() : Optional.of(PublishedKeys.request(identity, cluster, own.publicKey()));
         });
     }
 }

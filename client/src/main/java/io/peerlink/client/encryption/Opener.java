@@ -18,16 +18,16 @@ public interface Opener {
     }
 
     /** Returns the content of the message at offset {@code offset} in the run. Failures are reported in the result. */
-    Opened open(Messages run, int place, Source source);
+    Opened open(Messages run, int offset, Source source);
 
     /** Returns the opener for a client without end-to-end encryption. */
     static Opener none() {
-        return (run, place, source) -> unopened(run, place, Encryption.NOT_OPENED);
+        return (run, offset, source) -> unopened(run, offset, Encryption.NOT_OPENED);
     }
 
     /** Returns the message as received. If it is sealed, the result carries the reason why it was not decrypted. */
-    static Opened unopened(Messages run, int place, Encryption why) {
-        ByteString body = run.getBodies(place);
+    static Opened unopened(Messages run, int offset, Encryption why) {
+        ByteString body = run.getBodies(offset);
         boolean sealed = run.getContentType().equals(SEALED);
         // Ignore a sealed message's outer metadata, because the sender did not sign it.
         ContentMetadata metadata =

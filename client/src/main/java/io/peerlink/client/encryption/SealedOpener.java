@@ -41,67 +41,67 @@ final class SealedOpener implements Opener {
     }
 
     @Override
-    public Opened open(Messages run, int place, Source source) {
+    public Opened open(Messages run, int offset, Source source) {
         if (!run.getContentType().equals(SEALED)) {
-            return Opener.unopened(run, place, Encryption.NONE);
+            return Opener.unopened(run, offset, Encryption.NONE);
         }
         try {
-            return openSealed(run, place, source);
+            return openSealed(run, offset, source);
         } catch (InvalidProtocolBufferException e) {
-            return Opener.unopened(run, place, Encryption.UNREADABLE);
+            return Opener.unopened(run, offset, Encryption.UNREADABLE);
         } catch (RuntimeException e) {
             // An unusable file or a bug. Report the message as not opened, so that it does not block later messages.
             LOGGER.warn("cannot verify a sealed message from {}", run.getSender(), e);
-            return Opener.unopened(run, place, Encryption.NOT_OPENED);
+            return Opener.unopened(run, offset, Encryption.NOT_OPENED);
         }
     }
 
-    private Opened openSealed(Messages run, int place, Source source) throws InvalidProtocolBufferException {
-        SealedMessage message = SealedMessage.parseFrom(run.getBodies(place));
+    private Opened openSealed(Messages run, int offset, Source source) throws InvalidProtocolBufferException {
+        SealedMessage message = SealedMessage.parseFrom(run.getBodies(offset));
         Sealed sealed = Sealed.parseFrom(message.getSealed());
         SealedHeader header = SealedHeader.parseFrom(sealed.getHeader());
         if (header.getVersion() != Sealer.VERSION) {
-            return Opener.unopened(run, place, Encryption.UNREADABLE);
+            return Opener.unopened(run, offset, Encryption.UNREADABLE);
         }
         byte[] senderKey = header.getSenderKey().toByteArray();
         boolean signed = Identity.verify(
                 senderKey,
                 Sealer.signed(message.getSealed().toByteArray()),
                 message.getSignature().toByteArray());
-        if (!signed || !fits(header, run, source)) {
-            return Opener.unopened(run, place, Encryption.FORGED);
+        if (!signed || !matchesEnvelope(header, run, source)) {
+            return Opener.unopened(run, offset, Encryption.FORGED);
         }
         if (!isWellFormed(header)) {
-            return Opener.unopened(run, place, Encryption.UNREADABLE);
+            return Opener.unopened(run, offset, Encryption.UNREADABLE);
         }
         Standing standing = peers.standing(header.getSender(), senderKey);
-        if (standing == Standing.NEW && isForeign(header.getSender(), senderKey)) {
-            return Opener.unopened(run, place, Encryption.KEY_CHANGED);
+        if (standing == Standing.NEW && impersonatesSelf(header.getSender(), senderKey)) {
+            return Opener.unopened(run, offset, Encryption.KEY_CHANGED);
         }
         if (isRefused(standing, source)) {
-            return Opener.unopened(run, place, Encryption.KEY_CHANGED);
+            return Opener.unopened(run, offset, Encryption.KEY_CHANGED);
         }
         Optional<ContentKey> key = unwrap(sealed);
         if (key.isEmpty()) {
-            return Opener.unopened(run, place, Encryption.NO_KEY);
+            return Opener.unopened(run, offset, Encryption.NO_KEY);
         }
         Optional<ByteString> content = decrypt(sealed, key.get());
         if (content.isEmpty()) {
-            return Opener.unopened(run, place, Encryption.FORGED);
+            return Opener.unopened(run, offset, Encryption.FORGED);
         }
         SealedContent plain = SealedContent.parseFrom(content.get());
         ContentMetadata metadata = new ContentMetadata(plain.getHeadersList(), plain.getInReplyTo());
-        if (!Sealer.isContentType(plain.getContentType()) || metadata.fault().isPresent()) {
-            return Opener.unopened(run, place, Encryption.UNREADABLE);
+        if (!Sealer.isContentType(plain.getContentType()) || metadata.validate().isPresent()) {
+            return Opener.unopened(run, offset, Encryption.UNREADABLE);
         }
         // Another thread or process may have pinned a different key for this sender in the meantime.
         standing = peers.rememberIfNew(header.getSender(), senderKey);
         if (isRefused(standing, source)) {
-            return Opener.unopened(run, place, Encryption.KEY_CHANGED);
+            return Opener.unopened(run, offset, Encryption.KEY_CHANGED);
         }
-        Sight sight = seen.see(header, run.getFirstSequence() + place, source);
+        Sight sight = seen.see(header, run.getFirstSequence() + offset, source);
         if (sight == Sight.ELSEWHERE) {
-            return Opener.unopened(run, place, Encryption.REPLAYED);
+            return Opener.unopened(run, offset, Encryption.REPLAYED);
         }
         Encryption how = standing == Standing.FORMER ? Encryption.FORMER_KEY : Encryption.VERIFIED;
         boolean again = source == Source.DELIVERY && sight == Sight.AGAIN;
@@ -109,7 +109,7 @@ final class SealedOpener implements Opener {
     }
 
     /** Returns true if a message claims to be from this peer but uses another key. Trust on first use applies only to other peers. */
-    private boolean isForeign(String sender, byte[] key) {
+    private boolean impersonatesSelf(String sender, byte[] key) {
         return sender.equals(name) && !Arrays.equals(key, identity.publicKey());
     }
 
@@ -130,7 +130,7 @@ final class SealedOpener implements Opener {
      * Returns true if the signed header matches the actual cluster, conversation, sender and recipient. This peer's own messages are
      * accepted only from history.
      */
-    private boolean fits(SealedHeader header, Messages run, Source source) {
+    private boolean matchesEnvelope(SealedHeader header, Messages run, Source source) {
         boolean forMe = header.getRecipient().equals(name)
                 || (source == Source.HISTORY && header.getSender().equals(name));
         return forMe

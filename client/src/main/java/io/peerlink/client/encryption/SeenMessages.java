@@ -77,7 +77,7 @@ final class SeenMessages {
                 + HexFormat.of().formatHex(header.getSession().toByteArray()) + "."
                 + Long.toUnsignedString(header.getSequence());
         return file.locked(() -> {
-            readOn();
+            readNewLines();
             return see(message, new Place(sequence, source));
         });
     }
@@ -118,9 +118,9 @@ final class SeenMessages {
     }
 
     /** Reads the lines appended since the last call, or the whole file if it was replaced. */
-    private void readOn() {
+    private void readNewLines() {
         try {
-            readOn(file.extent());
+            readNewLines(file.extent());
         } catch (PeerLinkException e) {
             file.setAside();
             read = Extent.NONE;
@@ -128,7 +128,7 @@ final class SeenMessages {
         }
     }
 
-    private void readOn(Extent now) {
+    private void readNewLines(Extent now) {
         if (!now.continues(read)) {
             places.clear();
             lines = 0;

@@ -54,11 +54,11 @@ public final class KnownPeers {
         if (known.isEmpty()) {
             return Standing.NEW;
         }
-        int place = known.lastIndexOf(text(key));
-        if (place < 0) {
+        int index = known.lastIndexOf(text(key));
+        if (index < 0) {
             return Standing.OTHER;
         }
-        return place == known.size() - 1 ? Standing.KNOWN : Standing.FORMER;
+        return index == known.size() - 1 ? Standing.KNOWN : Standing.FORMER;
     }
 
     /**

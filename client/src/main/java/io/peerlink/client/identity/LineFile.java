@@ -140,7 +140,7 @@ public final class LineFile {
      * @throws PeerLinkException BAD_IDENTITY if the file cannot be moved
      */
     public void setAside() {
-        Path old = beside("old");
+        Path old = sibling("old");
         try {
             Files.move(file, old, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
             LOGGER.warn("the list of {} {} is unusable; moved it to {} and started a new one", what, file, old);
@@ -159,10 +159,10 @@ public final class LineFile {
             boolean interrupted = false;
             try {
                 while (true) {
-                    // Locking needs a channel, which an interrupt would close. Clear the interrupt, wait for the lock, and restore it
-                    // later.
+                    // Locking needs a channel, which an interrupt would close. Clear the interrupt, wait for the lock,
+                    // and restore it later.
                     interrupted |= Thread.interrupted();
-                    try (FileChannel channel = open(beside("lock"), true).getChannel()) {
+                    try (FileChannel channel = open(sibling("lock"), true).getChannel()) {
                         channel.lock();
                         return action.get();
                     } catch (IOException e) {
@@ -179,8 +179,9 @@ public final class LineFile {
         }
     }
 
-    // Returns the path of a hidden sibling file. No valid name starts with a dot, so it cannot collide with another peer's file.
-    private Path beside(String suffix) {
+    // Returns the path of a hidden sibling file. No valid name starts with a dot, so it cannot collide with another
+    // peer's file.
+    private Path sibling(String suffix) {
         return file.resolveSibling("." + file.getFileName() + "." + suffix);
     }
 
@@ -222,7 +223,7 @@ public final class LineFile {
      * @throws PeerLinkException BAD_IDENTITY if the file cannot be written
      */
     public void replace(List<String> lines) {
-        Path next = beside("new");
+        Path next = sibling("new");
         try (FileOutputStream out = open(next, false)) {
             out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
             out.getFD().sync();

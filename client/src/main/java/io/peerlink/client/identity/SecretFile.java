@@ -117,7 +117,8 @@ public final class SecretFile {
     static void replace(Path from, Path to) {
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            // Sync the target directory first, so that a power failure can leave the key in both places but never in neither.
+            // Sync the target directory first, so that a power failure can leave the key in both places but never in
+            // neither.
             sync(Objects.requireNonNull(to.getParent(), "a key file must have a parent directory"));
             sync(Objects.requireNonNull(from.getParent(), "a key file must have a parent directory"));
         } catch (IOException e) {

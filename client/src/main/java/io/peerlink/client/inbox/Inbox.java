@@ -143,8 +143,8 @@ public final class Inbox {
      */
     public synchronized Subscribe subscribeFrame(long cursor, long head) {
         if (subscribedBefore) {
-            // The router verifies only the newest entry. After a rollback, the sequences that it skipped beyond that entry may hold new
-            // messages.
+            // The router verifies only the newest entry. After a rollback, the sequences that it skipped beyond that
+            // entry may hold new messages.
             retreatTo(Math.max(newest.inboxSequence(), cursor));
         } else {
             newest = stored.take(head);
@@ -233,12 +233,12 @@ public final class Inbox {
                 confirmed = Math.max(confirmed, frame.getUpToInboxSequence());
             }
         }
-        goOn();
+        resumeHandling();
         return true;
     }
 
     /** Schedules the handling of queued entries. The session also calls this periodically, in case an error stopped it. Thread-safe. */
-    public void goOn() {
+    public void resumeHandling() {
         synchronized (this) {
             if (handling || toHandle.isEmpty()) {
                 return;
@@ -261,8 +261,8 @@ public final class Inbox {
         long bytes = 0;
         long repeatedBytes = 0;
         for (Delivery delivery : deliveries) {
-            for (int place = 0; place < InboxEntry.length(delivery); place++) {
-                InboxEntry entry = new InboxEntry(delivery, place);
+            for (int offset = 0; offset < InboxEntry.length(delivery); offset++) {
+                InboxEntry entry = new InboxEntry(delivery, offset);
                 bytes += entry.bodyBytes();
                 if (entry.sequence() <= last) {
                     repeats++;
@@ -444,7 +444,7 @@ public final class Inbox {
             try {
                 messages.onMessage(message);
             } catch (Throwable e) {
-                tell(errors -> errors.handlerFailed(message, e));
+                notifyListener(errors -> errors.handlerFailed(message, e));
                 int limit = options().maxAttempts();
                 if (limit > 0 && message.attempt() >= limit) {
                     reject(entry, Failures.reason(e));
@@ -454,7 +454,7 @@ public final class Inbox {
             }
         } else {
             entry.receipt(receipts.reportsFailures()).ifPresent(receipt -> receipts.record(receipt, this::report));
-            entry.gap().ifPresent(gap -> tell(errors -> errors.deliveryGap(gap)));
+            entry.gap().ifPresent(gap -> notifyListener(errors -> errors.deliveryGap(gap)));
         }
         // AckMode.NEVER also confirms the entry locally, although the router is never notified.
         boolean auto = options().ackMode() != AckMode.MANUAL && accept(entry);
@@ -470,7 +470,7 @@ public final class Inbox {
     }
 
     /** Handles a manual acknowledgement. It is ignored in other modes. Thread-safe. */
-    void ackByProgram(InboxEntry entry) {
+    void ackManually(InboxEntry entry) {
         if (options().ackMode() == AckMode.MANUAL && entry.isMessage() && accept(entry)) {
             confirm(entry);
         }
@@ -556,7 +556,8 @@ public final class Inbox {
      */
     public synchronized long neededFor(String conversation, long upToSequence) {
         if (!mayConfirmMessages()) {
-            // This session never confirms messages. Either another session has confirmed this one, or the router decides.
+            // This session never confirms messages. Either another session has confirmed this one, or the router
+            // decides.
             return 0;
         }
         long needed = confirmed;
@@ -587,11 +588,11 @@ public final class Inbox {
     }
 
     private void report(String what, Throwable cause) {
-        tell(errors -> errors.failed(
+        notifyListener(errors -> errors.failed(
                 new PeerLinkException(ErrorCode.INTERNAL, what + ": " + cause.getMessage(), "", true, cause)));
     }
 
-    private void tell(Consumer<ErrorListener> failure) {
+    private void notifyListener(Consumer<ErrorListener> failure) {
         try {
             failure.accept(settings.errors());
         } catch (Throwable e) {

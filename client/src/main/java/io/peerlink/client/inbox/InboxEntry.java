@@ -14,7 +14,7 @@ import java.util.Optional;
 final class InboxEntry {
     private final Delivery delivery;
     /** The zero-based offset of the message in its delivery. */
-    private final int place;
+    private final int offset;
 
     /** The cursor after this entry and all earlier ones are confirmed. It also covers any following sequences that the router skipped. */
     private long confirmTo;
@@ -26,9 +26,9 @@ final class InboxEntry {
     private boolean awaitedRequests;
     private int attempts;
 
-    InboxEntry(Delivery delivery, int place) {
+    InboxEntry(Delivery delivery, int offset) {
         this.delivery = delivery;
-        this.place = place;
+        this.offset = offset;
         this.confirmTo = sequence();
     }
 
@@ -39,7 +39,7 @@ final class InboxEntry {
 
     /** Returns true if the delivery is safe to pass to the application. */
     static boolean isWellFormed(Delivery delivery) {
-        return !delivery.hasMessages() || MessageForm.isSound(delivery.getMessages());
+        return !delivery.hasMessages() || MessageForm.isWellFormed(delivery.getMessages());
     }
 
     boolean isMessage() {
@@ -53,11 +53,11 @@ final class InboxEntry {
 
     /** Returns the message's sequence in its conversation. */
     long messageSequence() {
-        return messages().getFirstSequence() + place;
+        return messages().getFirstSequence() + offset;
     }
 
     int bodyBytes() {
-        return isMessage() ? messages().getBodies(place).size() : 0;
+        return isMessage() ? messages().getBodies(offset).size() : 0;
     }
 
     /** Returns the timestamp of the message or receipt, or 0 for a gap. */
@@ -82,12 +82,12 @@ final class InboxEntry {
     }
 
     Opened opened(Opener opener) {
-        return opener.open(messages(), place, Opener.Source.DELIVERY);
+        return opener.open(messages(), offset, Opener.Source.DELIVERY);
     }
 
     /** The inbox sequence. */
     final long sequence() {
-        return delivery.getInboxSequence() + place;
+        return delivery.getInboxSequence() + offset;
     }
 
     long confirmTo() {

@@ -118,7 +118,7 @@ final class InboxMessage implements IncomingMessage {
 
     @Override
     public void ack() {
-        inbox.ackByProgram(entry);
+        inbox.ackManually(entry);
     }
 
     @Override

@@ -13,7 +13,7 @@ public final class MessageForm {
      * marks, and a sealed message signs only its conversation id. The sender must therefore be a valid name and the group must match the
      * conversation, or a router could spoof the display.
      */
-    public static boolean isSound(Messages run) {
+    public static boolean isWellFormed(Messages run) {
         String conversation = run.getConversation();
         boolean direct = conversation.indexOf('~') >= 0;
         return MessageId.isLegal(conversation, run.getFirstSequence())

@@ -138,7 +138,8 @@ final class MessageTracker implements DeliveryTracker {
             complete(future, receipt, wanted);
         }
         if (ended != null) {
-            // This has no effect if a known receipt has completed the future. A DELIVERED receipt leaves a read future incomplete.
+            // This has no effect if a known receipt has completed the future. A DELIVERED receipt leaves a read future
+            // incomplete.
             future.completeExceptionally(ended);
         }
         futures.put(peer, future);
@@ -225,21 +226,21 @@ final class MessageTracker implements DeliveryTracker {
     }
 
     private void applyInOrder(Receipt receipt) {
-        List<BiConsumer<String, Receipt.Kind>> told;
+        List<BiConsumer<String, Receipt.Kind>> toNotify;
         CompletableFuture<Instant> deliveredFuture;
         CompletableFuture<Instant> readFuture;
         synchronized (this) {
             // A job has a single state, regardless of the worker in the receipt.
             Receipt before =
                     receipt.job() ? latest.values().stream().findAny().orElse(null) : latest.get(receipt.peer());
-            if (before != null && !rises(before.kind(), receipt.kind()) && !followsRetry(before, receipt)) {
+            if (before != null && !advances(before.kind(), receipt.kind()) && !followsRetry(before, receipt)) {
                 return;
             }
             if (receipt.job()) {
                 latest.clear();
             }
             latest.put(receipt.peer(), receipt);
-            told = List.copyOf(listeners);
+            toNotify = List.copyOf(listeners);
             deliveredFuture = delivered.get(receipt.peer());
             readFuture = read.get(receipt.peer());
         }
@@ -249,7 +250,7 @@ final class MessageTracker implements DeliveryTracker {
         if (readFuture != null) {
             complete(readFuture, receipt, Receipt.Kind.READ);
         }
-        told.forEach(listener -> listener.accept(receipt.peer(), receipt.kind()));
+        toNotify.forEach(listener -> listener.accept(receipt.peer(), receipt.kind()));
     }
 
     private static boolean followsRetry(Receipt before, Receipt after) {
@@ -258,7 +259,7 @@ final class MessageTracker implements DeliveryTracker {
                 && (after.failure().isEmpty() || after.at().isAfter(before.at()));
     }
 
-    private static boolean rises(Receipt.Kind from, Receipt.Kind to) {
+    private static boolean advances(Receipt.Kind from, Receipt.Kind to) {
         return switch (from) {
             case DELIVERED -> to == Receipt.Kind.READ;
             case READ, LEFT, EXPIRED, FAILED -> false;

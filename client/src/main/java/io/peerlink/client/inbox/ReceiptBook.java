@@ -115,7 +115,7 @@ public final class ReceiptBook {
 
     /** Passes a receipt to the listeners and the affected trackers. Their exceptions go to {@code failed}. Runs on the inbox's lane. */
     void record(Receipt receipt, BiConsumer<String, Throwable> failed) {
-        List<MessageTracker> concerned = new ArrayList<>();
+        List<MessageTracker> affected = new ArrayList<>();
         synchronized (this) {
             ArrayDeque<Receipt> latest =
                     recent.computeIfAbsent(receipt.conversation(), conversation -> new ArrayDeque<>());
@@ -130,7 +130,7 @@ public final class ReceiptBook {
             }
             NavigableMap<Long, MessageTracker> tracked = byConversation.get(receipt.conversation());
             if (tracked != null && receipt.fromSequence() <= receipt.upToSequence()) {
-                concerned.addAll(tracked.subMap(receipt.fromSequence(), true, receipt.upToSequence(), true)
+                affected.addAll(tracked.subMap(receipt.fromSequence(), true, receipt.upToSequence(), true)
                         .values());
             }
         }
@@ -141,7 +141,7 @@ public final class ReceiptBook {
                 failed.accept("a receipt listener threw an exception", e);
             }
         }
-        for (MessageTracker tracker : concerned) {
+        for (MessageTracker tracker : affected) {
             try {
                 tracker.apply(receipt);
             } catch (Throwable e) {

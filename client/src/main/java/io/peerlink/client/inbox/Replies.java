@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 /** The request/reply operations that received messages and jobs use. Thread-safe. */
 public interface Replies {
     /** Sends a reply to the message at offset {@code offset} in the run, and blocks until the routers accept it. */
-    SendReceipt send(Messages request, int place, byte[] body, String contentType);
+    SendReceipt send(Messages request, int offset, byte[] body, String contentType);
 
     /** Returns true if the messages answer a pending or recent request of this client. */
     boolean claims(Messages run);

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
  */
 final class HeldMarks {
     private final ArrayDeque<Held> marks = new ArrayDeque<>();
-    private long confirmedInbox = -1; // A mark and the ack that it waits for. Even a mark for sequence 0 waits until the session has checked for pending acks.
+    /** Starts at -1, so that even a mark for sequence 0 waits until the session has checked for pending acks. */
+    private long confirmedInbox = -1;
 
     private record Held(PendingRequest request, long afterInboxSequence) {}
 
@@ -19,7 +20,7 @@ final class HeldMarks {
     }
 
     /** Returns true if no request with this number or a lower one is held. */
-    boolean isFreeUpTo(long number) {
+    boolean hasNoneUpTo(long number) {
         return marks.stream().noneMatch(mark -> mark.request().number() <= number);
     }
 

@@ -27,11 +27,11 @@ public final class Outbox {
     private static final int FRAME_REQUESTS_MAX = 1_000;
     private static final int FRAME_BYTES_MAX = 1 << 20;
 
-    private final long patienceNanos;
+    private final long blockTimeoutNanos;
     private final SerialExecutor completions;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition roomMade = lock.newCondition();
+    private final Condition spaceAvailable = lock.newCondition();
     // Guarded by lock.
     private final SendWindow window;
     private final ArrayDeque<PendingRequest> waiting = new ArrayDeque<>();
@@ -51,9 +51,9 @@ public final class Outbox {
      * @param blockTimeout how long {@link #add} waits for window space
      * @param completions completes the futures
      */
-    public Outbox(int requestsMax, long bytesMax, Duration patience, SerialExecutor completions) {
+    public Outbox(int requestsMax, long bytesMax, Duration blockTimeout, SerialExecutor completions) {
         this.window = new SendWindow(requestsMax, bytesMax);
-        this.patienceNanos = patience.toNanos();
+        this.blockTimeoutNanos = blockTimeout.toNanos();
         this.completions = completions;
     }
 
@@ -67,8 +67,8 @@ public final class Outbox {
         PeerLinkException refusal;
         lock.lock();
         try {
-            for (long left = patienceNanos; left > 0 && closed == null && !hasRoomFor(size); ) {
-                left = roomMade.awaitNanos(left);
+            for (long left = blockTimeoutNanos; left > 0 && closed == null && !hasRoomFor(size); ) {
+                left = spaceAvailable.awaitNanos(left);
             }
             if (closed == null && hasRoomFor(size)) {
                 request.number(++taken);
@@ -124,7 +124,7 @@ public final class Outbox {
                 return;
             }
             window.leave(request.bytes());
-            roomMade.signalAll();
+            spaceAvailable.signalAll();
         } finally {
             lock.unlock();
         }
@@ -166,7 +166,7 @@ public final class Outbox {
         if (limit <= 0) {
             return Optional.empty();
         }
-        takeWaiting(from + limit);
+        moveWaitingToSent(from + limit);
         if (sent.size() == from) {
             return Optional.empty();
         }
@@ -187,7 +187,7 @@ public final class Outbox {
         return Optional.of(frame.build());
     }
 
-    private void takeWaiting(int sentMax) {
+    private void moveWaitingToSent(int sentMax) {
         List<PendingRequest> tooLarge = new ArrayList<>();
         lock.lock();
         try {
@@ -200,7 +200,7 @@ public final class Outbox {
                 if (request.bodyBytes() > bodyBytesMax) {
                     tooLarge.add(request);
                     window.leave(request.bytes());
-                    roomMade.signalAll();
+                    spaceAvailable.signalAll();
                 } else {
                     bytes += request.bytes();
                     sent.addLast(request);
@@ -277,7 +277,7 @@ public final class Outbox {
             for (PendingRequest request : taken) {
                 window.leave(request.bytes());
             }
-            roomMade.signalAll();
+            spaceAvailable.signalAll();
         } finally {
             lock.unlock();
         }
@@ -330,7 +330,7 @@ public final class Outbox {
         lock.lock();
         try {
             window.endCompleting(count);
-            roomMade.signalAll();
+            spaceAvailable.signalAll();
         } finally {
             lock.unlock();
         }
@@ -350,7 +350,7 @@ public final class Outbox {
             unsent.forEach(request -> window.leave(request.bytes()));
             held.moveOverdue(nowNanos, unsent);
             if (!unsent.isEmpty()) {
-                roomMade.signalAll();
+                spaceAvailable.signalAll();
             }
         } finally {
             lock.unlock();
@@ -380,7 +380,7 @@ public final class Outbox {
             waiting.clear();
             unsent.forEach(request -> window.leave(request.bytes()));
             held.moveAll(unsent);
-            roomMade.signalAll();
+            spaceAvailable.signalAll();
         } finally {
             lock.unlock();
         }
@@ -412,8 +412,8 @@ public final class Outbox {
     public boolean isSettledUpTo(long number) {
         lock.lock();
         try {
-            return sent.isFreeUpTo(number)
-                    && held.isFreeUpTo(number)
+            return sent.hasNoneUpTo(number)
+                    && held.hasNoneUpTo(number)
                     && waiting.stream().noneMatch(request -> request.number() <= number);
         } finally {
             lock.unlock();

@@ -105,7 +105,7 @@ public abstract sealed class PendingRequest {
     }
 
     /** Adds the name to an UNKNOWN_NAME error, because the router's message omits it. */
-    private static PeerLinkException naming(String name, PeerLinkException error) {
+    private static PeerLinkException withName(String name, PeerLinkException error) {
         return error.code() == ErrorCode.UNKNOWN_NAME && !name.isEmpty()
                 ? new PeerLinkException(error.code(), error.getMessage() + ": " + name, error.hint(), error.retryable())
                 : error;
@@ -202,7 +202,7 @@ public abstract sealed class PendingRequest {
                 return;
             }
             ByteString bytes = Objects.requireNonNull(body, "not ready");
-            if (before instanceof Sending alike && alike.send.equals(send) && !hasKey()) {
+            if (before instanceof Sending previous && previous.send.equals(send) && !hasKey()) {
                 frame.getRequestsBuilder(frame.getRequestsCount() - 1)
                         .getSendBuilder()
                         .addBodies(bytes);
@@ -256,7 +256,7 @@ public abstract sealed class PendingRequest {
                                                     : "headers, replies and sends without receipts"),
                                     "Retry when every router runs the new version.",
                                     true)
-                            : naming(send.getTo(), error));
+                            : withName(send.getTo(), error));
         }
     }
 
@@ -300,7 +300,7 @@ public abstract sealed class PendingRequest {
 
         @Override
         public void fail(PeerLinkException error) {
-            future.completeExceptionally(naming(name(), error));
+            future.completeExceptionally(withName(name(), error));
         }
 
         /** Returns the name that the request refers to, or an empty string if it refers to none or two. */

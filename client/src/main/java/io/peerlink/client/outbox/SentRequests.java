@@ -24,7 +24,7 @@ final class SentRequests {
     }
 
     /** Returns true if the buffer has no request with this number or a lower one. */
-    boolean isFreeUpTo(long number) {
+    boolean hasNoneUpTo(long number) {
         for (int i = 0; i < size; i++) {
             if (get(i).number() <= number) {
                 return false;

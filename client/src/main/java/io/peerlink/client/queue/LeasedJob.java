@@ -26,7 +26,7 @@ final class LeasedJob implements Job {
 
     private final Lease lease;
     private final Messages run;
-    private final int place;
+    private final int offset;
     private final int attempt;
     private final Replies replies;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
@@ -35,10 +35,10 @@ final class LeasedJob implements Job {
     private volatile @Nullable PeerLinkException abortReason;
     private volatile boolean finished;
 
-    LeasedJob(Lease lease, LeasedJobs jobs, int place, Replies replies) {
+    LeasedJob(Lease lease, LeasedJobs jobs, int offset, Replies replies) {
         this.lease = lease;
         this.run = jobs.getMessages();
-        this.place = place;
+        this.offset = offset;
         this.attempt = jobs.getAttempt();
         this.replies = replies;
     }
@@ -48,7 +48,7 @@ final class LeasedJob implements Job {
     }
 
     int bytes() {
-        return run.getBodies(place).size();
+        return run.getBodies(offset).size();
     }
 
     /** Returns the result of the handler call, which threw {@code error} unless that is null. */
@@ -61,14 +61,14 @@ final class LeasedJob implements Job {
         if (error != null && chosen.getAction() == JobAction.JOB_RELEASE) {
             chosen.setReason(Failures.reason(error));
         }
-        return new Lease.Result(run.getFirstSequence() + place, chosen.build(), settled);
+        return new Lease.Result(run.getFirstSequence() + offset, chosen.build(), settled);
     }
 
     /** Returns the result of a job that goes back to the queue without using up an attempt. */
     Lease.Result giveBack() {
         finished = true;
         return new Lease.Result(
-                run.getFirstSequence() + place,
+                run.getFirstSequence() + offset,
                 JobResult.newBuilder().setAction(JobAction.JOB_RETURN).build(),
                 settled);
     }
@@ -127,12 +127,12 @@ final class LeasedJob implements Job {
     }
 
     private Opened opened() {
-        return Opener.none().open(run, place, Opener.Source.DELIVERY);
+        return Opener.none().open(run, offset, Opener.Source.DELIVERY);
     }
 
     @Override
     public MessageId id() {
-        return new MessageId(run.getConversation(), run.getFirstSequence() + place);
+        return new MessageId(run.getConversation(), run.getFirstSequence() + offset);
     }
 
     @Override
@@ -152,7 +152,7 @@ final class LeasedJob implements Job {
 
     @Override
     public byte[] body() {
-        return run.getBodies(place).toByteArray();
+        return run.getBodies(offset).toByteArray();
     }
 
     @Override
@@ -193,7 +193,7 @@ final class LeasedJob implements Job {
             throw new PeerLinkException(
                     reason.code(), "the reply was not sent: " + reason.getMessage(), reason.hint(), false, reason);
         }
-        return replies.send(run, place, body, contentType);
+        return replies.send(run, offset, body, contentType);
     }
 
     @Override

@@ -287,7 +287,8 @@ public final class QueueWorker implements Worker {
             return;
         }
         if (!response.getJobsList().stream()
-                .allMatch(jobs -> jobs.getMessages().getBodiesCount() > 0 && MessageForm.isSound(jobs.getMessages()))) {
+                .allMatch(jobs ->
+                        jobs.getMessages().getBodiesCount() > 0 && MessageForm.isWellFormed(jobs.getMessages()))) {
             failed(new PeerLinkException(
                     ErrorCode.PROTOCOL_VIOLATION, "the router returned malformed jobs", "", false));
             return;
@@ -295,8 +296,8 @@ public final class QueueWorker implements Worker {
         Lease lease = new Lease(this, queue, session, response, requestedNanos);
         leases.add(lease);
         for (LeasedJobs jobs : response.getJobsList()) {
-            for (int place = 0; place < jobs.getMessages().getBodiesCount(); place++) {
-                LeasedJob job = new LeasedJob(lease, jobs, place, context.replies());
+            for (int offset = 0; offset < jobs.getMessages().getBodiesCount(); offset++) {
+                LeasedJob job = new LeasedJob(lease, jobs, offset, context.replies());
                 ready.add(job);
                 readyBytes += job.bytes();
             }

@@ -48,8 +48,8 @@ final class Connection {
     private final ManagedChannel channel;
     private final ClientCall<ClientFrame, RouterFrame> call;
     private final Stream stream = new Stream();
-    private volatile long heardNanos;
-    private volatile long heardMillis;
+    private volatile long receivedNanos;
+    private volatile long receivedMillis;
     private @Nullable LinkActivity activity;
     private long sentNanos;
     private Events events;
@@ -66,7 +66,7 @@ final class Connection {
         this.call = channel.newCall(
                 RouterGrpc.getSessionMethod(),
                 CallOptions.DEFAULT.withOption(RouterChannel.ACTIVITY, link -> activity = link));
-        noteHeard();
+        recordReceive();
     }
 
     /** Opens the stream and sends {@code hello}. */
@@ -94,19 +94,19 @@ final class Connection {
         return channel;
     }
 
-    private void noteHeard() {
-        heardNanos = platform.nanoTime().getAsLong();
-        heardMillis = platform.wallClock().millis();
+    private void recordReceive() {
+        receivedNanos = platform.nanoTime().getAsLong();
+        receivedMillis = platform.wallClock().millis();
     }
 
     /** Returns when the last frame arrived, on the platform's monotonic clock. */
-    long heardNanos() {
-        return heardNanos;
+    long receivedNanos() {
+        return receivedNanos;
     }
 
     /** Returns when bytes last arrived on the underlying connection, for any call. */
     long activeNanos(long now) {
-        return activity == null ? heardNanos : now - activity.quietNanos();
+        return activity == null ? receivedNanos : now - activity.quietNanos();
     }
 
     /** Returns when the last frame was sent. */
@@ -115,8 +115,8 @@ final class Connection {
     }
 
     /** Returns when the last frame arrived, in milliseconds since the Unix epoch. Thread-safe. */
-    long heardMillis() {
-        return heardMillis;
+    long receivedMillis() {
+        return receivedMillis;
     }
 
     boolean isReady() {
@@ -160,7 +160,7 @@ final class Connection {
             if (requests != null) {
                 requests.cancel("closed", null);
             }
-            if (failed || platform.nanoTime().getAsLong() - heardNanos > SILENT_NANOS) {
+            if (failed || platform.nanoTime().getAsLong() - receivedNanos > SILENT_NANOS) {
                 channel.enterIdle();
             }
             channel.shutdownNow();
@@ -174,7 +174,8 @@ final class Connection {
         try {
             events.onFrame(this, frame);
         } catch (Throwable e) {
-            // Out of memory, or a bug. Close the stream so that the frame's content is resent. Processing later frames would skip it.
+            // Out of memory, or a bug. Close the stream so that the frame's content is resent. Processing later frames
+            // would skip it.
             close();
             LOGGER.error("failed to process a frame from {}", address, e);
             events.onEnd(
@@ -211,7 +212,7 @@ final class Connection {
 
         @Override
         public void onNext(RouterFrame frame) {
-            noteHeard();
+            recordReceive();
             thread.execute(() -> deliver(frame));
         }
 
@@ -225,7 +226,7 @@ final class Connection {
 
         @Override
         public void onCompleted() {
-            noteHeard();
+            recordReceive();
             thread.execute(
                     () -> end(new PeerLinkException(ErrorCode.UNAVAILABLE, "the router ended the stream", "", true)));
         }

@@ -13,14 +13,14 @@ final class EndpointSelector {
     private static final int ADDRESSES_MAX = 32;
 
     private final Set<String> configured;
-    private final Predicate<String> strangers;
+    private final Predicate<String> mayFollowUnknown;
     private final Set<String> learned = new LinkedHashSet<>();
     private @Nullable String hint;
 
     /** @param mayFollowUnknown tests whether a redirect may lead to an address that is neither configured nor learned */
-    EndpointSelector(List<String> configured, Predicate<String> strangers) {
+    EndpointSelector(List<String> configured, Predicate<String> mayFollowUnknown) {
         this.configured = new LinkedHashSet<>(configured);
-        this.strangers = strangers;
+        this.mayFollowUnknown = mayFollowUnknown;
     }
 
     /** Replaces the learned addresses with the leader's current list of routers. */
@@ -38,7 +38,7 @@ final class EndpointSelector {
     }
 
     private boolean mayFollow(String address) {
-        return configured.contains(address) || learned.contains(address) || strangers.test(address);
+        return configured.contains(address) || learned.contains(address) || mayFollowUnknown.test(address);
     }
 
     boolean isConfigured(String address) {

@@ -116,7 +116,8 @@ public final class ErrorMapper {
         try {
             ErrorInfo info = detail.unpack(ErrorInfo.class);
             if (info.getDomain().equals(DOMAIN)) {
-                // The router prefixes the code for generic gRPC tools. Strip it, because the exception has its own code field.
+                // The router prefixes the code for generic gRPC tools. Strip it, because the exception has its own code
+                // field.
                 String prefix = info.getReason() + ": ";
                 return new PeerLinkException(
                         code(info.getReason()),

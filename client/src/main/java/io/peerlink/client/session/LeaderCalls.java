@@ -128,7 +128,8 @@ public final class LeaderCalls {
         private final CompletableFuture<R> future = new CompletableFuture<>() {
             @Override
             public boolean cancel(boolean interrupt) {
-                // Abandon first, so that the router sees the cancellation before any call that a dependent stage starts.
+                // Abandon first, so that the router sees the cancellation before any call that a dependent stage
+                // starts.
                 thread.execute(Call.this::abandon);
                 return super.cancel(interrupt);
             }

@@ -104,7 +104,7 @@ final class LeaderSearch implements Connection.Events {
     /** Whether a configured address has ever led to this cluster. It stays set across searches. */
     private boolean configuredHasWorked;
 
-    private boolean heardThisRound;
+    private boolean respondedThisRound;
     private long startedNanos;
     private String clusterId = "";
     private String lostLeader = "";
@@ -137,7 +137,7 @@ final class LeaderSearch implements Connection.Events {
         except = excluded;
         startedNanos = platform.nanoTime().getAsLong();
         active = true;
-        heardThisRound = false;
+        respondedThisRound = false;
         refusedThisRound.clear();
         failedConfigured.clear();
         redirected = false;
@@ -208,7 +208,7 @@ final class LeaderSearch implements Connection.Events {
             return;
         }
         headStart = false;
-        heardThisRound = false;
+        respondedThisRound = false;
         refusedThisRound.clear();
         long now = platform.nanoTime().getAsLong();
         // Schedule the next round first, so that an exception below cannot end the search.
@@ -233,7 +233,8 @@ final class LeaderSearch implements Connection.Events {
 
     private void dropOverdue(long now) {
         long attachLimit = Math.max(2 * settings.ackTimeout().toNanos(), 3_000_000_000L);
-        // A connect that started during a partition retransmits its SYN with growing backoff, so a new connection is faster.
+        // A connect that started during a partition retransmits its SYN with growing backoff, so a new connection is
+        // faster.
         long connectLimit = Math.min(
                 settings.connectTimeout().toNanos(),
                 Math.max(settings.ackTimeout().toNanos(), 2_000_000_000L));
@@ -249,17 +250,17 @@ final class LeaderSearch implements Connection.Events {
         }
         Candidate slow = attaching;
         if (slow != null && isSlow(slow, now)) {
-            reserve().ifPresent(next -> {
+            fallback().ifPresent(next -> {
                 drop(slow);
                 attach(next);
             });
         }
         if (attaching == null) {
-            reserve().ifPresent(this::attach);
+            fallback().ifPresent(this::attach);
         }
     }
 
-    private Optional<Candidate> reserve() {
+    private Optional<Candidate> fallback() {
         return candidates.values().stream()
                 .filter(candidate -> candidate != attaching && candidate.challenge != null)
                 .min(Comparator.comparing(Candidate::isUndecided)
@@ -315,7 +316,7 @@ final class LeaderSearch implements Connection.Events {
         if (candidate == null || candidate.connection != connection) {
             return;
         }
-        heardThisRound = true;
+        respondedThisRound = true;
         switch (frame.getKindCase()) {
             case CHALLENGE -> onChallenge(candidate, frame.getChallenge());
             case ATTACHED -> onAttached(candidate, frame.getAttached());
@@ -440,7 +441,7 @@ final class LeaderSearch implements Connection.Events {
         if (history.isDeposedLeader(attached)) {
             errors.record(candidate.connection.address(), "is a deposed leader");
             drop(candidate);
-            reserve().ifPresent(this::attach);
+            fallback().ifPresent(this::attach);
             return;
         }
         history.attached(attached);
@@ -496,13 +497,13 @@ final class LeaderSearch implements Connection.Events {
             round();
         }
         if (attaching == null) {
-            reserve().ifPresent(this::attach);
+            fallback().ifPresent(this::attach);
         }
         if (active && !isProbe()) {
             untrusted
                     .fatalError(
                             endpoints.hint().filter(leader -> !yieldsToConfigured(leader)),
-                            heardThisRound || !candidates.isEmpty())
+                            respondedThisRound || !candidates.isEmpty())
                     .ifPresent(this::refuse);
         }
     }

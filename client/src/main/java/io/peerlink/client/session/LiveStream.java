@@ -92,7 +92,7 @@ final class LiveStream implements Connection.Events {
             Attached attached,
             Parts parts,
             long ackTimeoutNanos,
-            long patienceNanos) {
+            long silenceLimitNanos) {
         this.connection = connection;
         this.clusterId = clusterId;
         this.attached = attached;
@@ -102,7 +102,7 @@ final class LiveStream implements Connection.Events {
         this.nanoTime = parts.nanoTime();
         long now = nanoTime.getAsLong();
         this.acker = new CursorAcker(attached.getCursor(), now);
-        this.liveness = new LivenessMonitor(ackTimeoutNanos, patienceNanos, now);
+        this.liveness = new LivenessMonitor(ackTimeoutNanos, silenceLimitNanos, now);
         this.unsettledMax = Math.max(1, attached.getUnsettledRequestsMax());
         outbox.limitBodies(attached.getBodyBytesMax());
         outbox.routerSupports(attached.getSupportedFormat());
@@ -177,8 +177,8 @@ final class LiveStream implements Connection.Events {
 
     private void flushConfirmations(long now, boolean force) {
         if (!subscribed && inbox.isSubscribed()) {
-            // The stored cursor is still loading. Read marks must wait too, because they may depend on acks for messages handled before a
-            // restart.
+            // The stored cursor is still loading. Read marks must wait too, because they may depend on acks for
+            // messages handled before a restart.
             return;
         }
         if (subscribed && !force) {
@@ -219,10 +219,10 @@ final class LiveStream implements Connection.Events {
 
     /** Checks the leader's liveness and restarts stalled message handling. Called on every session tick. */
     void tick() {
-        inbox.goOn();
+        inbox.resumeHandling();
         long now = nanoTime.getAsLong();
         boolean doubtfulNow = false;
-        switch (liveness.check(now, connection.heardNanos(), connection.activeNanos(now), outbox.onStream() > 0)) {
+        switch (liveness.check(now, connection.receivedNanos(), connection.activeNanos(now), outbox.onStream() > 0)) {
             case HEALTHY -> {}
             case PING -> {
                 liveness.pinged(now);
@@ -276,7 +276,7 @@ final class LiveStream implements Connection.Events {
     }
 
     /** Drops the stream after a protocol violation by the router. Another router or a new stream may work. */
-    private void violated(String what) {
+    private void onProtocolViolation(String what) {
         lose(new PeerLinkException(ErrorCode.PROTOCOL_VIOLATION, what, "", true), "");
     }
 
@@ -288,7 +288,7 @@ final class LiveStream implements Connection.Events {
                 if (inbox.receive(frame.getDeliveries())) {
                     flushConfirmations(nanoTime.getAsLong(), false);
                 } else {
-                    violated("the router sent invalid deliveries");
+                    onProtocolViolation("the router sent invalid deliveries");
                 }
             }
             case ERROR -> {
@@ -338,7 +338,7 @@ final class LiveStream implements Connection.Events {
                 return;
             }
             if (!outbox.settle(run, refusal)) {
-                violated("outcomes do not match the requests");
+                onProtocolViolation("outcomes do not match the requests");
                 return;
             }
         }

@@ -34,7 +34,7 @@ final class LivenessMonitor {
     private static final long LATE_PONG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final long timeoutNanos;
-    private final long patienceNanos;
+    private final long silenceLimitNanos;
     private boolean slow;
     private boolean pinged;
     private long pingNanos;
@@ -44,8 +44,8 @@ final class LivenessMonitor {
     private long checkedNanos;
 
     /** {@code silenceLimitNanos} is the silence after which the stream is closed, and at least the timeout. */
-    LivenessMonitor(long timeoutNanos, long patienceNanos, long nowNanos) {
-        this.patienceNanos = patienceNanos;
+    LivenessMonitor(long timeoutNanos, long silenceLimitNanos, long nowNanos) {
+        this.silenceLimitNanos = silenceLimitNanos;
         this.timeoutNanos = timeoutNanos;
         this.checkedNanos = nowNanos;
         this.progressNanos = nowNanos;
@@ -105,10 +105,10 @@ final class LivenessMonitor {
         } else if (pinged) {
             silent = Math.min(silent, now - pingNanos);
         }
-        boolean transferring = now - lastByteNanos <= patienceNanos && silent < TRANSFER_NANOS_MAX;
+        boolean transferring = now - lastByteNanos <= silenceLimitNanos && silent < TRANSFER_NANOS_MAX;
         slow = pinged && transferring && lastByteNanos - pingNanos > 0 && now - pingNanos > LATE_PONG_NANOS;
         if (pending || pinged) {
-            if (silent > patienceNanos && !transferring) {
+            if (silent > silenceLimitNanos && !transferring) {
                 return Verdict.DISCONNECT;
             }
             if (silent > timeoutNanos / 2) {

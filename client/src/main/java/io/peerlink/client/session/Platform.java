@@ -32,7 +32,7 @@ public record Platform(
      *
      * @param dedicated true for dedicated connections, false to share them with other sessions in the JVM
      */
-    public static Platform system(RouterTrust trust, boolean alone) {
+    public static Platform system(RouterTrust trust, boolean dedicated) {
         EventLoop loop = NetworkLoops.next();
         Channels channels = new Channels(trust);
         Function<String, ManagedChannel> connect = address -> channels.open(address, loop);
@@ -40,10 +40,10 @@ public record Platform(
                 System::nanoTime,
                 InstantSource.system(),
                 peer -> loop,
-                alone
+                dedicated
                         ? connect
-                        : address ->
-                                SHARED.take(new SharedChannels.Way(address, loop, trust), () -> connect.apply(address)),
+                        : address -> SHARED.take(
+                                new SharedChannels.PoolKey(address, loop, trust), () -> connect.apply(address)),
                 () -> ThreadLocalRandom.current().nextDouble());
     }
 }

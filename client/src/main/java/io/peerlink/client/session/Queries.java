@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
 public final class Queries {
     private static final int OPEN_MAX = 1_000;
     /** The maximum number of calls in flight. It is low because other sessions may share the connection. */
-    private static final int ASKED_MAX = 16;
+    private static final int IN_FLIGHT_MAX = 16;
 
     private static final long RETRY_NANOS = 50_000_000;
     /** The errors that are retried. */
@@ -81,7 +81,7 @@ public final class Queries {
 
     private volatile @Nullable PeerLinkException closed;
     /** The number of calls in flight. This field and {@code held} are confined to the session thread. */
-    private int asked;
+    private int inFlight;
 
     private final ArrayDeque<Query<?, ?>> held = new ArrayDeque<>();
 
@@ -239,7 +239,7 @@ public final class Queries {
         private final CompletableFuture<R> future = new CompletableFuture<>();
         private PeerLinkException lastError = new PeerLinkException(
                 ErrorCode.UNAVAILABLE, "no leader responded within the request timeout", "Try again later.", true);
-        private @Nullable ClientCall<Q, R> underWay;
+        private @Nullable ClientCall<Q, R> current;
         private boolean sent;
 
         Query(MethodDescriptor<Q, R> method, Function<LiveStream, Q> request, long deadlineNanos, Executor completeOn) {
@@ -252,34 +252,34 @@ public final class Queries {
         /** Sends the call to the current leader. Without a leader, the call waits for {@link #retryAll}. */
         private void attempt() {
             Optional<LiveStream> live = stream.get();
-            if (underWay != null || live.isEmpty() || !open.contains(this)) {
+            if (current != null || live.isEmpty() || !open.contains(this)) {
                 return;
             }
-            if (asked == ASKED_MAX) {
+            if (inFlight == IN_FLIGHT_MAX) {
                 held.add(this);
                 return;
             }
-            asked++;
+            inFlight++;
 
             sent = true;
             ClientCall<Q, R> call = live.get().newCall(method, false);
-            underWay = call;
-            ClientCalls.asyncUnaryCall(call, request.apply(live.get()), new Answer());
+            current = call;
+            ClientCalls.asyncUnaryCall(call, request.apply(live.get()), new Response());
         }
 
-        private void answered(@Nullable R answer, @Nullable Throwable failure) {
-            underWay = null;
-            asked--;
-            settle(answer, failure);
-            while (asked < ASKED_MAX && !held.isEmpty()) {
+        private void onResponse(@Nullable R response, @Nullable Throwable failure) {
+            current = null;
+            inFlight--;
+            settle(response, failure);
+            while (inFlight < IN_FLIGHT_MAX && !held.isEmpty()) {
                 held.remove().attempt();
             }
         }
 
-        private void settle(@Nullable R answer, @Nullable Throwable failure) {
-            if (failure == null && answer != null) {
+        private void settle(@Nullable R response, @Nullable Throwable failure) {
+            if (failure == null && response != null) {
                 if (open.remove(this)) {
-                    completeOn.execute(() -> future.complete(answer));
+                    completeOn.execute(() -> future.complete(response));
                 }
                 return;
             }
@@ -294,8 +294,8 @@ public final class Queries {
         }
 
         private void cancel() {
-            if (underWay != null) {
-                underWay.cancel("timed out", null);
+            if (current != null) {
+                current.cancel("timed out", null);
             }
         }
 
@@ -321,22 +321,22 @@ public final class Queries {
             completeOn.execute(() -> future.completeExceptionally(error));
         }
 
-        private final class Answer implements StreamObserver<R> {
-            private @Nullable R answer;
+        private final class Response implements StreamObserver<R> {
+            private @Nullable R response;
 
             @Override
             public void onNext(R value) {
-                answer = value;
+                response = value;
             }
 
             @Override
             public void onError(Throwable failure) {
-                thread.execute(() -> answered(null, failure));
+                thread.execute(() -> onResponse(null, failure));
             }
 
             @Override
             public void onCompleted() {
-                thread.execute(() -> answered(answer, null));
+                thread.execute(() -> onResponse(response, null));
             }
         }
     }

@@ -40,12 +40,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.Owner {
     private static final Logger LOGGER = LoggerFactory.getLogger(Session.class);
-    private static final long GOODBYE_NANOS_MAX = 1_000_000_000;
+    private static final long DETACH_NANOS_MAX = 1_000_000_000;
     private static final long QUICK_NANOS = 1_000_000_000;
     /** After this many consecutive sequence gaps without progress, the session assumes that the routers have lost its incarnation. */
     private static final int GAPS_MAX = 5;
 
-    private static final int PATIENCE_FACTOR_MAX = 16;
+    private static final int SILENCE_FACTOR_MAX = 16;
 
     /** A stream that lasted this long shows that an earlier silence is no longer typical of the link. */
     private static final long STEADY_NANOS = 600_000_000_000L;
@@ -71,7 +71,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private long incarnation;
     private int gaps;
     private int quickLosses;
-    private int patienceFactor = 1;
+    private int silenceFactor = 1;
     private boolean lostToSilence;
     private long tickedNanos;
     private final AtomicLong slowNanos = new AtomicLong();
@@ -157,7 +157,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     /** Returns when the last frame from the leader arrived. Thread-safe. */
     public Optional<Instant> lastHeard() {
         return state instanceof SessionState.Live live
-                ? Optional.of(Instant.ofEpochMilli(live.stream().connection().heardMillis()))
+                ? Optional.of(Instant.ofEpochMilli(live.stream().connection().receivedMillis()))
                 : Optional.empty();
     }
 
@@ -239,7 +239,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     /** Closes the session. The future completes within about a second. Thread-safe and idempotent. */
     public CompletableFuture<Void> closeAsync() {
         if (closing.compareAndSet(false, true)) {
-            thread.execute(this::sayGoodbye);
+            thread.execute(this::beginClose);
         }
         return closed;
     }
@@ -372,16 +372,17 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
             outbox.startIncarnation();
             incarnation = reply.getIncarnation();
         }
-        // An unchanged term means that the leader was alive, so the link is bursty or congested. Double the silence timeout.
+        // An unchanged term means that the leader was alive, so the link is bursty or congested. Double the silence
+        // timeout.
         boolean wasAlive = lostToSilence && attachment != null && attachment.term() == reply.getTerm();
-        patienceFactor = wasAlive ? Math.min(PATIENCE_FACTOR_MAX, 2 * patienceFactor) : 1;
+        silenceFactor = wasAlive ? Math.min(SILENCE_FACTOR_MAX, 2 * silenceFactor) : 1;
         LiveStream stream = new LiveStream(
                 connection,
                 clusterId,
                 reply,
                 new LiveStream.Parts(outbox, deliveries, this, platform.nanoTime()),
                 settings.ackTimeout().toNanos(),
-                patienceFactor * settings.ackTimeout().toNanos());
+                silenceFactor * settings.ackTimeout().toNanos());
         connection.handTo(stream);
         Attachment now = Handshake.attachment(settings.credential().name(), connection.address(), clusterId, reply);
         attachment = now;
@@ -492,10 +493,10 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         listener.onError(error);
     }
 
-    private void sayGoodbye() {
+    private void beginClose() {
         if (state instanceof SessionState.Live live) {
             live.stream().detach();
-            thread.schedule(Math.min(GOODBYE_NANOS_MAX, settings.ackTimeout().toNanos()), this::finishClose);
+            thread.schedule(Math.min(DETACH_NANOS_MAX, settings.ackTimeout().toNanos()), this::finishClose);
         } else {
             finishClose();
         }

@@ -37,18 +37,18 @@ final class SharedChannels {
      */
     static final int TAKEN_MAX = 150;
 
-    private final Map<Way, List<Connected>> open = new HashMap<>();
+    private final Map<PoolKey, List<PooledConnection>> open = new HashMap<>();
 
     /** Sessions with an equal key may share a connection. */
-    record Way(String address, EventLoop loop, RouterTrust trust) {}
+    record PoolKey(String address, EventLoop loop, RouterTrust trust) {}
 
     /** A connection with its current and lifetime session counts. Guarded by the pool. */
-    private static final class Connected {
+    private static final class PooledConnection {
         private final ManagedChannel channel;
         private int users;
         private int taken;
 
-        private Connected(ManagedChannel channel) {
+        private PooledConnection(ManagedChannel channel) {
             this.channel = channel;
         }
 
@@ -62,16 +62,19 @@ final class SharedChannels {
      *
      * @param connect opens a connection if all existing ones are full
      */
-    synchronized ManagedChannel take(Way way, Supplier<ManagedChannel> connect) {
-        List<Connected> there = open.computeIfAbsent(way, any -> new ArrayList<>());
-        Connected chosen = there.stream().filter(Connected::hasRoom).findFirst().orElseGet(() -> {
-            Connected made = new Connected(connect.get());
-            there.add(made);
-            return made;
-        });
+    synchronized ManagedChannel take(PoolKey key, Supplier<ManagedChannel> connect) {
+        List<PooledConnection> connections = open.computeIfAbsent(key, any -> new ArrayList<>());
+        PooledConnection chosen = connections.stream()
+                .filter(PooledConnection::hasRoom)
+                .findFirst()
+                .orElseGet(() -> {
+                    PooledConnection created = new PooledConnection(connect.get());
+                    connections.add(created);
+                    return created;
+                });
         chosen.users++;
         chosen.taken++;
-        return new Share(way, chosen);
+        return new Share(key, chosen);
     }
 
     /** Returns the number of connections in use, excluding retired ones. */
@@ -79,36 +82,36 @@ final class SharedChannels {
         return open.values().stream().mapToInt(List::size).sum();
     }
 
-    private synchronized void forget(Way way, Connected used) {
-        open.computeIfPresent(way, (any, there) -> {
-            there.remove(used);
-            return there.isEmpty() ? null : there;
+    private synchronized void retire(PoolKey key, PooledConnection used) {
+        open.computeIfPresent(key, (any, connections) -> {
+            connections.remove(used);
+            return connections.isEmpty() ? null : connections;
         });
     }
 
-    private synchronized void giveBack(Way way, Connected used) {
+    private synchronized void release(PoolKey key, PooledConnection used) {
         used.users--;
         if (used.users == 0) {
-            forget(way, used);
+            retire(key, used);
             used.channel.shutdownNow();
         }
     }
 
     /** One session's view of a shared connection. */
     private final class Share extends ManagedChannel {
-        private final Way way;
-        private final Connected connected;
+        private final PoolKey key;
+        private final PooledConnection connected;
         private final Set<ClientCall<?, ?>> calls = ConcurrentHashMap.newKeySet();
         private volatile boolean shutdown;
 
-        private Share(Way way, Connected connected) {
-            this.way = way;
+        private Share(PoolKey key, PooledConnection connected) {
+            this.key = key;
             this.connected = connected;
         }
 
         @Override
         public void enterIdle() {
-            forget(way, connected);
+            retire(key, connected);
         }
 
         @Override
@@ -121,7 +124,7 @@ final class SharedChannels {
             if (!shutdown) {
                 shutdown = true;
                 calls.forEach(call -> call.cancel("the channel was shut down", null));
-                giveBack(way, connected);
+                release(key, connected);
             }
             return this;
         }
@@ -143,7 +146,7 @@ final class SharedChannels {
 
         @Override
         public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
-            return new OwnCall<>(connected.channel.newCall(method, options), calls);
+            return new TrackedCall<>(connected.channel.newCall(method, options), calls);
         }
 
         @Override
@@ -153,10 +156,10 @@ final class SharedChannels {
     }
 
     /** A call that is registered with its session's channel while it is active. */
-    private static final class OwnCall<Q, R> extends SimpleForwardingClientCall<Q, R> {
+    private static final class TrackedCall<Q, R> extends SimpleForwardingClientCall<Q, R> {
         private final Set<ClientCall<?, ?>> calls;
 
-        private OwnCall(ClientCall<Q, R> call, Set<ClientCall<?, ?>> calls) {
+        private TrackedCall(ClientCall<Q, R> call, Set<ClientCall<?, ?>> calls) {
             super(call);
             this.calls = calls;
         }
@@ -168,7 +171,7 @@ final class SharedChannels {
                     new SimpleForwardingClientCallListener<R>(listener) {
                         @Override
                         public void onClose(Status status, Metadata trailers) {
-                            calls.remove(OwnCall.this);
+                            calls.remove(TrackedCall.this);
                             super.onClose(status, trailers);
                         }
                     },

@@ -60,14 +60,14 @@ final class BackupDownloadTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", ".", "..", "../out", "/tmp/out", "a/b", "a\\b", "a\u0000b", "a b", "a\"b", "backup.json"})
-    void namesThatAreNotPlainAreRefusedBeforeAnythingIsWritten(String name) {
+    void rejectsUnsafeFileNamesBeforeWriting(String name) {
         assertBroken(header(name, 1), content("x"));
         assertThat(directory).isEmptyDirectory();
     }
 
     /** A backup contains all peers' messages, so its files must be private even in a world-readable directory. */
     @Test
-    void nobodyElseMayReadIt() throws IOException {
+    void backupFilesAreReadableOnlyByTheOwner() throws IOException {
         Path open = Files.createDirectory(directory.resolve("open"));
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxr-xr-x"));
         BackupPart header = BackupPart.newBuilder()
@@ -90,13 +90,13 @@ final class BackupDownloadTest {
     }
 
     @Test
-    void moreOrLessThanAnnouncedIsRefused() {
+    void rejectsATruncatedStream() {
         assertBroken();
         assertBroken(header("table", 2), content("x"));
     }
 
     @Test
-    void tooMuchIsRefused() {
+    void rejectsMoreDataThanAnnounced() {
         assertBroken(header("table", 1), content("xy"));
     }
 }

@@ -43,7 +43,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void tellsHowARouterIs() throws IOException {
+    void returnsARoutersStatus() throws IOException {
         Server server = serve();
         try {
             RouterInfo info = client.router("127.0.0.1:" + server.getPort());
@@ -58,7 +58,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void saysWhenNobodyIsThere() throws IOException {
+    void reportsAnUnreachableRouter() throws IOException {
         Server server = serve();
         int port = server.getPort();
         server.shutdownNow();

@@ -49,16 +49,16 @@ final class InvitePagesTest {
     }
 
     @Test
-    void goesThroughAllPages() {
+    void readsAllPages() {
         assertThat(listed(3)).containsExactly("00", "01", "02", "03", "04", "05", "06");
-        assertThat(invites.asked).extracting(ListInvitesRequest::getPageSize).containsExactly(3, 3, 3);
+        assertThat(invites.requests).extracting(ListInvitesRequest::getPageSize).containsExactly(3, 3, 3);
         assertThat(listed(7)).hasSize(7);
-        assertThat(invites.asked).hasSize(4);
+        assertThat(invites.requests).hasSize(4);
     }
 
     @Test
-    void takesWhatARouterWithoutPagesGives() {
-        invites.knowPages = false;
+    void stopsAfterOnePageIfTheRouterIgnoresPaging() {
+        invites.supportsPaging = false;
 
         assertThat(listed(3)).containsExactly("00", "01", "02");
     }
@@ -73,13 +73,13 @@ final class InvitePagesTest {
 
     /** Serves seven invites. */
     private static final class Invites extends AdministrationGrpc.AdministrationImplBase {
-        private final List<ListInvitesRequest> asked = new ArrayList<>();
-        private boolean knowPages = true;
+        private final List<ListInvitesRequest> requests = new ArrayList<>();
+        private boolean supportsPaging = true;
 
         @Override
         public void listInvites(ListInvitesRequest request, StreamObserver<ListInvitesResponse> answer) {
-            asked.add(request);
-            int from = request.getAfterCodeHash().isEmpty() || !knowPages
+            requests.add(request);
+            int from = request.getAfterCodeHash().isEmpty() || !supportsPaging
                     ? 0
                     : request.getAfterCodeHash().byteAt(0) + 1;
             int end = Math.min(7, from + request.getPageSize());

@@ -10,32 +10,32 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class CallbackThreadsTest {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final CallbackThreads threads = new CallbackThreads();
 
     @Test
     void tasksMayWaitForOneAnother() throws InterruptedException {
         int count = 50;
-        CountDownLatch allThere = new CountDownLatch(count);
+        CountDownLatch allStarted = new CountDownLatch(count);
         CountDownLatch done = new CountDownLatch(count);
         for (int i = 0; i < count; i++) {
             threads.execute(() -> {
-                allThere.countDown();
-                awaitQuietly(allThere);
+                allStarted.countDown();
+                awaitQuietly(allStarted);
                 done.countDown();
             });
         }
-        assertThat(done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
-    void eachTaskRunsOnceWhoeverBringsIt() throws InterruptedException {
-        int bringers = 4;
+    void eachTaskRunsOnceWithConcurrentSubmitters() throws InterruptedException {
+        int submitters = 4;
         int each = 50_000;
         AtomicInteger runs = new AtomicInteger();
-        CountDownLatch done = new CountDownLatch(bringers * each);
-        for (int i = 0; i < bringers; i++) {
+        CountDownLatch done = new CountDownLatch(submitters * each);
+        for (int i = 0; i < submitters; i++) {
             new Thread(() -> {
                         for (int task = 0; task < each; task++) {
                             threads.execute(() -> {
@@ -46,12 +46,12 @@ final class CallbackThreadsTest {
                     })
                     .start();
         }
-        assertThat(done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-        assertThat(runs).hasValue(bringers * each);
+        assertThat(done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(runs).hasValue(submitters * each);
     }
 
     @Test
-    void aTaskThatThrowsTakesNoOtherWithIt() throws InterruptedException {
+    void throwingTaskDoesNotAffectOtherTasks() throws InterruptedException {
         Set<Thread> failed = ConcurrentHashMap.newKeySet();
         CountDownLatch done = new CountDownLatch(100);
         for (int i = 0; i < 100; i++) {
@@ -61,12 +61,12 @@ final class CallbackThreadsTest {
             });
             threads.execute(done::countDown);
         }
-        assertThat(done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(failed).isNotEmpty();
     }
 
     @Test
-    void aTaskForWhichThereIsNoThreadWaitsForOneAndNotForTheNextTask() throws InterruptedException {
+    void retriesThreadCreationWithoutAnotherSubmission() throws InterruptedException {
         AtomicInteger refused = new AtomicInteger();
         CountDownLatch done = new CountDownLatch(1);
         CallbackThreads few = new CallbackThreads(task -> {
@@ -78,12 +78,12 @@ final class CallbackThreadsTest {
 
         few.execute(done::countDown);
 
-        assertThat(done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
         try {
-            assertThat(latch.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

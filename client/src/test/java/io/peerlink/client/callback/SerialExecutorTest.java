@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class SerialExecutorTest {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final AtomicInteger calls = new AtomicInteger();
     private final List<Integer> ran = new CopyOnWriteArrayList<>();
@@ -20,7 +20,7 @@ class SerialExecutorTest {
 
     /** Simulates a pool that cannot create a thread. The retry must not depend on another task being submitted. */
     @Test
-    void goesOnByItselfAfterItsExecutorFailed() throws Exception {
+    void retriesAfterItsExecutorFailed() throws Exception {
         Executor failsFirst = task -> {
             if (calls.getAndIncrement() == 0) {
                 throw new OutOfMemoryError("unable to create native thread");
@@ -33,7 +33,7 @@ class SerialExecutorTest {
 
     /** Simulates {@link java.util.concurrent.ThreadPoolExecutor}, which can queue a task and then fail to create a thread. */
     @Test
-    void runsOneTaskAtATimeThoughItsExecutorKeptWhatItRefused() throws Exception {
+    void staysSerialIfItsExecutorRunsATaskDespiteThrowing() throws Exception {
         CompletableFuture<Runnable> kept = new CompletableFuture<>();
         Executor keeps = task -> {
             if (kept.complete(task)) {
@@ -51,13 +51,13 @@ class SerialExecutorTest {
         });
         lane.execute(() -> ran.add(2));
         lane.execute(() -> last.complete(null));
-        assertThat(begun.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
 
         kept.join().run();
         assertThat(ran).as("while the first one runs").isEmpty();
         mayEnd.complete(null);
 
-        last.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        last.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(ran).containsExactly(1, 2);
     }
 
@@ -66,7 +66,7 @@ class SerialExecutorTest {
         lane.execute(() -> ran.add(2));
         lane.execute(() -> last.complete(null));
 
-        last.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        last.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(ran).containsExactly(1, 2);
     }
 }

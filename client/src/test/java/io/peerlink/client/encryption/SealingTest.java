@@ -100,7 +100,7 @@ final class SealingTest {
     }
 
     @Test
-    void recipientReadsWhatTheSenderWroteAndNobodyElse() throws Exception {
+    void recipientCanDecryptButAThirdPeerCannot() throws Exception {
         ByteString sealed = alice.seal(bob, "the plain words");
 
         Opened opened = bob.open(fromAlice(7, sealed), Source.DELIVERY);
@@ -130,7 +130,7 @@ final class SealingTest {
 
     /** An executor's shutdownNow interrupts the handler thread. A message that fails to open then would still be acknowledged. */
     @Test
-    void anInterruptedThreadOpensWhatCameIn() throws Exception {
+    void decryptsOnAnInterruptedThread() throws Exception {
         Thread.currentThread().interrupt();
         Opened opened = bob.open(fromAlice(1, alice.seal(bob, "x")), Source.DELIVERY);
 
@@ -140,7 +140,7 @@ final class SealingTest {
     }
 
     @Test
-    void senderReadsItsOwnInTheHistoryButIsNotSentThem() throws Exception {
+    void senderOpensItsOwnMessagesOnlyFromHistory() throws Exception {
         ByteString sealed = alice.seal(bob, "mine");
         // Trust on first use does not apply to the peer's own name, because it knows its own key.
         ByteString forged = new Party(directory.resolve("d"), Identity.generate("alice")).seal(bob, "not mine");
@@ -153,7 +153,7 @@ final class SealingTest {
     }
 
     @Test
-    void plainMessagesArePlainAndSealedOnesAreNotOpenedWithoutKeys() throws Exception {
+    void withoutKeysOnlyPlainMessagesAreReadable() throws Exception {
         Messages plain = fromAlice(1, ByteString.copyFromUtf8("hi")).toBuilder()
                 .setContentType("")
                 .build();
@@ -166,7 +166,7 @@ final class SealingTest {
     }
 
     @Test
-    void noticesAMessageInAnotherPlaceThanItsSendersOwn() throws Exception {
+    void detectsAMessageMovedToAnotherConversationOrCluster() throws Exception {
         ByteString sealed = alice.seal(bob, "x");
 
         assertThat(bob.delivered(message("carol", "bob~carol", 1, sealed))).isEqualTo(Encryption.FORGED);
@@ -180,7 +180,7 @@ final class SealingTest {
     }
 
     @Test
-    void noticesAReplayInTheSameConversationAlsoAfterARestart() throws Exception {
+    void detectsAReplayEvenAfterARestart() throws Exception {
         ByteString sealed = alice.seal(bob, "pay 10");
         assertThat(bob.delivered(fromAlice(4, sealed))).isEqualTo(Encryption.VERIFIED);
 
@@ -195,7 +195,7 @@ final class SealingTest {
     }
 
     @Test
-    void inAHistoryTheLowerPlaceIsTheOriginals() throws Exception {
+    void lowerSequenceCountsAsTheOriginalInHistory() throws Exception {
         ByteString sealed = alice.seal(bob, "pay 10");
         assertThat(bob.open(fromAlice(9, sealed), Source.HISTORY).encryption()).isEqualTo(Encryption.VERIFIED);
         assertThat(bob.open(fromAlice(4, sealed), Source.HISTORY).encryption()).isEqualTo(Encryption.VERIFIED);
@@ -203,7 +203,7 @@ final class SealingTest {
     }
 
     @Test
-    void refusesAnotherKeyUntilItIsAcceptedAndTellsTheFormerOneAfterwards() throws Exception {
+    void rejectsAChangedKeyUntilAcceptedAndThenFlagsTheFormerKey() throws Exception {
         ByteString before = alice.seal(bob, "before");
         assertThat(bob.delivered(fromAlice(1, before))).isEqualTo(Encryption.VERIFIED);
         Party other = new Party(directory.resolve("a2"), Identity.generate("alice"));
@@ -218,18 +218,18 @@ final class SealingTest {
         assertThat(former.encryption()).isEqualTo(Encryption.FORMER_KEY);
         assertThat(former.text()).isEqualTo("before");
         assertThat(bob.delivered(fromAlice(1, before)))
-                .as("who has the former key may be its thief")
+                .as("the former key may have been stolen")
                 .isEqualTo(Encryption.KEY_CHANGED);
     }
 
     @Test
-    void saysThatItWasSealedForAnotherKey() throws Exception {
+    void reportsAMessageSealedForAnotherKey() throws Exception {
         ByteString sealed = alice.seal(bob, "x");
         Files.delete(keyFile(bob));
         Party forgetful = new Party(bob.directory, bob.identity);
         assertThat(forgetful.delivered(fromAlice(1, sealed))).isEqualTo(Encryption.NO_KEY);
         assertThat(bob.peers.key("alice"))
-                .as("nobody is remembered for a message that could not be opened")
+                .as("an unreadable message pins no key")
                 .isEmpty();
     }
 
@@ -240,7 +240,7 @@ final class SealingTest {
     }
 
     @Test
-    void anotherIdentityKeyGetsAnotherEncryptionKeyAndTheFormerOneOpensWhatWasSealedForIt() throws Exception {
+    void newIdentityKeyGetsANewEncryptionKeyAndOldMessagesStayReadable() throws Exception {
         ByteString before = alice.seal(bob, "before");
         Files.writeString(keyFile(bob).resolveSibling("bob.x.0123456789abcdef.hpke.json"), "another peer's");
         Party after = new Party(bob.directory, Identity.generate("bob"));
@@ -258,13 +258,13 @@ final class SealingTest {
     }
 
     @Test
-    void noticesEveryChangedByte() throws Exception {
+    void detectsEveryModifiedByte() throws Exception {
         ByteString sealed = alice.seal(bob, "x");
-        for (int place = 0; place < sealed.size(); place++) {
+        for (int offset = 0; offset < sealed.size(); offset++) {
             byte[] bytes = sealed.toByteArray();
-            bytes[place] ^= 1;
+            bytes[offset] ^= 1;
             Opened opened = bob.open(fromAlice(1, ByteString.copyFrom(bytes)), Source.DELIVERY);
-            assertThat(opened.encryption()).as("byte %s", place).isIn(Encryption.FORGED, Encryption.UNREADABLE);
+            assertThat(opened.encryption()).as("byte %s", offset).isIn(Encryption.FORGED, Encryption.UNREADABLE);
             assertThat(opened.text()).isEmpty();
         }
         assertThat(bob.delivered(fromAlice(1, sealed))).isEqualTo(Encryption.VERIFIED);
@@ -277,7 +277,7 @@ final class SealingTest {
     }
 
     @Test
-    void aHeaderThatIsSignedAnewDoesNotOpenTheContent() throws Exception {
+    void resignedHeaderCannotDecryptTheContent() throws Exception {
         ByteString sealed = alice.seal(bob, "x");
         Opened asCarols = carolSigns(
                 sealed,
@@ -292,7 +292,7 @@ final class SealingTest {
     }
 
     @Test
-    void whatWouldBloatTheListOfSeenMessagesIsUnreadable() throws Exception {
+    void headerWithAnInvalidSessionOrSequenceIsUnreadable() throws Exception {
         ByteString sealed = alice.seal(bob, "x");
         for (UnaryOperator<SealedHeader.Builder> change : List.<UnaryOperator<SealedHeader.Builder>>of(
                 header -> header.setSession(ByteString.copyFrom(new byte[250 << 10])),
@@ -323,7 +323,7 @@ final class SealingTest {
     }
 
     @Test
-    void aRouterCannotMoveWhatItDelivered() throws Exception {
+    void routerCannotChangeTheSequenceOfADeliveredMessage() throws Exception {
         ByteString sealed = alice.seal(bob, "pay 10");
         assertThat(bob.delivered(fromAlice(100, sealed))).isEqualTo(Encryption.VERIFIED);
 
@@ -363,7 +363,7 @@ final class SealingTest {
     }
 
     @Test
-    void lengthsAreSeenInStepsOnly() throws Exception {
+    void paddingHidesTheExactLength() throws Exception {
         int shortest = alice.seal(bob, "").size();
         for (int length = 1; length < 240; length += 7) {
             assertThat(alice.seal(bob, "x".repeat(length)).size())
@@ -376,7 +376,7 @@ final class SealingTest {
     }
 
     @Test
-    void keyFilesAreTheirOwnersAloneAndStay() throws Exception {
+    void keyFilesArePrivateAndNeverOverwritten() throws Exception {
         Path file = keyFile(alice);
         assertThat(Files.getPosixFilePermissions(file)).hasSize(2);
         assertThat(EncryptionKey.loadOrCreate(alice.directory, alice.identity).publicKey())
@@ -398,7 +398,7 @@ final class SealingTest {
     }
 
     @Test
-    void onlyThePeerItselfPublishesForItself() {
+    void publishedKeyIsBoundToItsPeerAndCluster() {
         var request = PublishedKeys.request(alice.identity, CLUSTER, alice.key.publicKey());
         var keys = io.peerlink.protocol.v1.GetPeerKeysResponse.newBuilder()
                 .setIdentityKey(ByteString.copyFrom(alice.identity.publicKey()))

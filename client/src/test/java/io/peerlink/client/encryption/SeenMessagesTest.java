@@ -36,7 +36,7 @@ final class SeenMessagesTest {
     }
 
     @Test
-    void aPlaceOfADeliveryNeverMovesAlsoAfterARestart() {
+    void deliveredSequenceIsFinalEvenAfterARestart() {
         assertThat(seen().see(number(1), 100, Source.DELIVERY)).isEqualTo(Sight.NEW);
 
         assertThat(seen().see(number(1), 5, Source.HISTORY)).isEqualTo(Sight.ELSEWHERE);
@@ -45,7 +45,7 @@ final class SeenMessagesTest {
     }
 
     @Test
-    void aPlaceOfAHistoryMovesDownUntilTheMessageIsDelivered() {
+    void sequenceFromHistoryCanDecreaseUntilDelivery() {
         assertThat(seen().see(number(1), 9, Source.HISTORY)).isEqualTo(Sight.NEW);
         assertThat(seen().see(number(1), 12, Source.HISTORY)).isEqualTo(Sight.ELSEWHERE);
         assertThat(seen().see(number(1), 6, Source.HISTORY)).isEqualTo(Sight.NEW);
@@ -57,7 +57,7 @@ final class SeenMessagesTest {
     }
 
     @Test
-    void whatAnotherProcessSawIsSeen() throws IOException {
+    void readsRecordsOfOtherProcesses() throws IOException {
         SeenMessages here = seen();
         SeenMessages there = seen();
         assertThat(here.see(number(1), 1, Source.DELIVERY)).isEqualTo(Sight.NEW);
@@ -72,7 +72,7 @@ final class SeenMessagesTest {
     }
 
     @Test
-    void halfALineAndOtherGarbageAreSkipped() throws IOException {
+    void skipsTruncatedAndMalformedLines() throws IOException {
         seen().see(number(1), 1, Source.DELIVERY);
         Files.writeString(
                 file(), "\u00ff\u0000\nalice 12.3 4\nalice\n" + "x".repeat(250_000) + "\n", StandardOpenOption.APPEND);
@@ -83,7 +83,7 @@ final class SeenMessagesTest {
     }
 
     @Test
-    void aFileThatIsTooLongIsSetAside() throws IOException {
+    void oversizedFileIsMovedAside() throws IOException {
         seen().see(number(1), 1, Source.DELIVERY);
         try (RandomAccessFile grown = new RandomAccessFile(file().toFile(), "rw")) {
             grown.setLength(SeenMessages.BYTES_MAX + 1);

@@ -47,7 +47,7 @@ class IdentityTest {
     }
 
     @Test
-    void isForItsOwnerOnly() throws IOException {
+    void keyFileIsAccessibleOnlyToItsOwner() throws IOException {
         Identity.loadOrCreate(directory, "alice");
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(keyFile())))
@@ -83,7 +83,7 @@ class IdentityTest {
     }
 
     @Test
-    void severalThatCreateAtOnceGetTheSameKey() {
+    void concurrentCreatorsGetTheSameKey() {
         List<byte[]> keys = IntStream.range(0, 16)
                 .parallel()
                 .mapToObj(i -> Identity.loadOrCreate(directory, "alice").publicKey())

@@ -28,7 +28,7 @@ class KnownPeersTest {
     private Path directory;
 
     @Test
-    void theLastAcceptedKeyCountsAlsoForOtherProcesses() throws IOException {
+    void lastAcceptedKeyAppliesToAllProcesses() throws IOException {
         Path file = directory.resolve("deep/known_peers");
         KnownPeers known = new KnownPeers(file);
         KnownPeers elsewhere = new KnownPeers(file);
@@ -53,7 +53,7 @@ class KnownPeersTest {
     }
 
     @Test
-    void ofTwoFirstSightsAtOnceOneCounts() throws Exception {
+    void onlyOneOfTwoConcurrentFirstPinsWins() throws Exception {
         Path file = directory.resolve("known_peers");
         CyclicBarrier together = new CyclicBarrier(2);
         ExecutorService threads = Executors.newFixedThreadPool(2);
@@ -82,7 +82,7 @@ class KnownPeersTest {
     }
 
     @Test
-    void aLineThatIsCutOffSwallowsNobodyElses() throws IOException {
+    void truncatedLineDoesNotCorruptTheNextEntry() throws IOException {
         Path file = directory.resolve("known_peers");
         Files.writeString(file, "ann AQ");
 
@@ -93,7 +93,7 @@ class KnownPeersTest {
     }
 
     @Test
-    void whatIsNotNewIsNotOverridden() throws IOException {
+    void rememberIfNewKeepsAnExistingPin() throws IOException {
         Path file = directory.resolve("known_peers");
         KnownPeers known = new KnownPeers(file);
         known.accept("bob", ONE);
@@ -105,7 +105,7 @@ class KnownPeersTest {
     }
 
     @Test
-    void aFileThatCannotBeReadIsNoEmptyOne() throws IOException {
+    void unreadableFileIsNotTreatedAsEmpty() throws IOException {
         Path file = Files.createDirectory(directory.resolve("known_peers"));
 
         assertThatThrownBy(() -> new KnownPeers(file).standing("bob", ONE))

@@ -20,7 +20,7 @@ class KnownRoutersTest {
     private Path directory;
 
     @Test
-    void whatWasSeenFirstStays() throws IOException {
+    void firstPinIsKept() throws IOException {
         Path file = directory.resolve("deep/known_routers");
         KnownRouters known = new KnownRouters(file);
         assertThat(known.fingerprint("a:1")).isEmpty();
@@ -44,14 +44,14 @@ class KnownRoutersTest {
     }
 
     @Test
-    void areTheSameIfTheirFileIs() {
+    void storesOfTheSameFileAreEqual() {
         Path file = directory.resolve("known_routers");
         assertThat(new KnownRouters(file)).isEqualTo(new KnownRouters(file)).hasSameHashCodeAs(new KnownRouters(file));
         assertThat(new KnownRouters(file)).isNotEqualTo(new KnownRouters(directory.resolve("others")));
     }
 
     @Test
-    void aFileThatCannotBeReadIsNoEmptyOne() throws IOException {
+    void unreadableFileIsNotTreatedAsEmpty() throws IOException {
         Path file = Files.createDirectory(directory.resolve("known_routers"));
 
         assertThatThrownBy(() -> new KnownRouters(file).fingerprint("a:1"))
@@ -61,7 +61,7 @@ class KnownRoutersTest {
 
     /** A line truncated at any position must not be accepted as a fingerprint or corrupt the next line. */
     @Test
-    void ofALineThatIsCutOffNothingIsBelieved() throws IOException {
+    void truncatedLineIsNeverTrusted() throws IOException {
         Path file = directory.resolve("known_routers");
         String whole = "a:1 " + ONE;
         for (int length = 1; length < whole.length(); length++) {

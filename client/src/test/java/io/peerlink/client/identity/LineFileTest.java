@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LineFileTest {
     @Test
-    void anInterruptionInTheMidstLosesNothing(@TempDir Path directory) {
+    void writesSucceedOnAnInterruptedThread(@TempDir Path directory) {
         LineFile file = new LineFile(directory.resolve("list"), "lines", 1_000);
 
         List<String> read = file.locked(() -> {

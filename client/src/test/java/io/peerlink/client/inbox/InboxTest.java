@@ -41,9 +41,9 @@ class InboxTest {
     private boolean cannotWait;
 
     private final Inbox inbox = new Inbox(
-            new InboxSettings("alice", 10, 8, Optional.of(new Store()), new Errors(), (run, place, source) -> {
+            new InboxSettings("alice", 10, 8, Optional.of(new Store()), new Errors(), (run, offset, source) -> {
                 requireMemory(cannotOpen);
-                return Opener.none().open(run, place, source);
+                return Opener.none().open(run, offset, source);
             }),
             new SerialExecutor(Runnable::run),
             new Host(),
@@ -80,7 +80,7 @@ class InboxTest {
 
     /** Applications display the sender and group next to verification marks, so a router must not be able to spoof them. */
     @Test
-    void aRouterCannotWriteMarksOfOursOrMoveAMessageToAGroup() {
+    void rejectsASpoofedSenderOrGroup() {
         inbox.subscribe(SubscribeOptions.auto(), message -> handled.add(message.text()));
 
         assertThat(deliver(1, "bob [sealed]", "")).isFalse();
@@ -132,14 +132,14 @@ class InboxTest {
     }
 
     @Test
-    void theSessionsNextLookGoesOnWhereNotEvenThatCouldBePlanned() {
+    void sessionTickResumesHandlingIfTheRetryCannotBeScheduled() {
         inbox.subscribe(SubscribeOptions.auto(), message -> handled.add(message.text()));
         cannotOpen = true;
         cannotWait = true;
         deliver(1);
         cannotOpen = false;
 
-        inbox.goOn();
+        inbox.resumeHandling();
 
         assertThat(later).isEmpty();
         assertThat(handled).containsExactly("m1");
@@ -176,7 +176,7 @@ class InboxTest {
     }
 
     @Test
-    void withoutTheRoutersClockOnlyItsReportsCount() {
+    void withoutTheRoutersClockOnlyReportedExpiriesAreSkipped() {
         inbox.subscribe(SubscribeOptions.auto(), message -> handled.add(message.text()));
 
         inbox.receive(expiringAt(1, 1, 1)
@@ -189,7 +189,7 @@ class InboxTest {
     }
 
     @Test
-    void aNewStreamNamesTheNewestEntryAndConfirmsNothingBehindIt() {
+    void resubscribeReportsTheNewestEntryAndConfirmsNothingAfterIt() {
         inbox.subscribe(SubscribeOptions.auto(), message -> {});
         assertThat(inbox.subscribeFrame(0, 0).getResume()).isFalse();
         inbox.receive(expiringAt(0, 0).setUpToInboxSequence(5).build());

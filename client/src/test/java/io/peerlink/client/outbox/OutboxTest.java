@@ -51,7 +51,7 @@ class OutboxTest {
     }
 
     @Test
-    void sendsThatAreAlikeShareARequest() {
+    void sendsWithEqualAttributesShareARequest() {
         add("bob", "a");
         add("bob", "b");
         outbox.add(new PendingRequest.Doing<>(Request.getDefaultInstance(), FAR, GroupChange::new));
@@ -68,7 +68,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatIsNotReadyKeepsItsPlaceAndHoldsUpWhatIsBehind() {
+    void placeholderKeepsItsPositionAndBlocksLaterRequests() {
         PendingRequest.Sending late =
                 new PendingRequest.Sending(Send.newBuilder().setTo("bob").build(), 10, FAR, false);
         add("bob", "a");
@@ -89,7 +89,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatWillNeverBeReadyLeavesNoHole() {
+    void droppedPlaceholderLeavesNoSequenceGap() {
         PendingRequest.Sending late =
                 new PendingRequest.Sending(Send.newBuilder().setTo("bob").build(), 10, FAR, false);
         outbox.add(late);
@@ -117,7 +117,7 @@ class OutboxTest {
     }
 
     @Test
-    void settlesPartsOfFramesAndSkipsWhatIsSettled() {
+    void settlesPartialFramesAndIgnoresDuplicateOutcomes() {
         PendingRequest.Sending first = add(1);
         PendingRequest.Sending second = add(1);
         outbox.nextFrame(10);
@@ -132,7 +132,7 @@ class OutboxTest {
     }
 
     @Test
-    void refusesOutcomesThatLeaveAHoleOrWereNotAskedFor() {
+    void rejectsOutcomesAfterAGapOrForUnsentRequests() {
         add(1);
         add(1);
         outbox.nextFrame(1);
@@ -143,7 +143,7 @@ class OutboxTest {
     }
 
     @Test
-    void refusesOutcomesThatItsRequestsCannotHave() {
+    void rejectsMalformedOrMismatchedOutcomes() {
         add(1);
         add(1);
         outbox.nextFrame(10);
@@ -190,7 +190,7 @@ class OutboxTest {
     }
 
     @Test
-    void aMarkThatWaitsForAConfirmationDoesNotHoldUpOthers() {
+    void heldReadMarkDoesNotBlockOtherRequests() {
         PendingRequest.Doing<ReadMark> mark =
                 new PendingRequest.Doing<>(Request.getDefaultInstance(), FAR, ReadMark::new);
         outbox.addAfter(mark, 7);

@@ -22,7 +22,7 @@ class ConnectionTest {
 
     /** Processing the next frame would advance the cursor past messages that were never handled. */
     @Test
-    void afterAFrameThatCouldNotBeHandledComesNoOther() throws Exception {
+    void stopsDeliveringFramesAfterOneFails() throws Exception {
         Wire wire = new Wire();
         DefaultEventLoop loop = new DefaultEventLoop();
         Connection connection = new Connection(

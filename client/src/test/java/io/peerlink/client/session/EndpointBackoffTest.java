@@ -25,11 +25,11 @@ class EndpointBackoffTest {
     }
 
     @Test
-    void doubleToABound() {
+    void delayDoublesUpToTheMaximum() {
         assertThat(List.of(
                         pauseMs("a:1"), pauseMs("a:1"), pauseMs("a:1"), pauseMs("a:1"), pauseMs("a:1"), pauseMs("a:1")))
                 .containsExactly(250L, 500L, 1_000L, 2_000L, 4_000L, 4_000L);
-        assertThat(pauseMs("b:1")).as("of each its own").isEqualTo(250);
+        assertThat(pauseMs("b:1")).as("each address has its own delay").isEqualTo(250);
         pauses.clear();
         assertThat(pauseMs("a:1")).isEqualTo(250);
     }

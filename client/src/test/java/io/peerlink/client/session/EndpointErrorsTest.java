@@ -11,7 +11,7 @@ final class EndpointErrorsTest {
     private final EndpointErrors errors = new EndpointErrors(nanos::get);
 
     @Test
-    void eachRoutersLastWordIsTold() {
+    void reportsEachRoutersLastError() {
         assertThat(errors.text()).isEqualTo("no server has responded yet");
         errors.record("b:1", "refused");
         nanos.set(TimeUnit.SECONDS.toNanos(28));
@@ -21,7 +21,7 @@ final class EndpointErrorsTest {
     }
 
     @Test
-    void noMoreRoutersAreRememberedThanThereCanBe() {
+    void limitsTheNumberOfRecordedAddresses() {
         for (int i = 0; i < 1_000; i++) {
             errors.record("router" + i + ":1", "refused");
         }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class EndpointTest {
     @Test
-    void isAHostAndAPort() {
+    void parsesHostAndPort() {
         assertThat(Endpoint.of("localhost:1")).isEqualTo(new Endpoint("localhost", 1));
         assertThat(Endpoint.of("10.0.0.1:65535")).isEqualTo(new Endpoint("10.0.0.1", 65_535));
         assertThat(Endpoint.of("[fe80::1%eth0]:7401")).isEqualTo(new Endpoint("fe80::1%eth0", 7401));
@@ -38,7 +38,7 @@ final class EndpointTest {
                 "a@b:1",
                 "a:1/b"
             })
-    void anythingElseIsNone(String text) {
+    void rejectsInvalidAddresses(String text) {
         assertThat(Endpoint.find(text)).isEmpty();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PeerLinkClient.builder().servers("localhost:7401", text))

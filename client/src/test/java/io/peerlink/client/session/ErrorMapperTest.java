@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ErrorMapperTest {
     @Test
-    void everyCodeOfTheProtocolHasItsTwin() {
+    void everyProtocolCodeHasAnSdkCode() {
         for (var code : io.peerlink.protocol.v1.ErrorCode.values()) {
             if (code != io.peerlink.protocol.v1.ErrorCode.UNRECOGNIZED
                     && code != io.peerlink.protocol.v1.ErrorCode.ERROR_CODE_UNSPECIFIED) {
@@ -35,7 +35,7 @@ class ErrorMapperTest {
     }
 
     @Test
-    void acceptsACodeOfTheFuture() {
+    void mapsAnUnrecognizedCodeToUnknown() {
         PeerLinkException mapped =
                 ErrorMapper.of(Error.newBuilder().setCodeValue(12345).build());
 
@@ -63,7 +63,7 @@ class ErrorMapperTest {
     }
 
     @Test
-    void tellsWhatTlsFound() {
+    void mapsTlsFailures() {
         assertThat(ErrorMapper.of(unavailable(new SSLHandshakeException("PKIX"), new CertificateException("no path")))
                         .code())
                 .isEqualTo(ErrorCode.UNTRUSTED_ROUTER);

@@ -13,10 +13,10 @@ class LivenessMonitorTest {
     private long now;
 
     /** Advances the clock until the verdict is not HEALTHY, and returns that verdict. */
-    private Verdict next(long heard, boolean owed) {
+    private Verdict next(long lastFrame, boolean outcomesPending) {
         for (int i = 0; i < 100; i++) {
             now += TICK;
-            Verdict verdict = liveness.check(now, heard, heard, owed);
+            Verdict verdict = liveness.check(now, lastFrame, lastFrame, outcomesPending);
             if (verdict != Verdict.HEALTHY) {
                 return verdict;
             }
@@ -25,7 +25,7 @@ class LivenessMonitorTest {
     }
 
     @Test
-    void idleItPingsThenDoubtsThenLeaves() {
+    void idleSessionPingsThenProbesThenDisconnects() {
         assertThat(next(0, false)).isEqualTo(Verdict.PING);
         assertThat(now).isEqualTo(1_700);
         liveness.pinged(now);
@@ -36,7 +36,7 @@ class LivenessMonitorTest {
     }
 
     @Test
-    void whileOutcomesAreOwedItLeavesWithinItsPatience() {
+    void disconnectsWithinTheTimeoutWhileOutcomesArePending() {
         assertThat(next(0, true)).isEqualTo(Verdict.PING);
         liveness.pinged(now);
         assertThat(next(0, true)).isEqualTo(Verdict.PROBE);
@@ -45,7 +45,7 @@ class LivenessMonitorTest {
     }
 
     @Test
-    void aLeaderThatAnswersButSettlesNothingIsDoubtedNotLeft() {
+    void responsiveLeaderWithoutProgressIsProbedButKept() {
         Verdict verdict = Verdict.HEALTHY;
         for (int i = 0; i < 50; i++) {
             now += TICK;
@@ -58,7 +58,7 @@ class LivenessMonitorTest {
     }
 
     @Test
-    void forgivesItsOwnSleep() {
+    void localPauseDoesNotCountAsSilence() {
         liveness.check(100, 50, 50, true);
 
         assertThat(liveness.check(10_000, 50, 50, true)).isNotEqualTo(Verdict.DISCONNECT);

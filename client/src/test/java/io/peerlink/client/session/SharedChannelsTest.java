@@ -15,14 +15,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SharedChannelsTest {
-    private static final SharedChannels.Way WAY =
-            new SharedChannels.Way("127.0.0.1:7401", new DefaultEventLoop(), RouterTrust.plainText());
+    private static final SharedChannels.PoolKey KEY =
+            new SharedChannels.PoolKey("127.0.0.1:7401", new DefaultEventLoop(), RouterTrust.plainText());
 
     private final SharedChannels shared = new SharedChannels();
     private final List<Wire> wires = new ArrayList<>();
 
     @Test
-    void sessionsShareConnectionsUntilTheseAreFull() {
+    void sessionsShareAConnectionUpToItsLimit() {
         List<ManagedChannel> all = take(SharedChannels.SESSIONS_MAX);
         assertThat(wires).hasSize(1);
 
@@ -35,7 +35,7 @@ class SharedChannelsTest {
     }
 
     @Test
-    void whoComesAgainAndAgainGetsAnotherConnectionAndTheOthersStay() {
+    void repeatedReconnectsMoveToANewConnectionWithoutAffectingOthers() {
         take(1);
         for (int i = 1; i < SharedChannels.TAKEN_MAX; i++) {
             take(1).get(0).shutdownNow();
@@ -48,21 +48,21 @@ class SharedChannelsTest {
     }
 
     @Test
-    void whoTrustsOthersOrIsOnAnotherThreadSharesNothing() {
+    void differentAddressTrustOrThreadPreventsSharing() {
         take(1);
-        shared.take(new SharedChannels.Way("127.0.0.1:7402", WAY.loop(), WAY.trust()), this::connect);
+        shared.take(new SharedChannels.PoolKey("127.0.0.1:7402", KEY.loop(), KEY.trust()), this::connect);
         shared.take(
-                new SharedChannels.Way(WAY.address(), WAY.loop(), new RouterTrust.Authorities(List.of())),
+                new SharedChannels.PoolKey(KEY.address(), KEY.loop(), new RouterTrust.Authorities(List.of())),
                 this::connect);
-        shared.take(new SharedChannels.Way(WAY.address(), new DefaultEventLoop(), WAY.trust()), this::connect);
+        shared.take(new SharedChannels.PoolKey(KEY.address(), new DefaultEventLoop(), KEY.trust()), this::connect);
         assertThat(wires).hasSize(4);
 
-        shared.take(new SharedChannels.Way(WAY.address(), WAY.loop(), RouterTrust.plainText()), this::connect);
+        shared.take(new SharedChannels.PoolKey(KEY.address(), KEY.loop(), RouterTrust.plainText()), this::connect);
         assertThat(wires).as("trust that is equal").hasSize(4);
     }
 
     @Test
-    void theLastOneClosesTheConnection() {
+    void lastSessionClosesTheConnection() {
         List<ManagedChannel> both = take(2);
         both.get(0).shutdownNow();
         both.get(0).shutdownNow();
@@ -74,7 +74,7 @@ class SharedChannelsTest {
     }
 
     @Test
-    void nobodyBeginsOnAConnectionThatIsNoGoodAndTheOthersStay() {
+    void retiredConnectionGetsNoNewSessionsButKeepsExistingOnes() {
         List<ManagedChannel> both = take(2);
         both.get(0).enterIdle();
         both.get(0).shutdownNow();
@@ -90,7 +90,7 @@ class SharedChannelsTest {
     }
 
     @Test
-    void aSessionEndsItsOwnCallsOnly() {
+    void shutdownCancelsOnlyTheSessionsOwnCalls() {
         List<ManagedChannel> both = take(2);
         Wire.Call first = call(both.get(0));
         Wire.Call second = call(both.get(1));
@@ -106,7 +106,7 @@ class SharedChannelsTest {
 
     private List<ManagedChannel> take(int channels) {
         return IntStream.range(0, channels)
-                .mapToObj(any -> shared.take(WAY, this::connect))
+                .mapToObj(any -> shared.take(KEY, this::connect))
                 .toList();
     }
 

@@ -22,7 +22,7 @@ class UntrustedEndpointsTest {
     }
 
     @Test
-    void oneOfSeveralEndsNothing() {
+    void oneUntrustedEndpointAmongSeveralIsNotFatal() {
         record("a:1", ErrorCode.UNTRUSTED_ROUTER);
 
         assertThat(untrusted.contains("a:1")).isTrue();
@@ -31,7 +31,7 @@ class UntrustedEndpointsTest {
     }
 
     @Test
-    void theLeaderOrAllThatAnswerEndTheSearch() {
+    void untrustedLeaderOrNoTrustedResponderIsFatal() {
         record("a:1", ErrorCode.UNTRUSTED_ROUTER);
 
         assertThat(untrusted.fatalError(Optional.of("a:1"), true).orElseThrow()).hasMessage("a:1: why");
@@ -41,7 +41,7 @@ class UntrustedEndpointsTest {
     }
 
     @Test
-    void whoIsOnlyAwayIsNotDistrusted() {
+    void unavailableEndpointIsNotMarkedUntrusted() {
         record("a:1", ErrorCode.UNAVAILABLE);
 
         assertThat(untrusted.contains("a:1")).isFalse();
@@ -49,7 +49,7 @@ class UntrustedEndpointsTest {
     }
 
     @Test
-    void aRedirectLeadsToWhoWasSeenOrIsNamedOtherwise(@TempDir Path directory) throws IOException {
+    void followsRedirectsOnlyToPinnedConfiguredOrLearnedAddresses(@TempDir Path directory) throws IOException {
         RouterTrust.FirstSight trust = (RouterTrust.FirstSight) RouterTrust.firstSight(directory.resolve("known"));
         EndpointSelector endpoints = new EndpointSelector(List.of("a:1"), trust::followsTo);
 
@@ -60,7 +60,9 @@ class UntrustedEndpointsTest {
         assertThat(endpoints.hint()).contains("stranger:1");
         Files.writeString(directory.resolve("known"), "torn:1 SHA256:A\n", StandardOpenOption.APPEND);
         endpoints.hint("torn:1");
-        assertThat(endpoints.hint()).as("who connects is told what is wrong").contains("torn:1");
+        assertThat(endpoints.hint())
+                .as("the connection attempt reports the corrupt entry")
+                .contains("torn:1");
         endpoints.learn(List.of("told:1"));
         endpoints.hint("told:1");
         assertThat(endpoints.hint()).contains("told:1");
