@@ -3,6 +3,15 @@ package io.peerlink.statemachine.apply;
 import io.peerlink.log.v1.Command;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.apply.message.AdvanceCursorApplier;
+import io.peerlink.statemachine.apply.message.ConversationListMigration;
+import io.peerlink.statemachine.apply.peer.AccessApplier;
+import io.peerlink.statemachine.apply.peer.CloseSessionApplier;
+import io.peerlink.statemachine.apply.peer.NameRecoveryApplier;
+import io.peerlink.statemachine.apply.peer.OpenSessionApplier;
+import io.peerlink.statemachine.apply.peer.RegisterPeerApplier;
+import io.peerlink.statemachine.apply.peer.TokenApplier;
+import io.peerlink.statemachine.apply.queue.QueueApplier;
 import io.peerlink.statemachine.state.EntryState;
 
 /**

@@ -4,6 +4,7 @@ import io.peerlink.log.v1.PeerRequest;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EntryState;
 import java.util.function.Supplier;
 

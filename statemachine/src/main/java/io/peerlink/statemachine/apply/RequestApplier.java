@@ -3,9 +3,19 @@ package io.peerlink.statemachine.apply;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SendMessage;
-import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.group.ChangeGroupApplier;
+import io.peerlink.statemachine.apply.group.CreateGroupApplier;
+import io.peerlink.statemachine.apply.group.JoinGroupApplier;
+import io.peerlink.statemachine.apply.group.LeaveGroupApplier;
+import io.peerlink.statemachine.apply.message.EndDeliveryApplier;
+import io.peerlink.statemachine.apply.message.ExpireDeliveriesApplier;
+import io.peerlink.statemachine.apply.message.MarkReadApplier;
+import io.peerlink.statemachine.apply.message.SendMessageApplier;
+import io.peerlink.statemachine.apply.peer.ProfileApplier;
+import io.peerlink.statemachine.apply.peer.PublishKeysApplier;
+import io.peerlink.statemachine.apply.peer.SetBlockedApplier;
 import io.peerlink.statemachine.state.EntryState;
 import java.util.List;
 import java.util.function.Supplier;
@@ -53,7 +63,7 @@ final class RequestApplier {
         return switch (request.getKindCase()) {
             case SEND_MESSAGE ->
                 sendMessage.apply(peer, request.getSendMessage(), bodies(request.getSendMessage(), from, count));
-            case CREATE_GROUP -> createGroup.apply(peer, request.getCreateGroup(), NameKind.GROUP);
+            case CREATE_GROUP -> createGroup.createGroup(peer, request.getCreateGroup());
             case JOIN_GROUP -> joinGroup.apply(peer, request.getJoinGroup());
             case LEAVE_GROUP -> leaveGroup.apply(peer, request.getLeaveGroup());
             case MARK_READ -> markRead.apply(peer, request.getMarkRead());
@@ -61,7 +71,7 @@ final class RequestApplier {
             case CHANGE_GROUP -> changeGroup.apply(peer, request.getChangeGroup());
             case SET_BLOCKED -> setBlocked.apply(peer, request.getSetBlocked());
             case EXPIRE_DELIVERIES -> expireDeliveries.apply(peer, request.getExpireDeliveries());
-            case CREATE_QUEUE -> sinceQueues(() -> new QueueApplier(state).create(peer, request.getCreateQueue()));
+            case CREATE_QUEUE -> sinceQueues(() -> createGroup.createQueue(peer, request.getCreateQueue()));
             case END_DELIVERY -> sinceQueues(() -> new EndDeliveryApplier(state).apply(peer, request.getEndDelivery()));
             case SET_PROFILE -> sinceQueues(() -> new ProfileApplier(state).setProfile(peer, request.getSetProfile()));
             case HIDE_PRESENCE ->

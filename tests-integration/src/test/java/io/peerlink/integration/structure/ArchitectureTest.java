@@ -1,7 +1,10 @@
 package io.peerlink.integration.structure;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.theClass;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +14,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.peerlink.server.raft.FatalFault;
+import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.apply.CommandApplier;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +24,8 @@ final class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.peerlink");
+
+    private static final String APPLY = "io.peerlink.statemachine.apply..";
 
     /** One package for each client protocol. Everything else below {@code server.edge} is the core. */
     private static final String[] ADAPTERS = {"io.peerlink.server.edge.grpc..", "io.peerlink.server.edge.web.."};
@@ -87,7 +94,7 @@ final class ArchitectureTest {
     void appliersAndTablesIterateNothingUnordered() {
         check(noClasses()
                 .that()
-                .resideInAnyPackage("io.peerlink.statemachine.apply..", "io.peerlink.statemachine.state..")
+                .resideInAnyPackage(APPLY, "io.peerlink.statemachine.state..")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(java.util.HashSet.class, java.util.concurrent.ConcurrentHashMap.class)
@@ -301,20 +308,29 @@ final class ArchitectureTest {
             check(slices().matching("io.peerlink." + group + ".(*)..").should().beFreeOfCycles());
         }
         check(slices().matching("io.peerlink.server.(**)").should().beFreeOfCycles());
+        check(slices().matching("io.peerlink.statemachine.(**)").should().beFreeOfCycles());
     }
 
+    /** Appliers are public so that they can call each other across packages. State must still change only through the log. */
     @Test
-    void appliersArePrivateToTheirPackage() {
+    void appliersAreReachableOnlyThroughTheStateMachine() {
         check(classes()
                 .that()
-                .resideInAPackage("io.peerlink.statemachine.apply")
+                .resideInAPackage(APPLY)
+                .and()
+                .doNotBelongToAnyOf(CommandApplier.class)
+                .should()
+                .onlyHaveDependentClassesThat()
+                .resideInAPackage(APPLY));
+        check(theClass(CommandApplier.class)
+                .should()
+                .onlyHaveDependentClassesThat(resideInAPackage(APPLY).or(belongToAnyOf(StateMachine.class))));
+        check(classes()
+                .that()
+                .resideInAPackage(APPLY)
                 .and()
                 .haveSimpleNameEndingWith("Applier")
-                .and()
-                .doNotHaveSimpleName("CommandApplier")
                 .should()
-                .bePackagePrivate()
-                .andShould()
                 .haveModifier(JavaModifier.FINAL));
     }
 

@@ -1,0 +1,63 @@
+package io.peerlink.statemachine.apply.group;
+
+import io.peerlink.log.v1.JoinGroup;
+import io.peerlink.state.v1.GroupRecord;
+import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.state.EntryState;
+import org.jspecify.annotations.Nullable;
+
+/** Adds a peer to a group. The new member does not receive messages that were sent before it joined. */
+public final class JoinGroupApplier {
+    private final EntryState state;
+
+    public JoinGroupApplier(EntryState state) {
+        this.state = state;
+    }
+
+    public RequestResult apply(String peer, JoinGroup request) {
+        String group = request.getGroup();
+        return switch (state.nameKind(group)) {
+            case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> new RequestResult.Refused(Rejection.UNKNOWN_NAME);
+            case PEER -> new RequestResult.Refused(Rejection.NOT_A_GROUP);
+            case GROUP, QUEUE -> {
+                boolean invited = state.peers().isInvited(peer, group);
+                Rejection refusal = refusal(peer, request, invited);
+                if (refusal != null) {
+                    yield new RequestResult.Refused(refusal);
+                }
+                if (invited) {
+                    state.peers().uninvite(peer, group);
+                    state.groups().countInvited(group, -1);
+                }
+                long last = state.messages().of(group).lastSequence();
+                // A former reader rejoins as a reader, unless an admin has invited it back.
+                boolean reads = state.groups().removeFormerReader(group, peer) && !invited;
+                state.groups().join(group, peer, last, reads ? Role.ROLE_READER : Role.ROLE_MEMBER);
+                yield new RequestResult.Done(group, state.clockMs());
+            }
+            case UNRECOGNIZED -> throw new IllegalStateException("name " + group + " of unknown kind");
+        };
+    }
+
+    private @Nullable Rejection refusal(String peer, JoinGroup request, boolean invited) {
+        String group = request.getGroup();
+        if (state.groups().member(group, peer) != null) {
+            return Rejection.ALREADY_A_MEMBER;
+        }
+        if (state.groups().isBanned(group, peer)) {
+            return Rejection.BANNED;
+        }
+        GroupRecord record = state.groups().find(group);
+        if (record != null && record.getPrivate() && !invited) {
+            return Rejection.NOT_INVITED;
+        }
+        if (state.groups().hasReachedMemberLimit(group, request.getMembersMax())) {
+            return Rejection.GROUP_FULL;
+        }
+        return state.groups().hasReachedMembershipLimit(peer, request.getMembershipsMax())
+                ? Rejection.TOO_MANY_GROUPS
+                : null;
+    }
+}

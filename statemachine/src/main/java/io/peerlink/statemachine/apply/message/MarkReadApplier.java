@@ -1,0 +1,118 @@
+package io.peerlink.statemachine.apply.message;
+
+import io.peerlink.log.v1.MarkRead;
+import io.peerlink.state.v1.ReceiptKind;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.shared.Receipts;
+import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.Entitlements;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.OpenConversation;
+import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.UndeliveredRanges;
+import io.peerlink.statemachine.store.Transaction;
+
+/** Advances a peer's read mark and sends read receipts to the senders of the newly read messages. */
+public final class MarkReadApplier {
+    /** The maximum cost of one scan of read messages, counted as messages plus KiB. */
+    private static final int COST_MAX = 10_000;
+
+    private final EntryState state;
+    private final LatestRow rows;
+
+    public MarkReadApplier(EntryState state) {
+        this.state = state;
+        this.rows = new LatestRow(state.transaction());
+    }
+
+    /** Clears the row cache at the start of a command. */
+    public void begin() {
+        rows.forget();
+    }
+
+    public RequestResult apply(String reader, MarkRead request) {
+        Transaction transaction = state.transaction();
+        String conversation = request.getConversation();
+        boolean unused = Conversations.isDirect(conversation)
+                && state.messages().of(conversation).lastSequence() == 0;
+        // An id with a zero byte could form the key prefix of another peer's marks.
+        if (unused || conversation.indexOf(0) >= 0 || !Entitlements.isParticipant(transaction, conversation, reader)) {
+            return new RequestResult.Refused(Rejection.UNKNOWN_CONVERSATION);
+        }
+        long delivered = Marks.DELIVERED.watermark(transaction, conversation, reader);
+        long upTo = request.getUpToSequence() == 0 ? delivered : request.getUpToSequence();
+        if (Long.compareUnsigned(upTo, delivered) > 0) {
+            // The mark stops at the last delivered message, so that no undelivered one is reported as read.
+            if (!mayReferTo(reader, conversation, upTo)) {
+                return new RequestResult.Refused(Rejection.NOT_DELIVERED);
+            }
+            upTo = delivered;
+        }
+        long before = Marks.READ.watermark(transaction, conversation, reader);
+        if (upTo > before) {
+            long oldest = state.messages().sealed(conversation).firstSequence();
+            // Skip trimmed messages: their senders are no longer known, and scanning deleted rows is slow.
+            long first = Math.max(before + 1, oldest);
+            if (first <= upTo) {
+                long costLimit = Math.max(1, Math.min(COST_MAX, state.scanBudgetLeft()));
+                sendReceipts(
+                        new ScheduledTask(
+                                ScheduledTask.Type.READING, state.clockMs(), conversation, first, upTo, reader),
+                        (int) costLimit);
+            }
+            state.chargeScan(1 + rows.takeCost());
+            Marks.READ.raise(transaction, conversation, reader, new Marks.Step(upTo, state.clockMs()), oldest);
+        }
+        return new RequestResult.Done(conversation, state.clockMs());
+    }
+
+    /** Returns true if the reader's mark may refer to this message although it was not delivered to the reader. */
+    private boolean mayReferTo(String reader, String conversation, long sequence) {
+        OpenConversation messages = state.messages().of(conversation);
+        if (!state.entry().supports(Formats.APPLICATIONS)) {
+            return sequence >= messages.firstSequence()
+                    && UndeliveredRanges.hasPassed(state.transaction(), conversation, reader, sequence);
+        }
+        // A former member must not learn how many messages followed its departure.
+        Interval membership = Entitlements.latest(state.transaction(), conversation, reader, Interval.OPEN);
+        return membership != null && sequence > 0 && sequence <= Math.min(membership.last(), messages.lastSequence());
+    }
+
+    /** Continues the work that {@link #apply} deferred. */
+    public void resume(ScheduledTask due, RowBudget budget, long reserve) {
+        begin();
+        long costLimit = Math.min(COST_MAX, budget.above(reserve));
+        budget.charge(sendReceipts(due, (int) Math.max(1, costLimit)));
+    }
+
+    /**
+     * Appends read receipts to the inboxes of the senders, and schedules what exceeds {@code costMax} for later ticks.
+     *
+     * @return the cost of the work done
+     */
+    private long sendReceipts(ScheduledTask due, int costMax) {
+        long[] cost = new long[1];
+        // Each membership gets its own receipts, so that no range covers messages sent while the reader was not a
+        // member.
+        Interval passed = new Interval(due.number(), due.upTo());
+        Entitlements.walk(state.transaction(), due.name(), due.peer(), passed, part -> {
+            ReadMessages read = new ReadMessages(state, rows, due, part, costMax);
+            read.senders()
+                    .forEach((sender, ranges) -> ranges.forEach(range -> state.inboxes()
+                            .of(sender)
+                            .appendReceipt(Receipts.of(state, ReceiptKind.READ, due.peer(), due.name(), range))));
+            cost[0] += read.cost();
+            boolean stops = (cost[0] >= costMax || read.last() < part.last()) && read.last() < due.upTo();
+            if (stops) {
+                state.taskQueue().put(due.rest(read.last() + 1, due.upTo()));
+            }
+            return !stops;
+        });
+        return cost[0];
+    }
+}

@@ -1,0 +1,275 @@
+package io.peerlink.statemachine.apply.message;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.SendMessage;
+import io.peerlink.state.v1.MemberRecord;
+import io.peerlink.state.v1.NameKind;
+import io.peerlink.state.v1.ReplyRecord;
+import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.queue.JobLifecycle;
+import io.peerlink.statemachine.apply.queue.QueueApplier;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.InboxShares;
+import io.peerlink.statemachine.state.OpenConversation;
+import io.peerlink.statemachine.state.OpenInbox;
+import io.peerlink.statemachine.state.OpenInbox.Accounting;
+import io.peerlink.statemachine.state.OpenQueue;
+import io.peerlink.statemachine.state.Replies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Appends messages to their conversation, and adds a pointer to them to every recipient's inbox. */
+public final class SendMessageApplier {
+    /**
+     * The maximum number of inbox pointers that one entry may create for group messages. Pointers stay in memory until the entry is
+     * committed, and sends that alternate between two large groups cannot share them. Without this limit, such a burst would exhaust the
+     * heap of every router, and again on each replay.
+     */
+    private static final int POINTERS_MAX = 500_000;
+
+    private static final Members NO_MEMBERS = new Members(List.of(), List.of());
+
+    private final EntryState state;
+    // Routes by sender and then by recipient name. Each is resolved once per entry.
+    private final Map<String, Map<String, Route>> routes = new TreeMap<>();
+    // Members by group, shared by all senders.
+    private final Map<String, Members> members = new TreeMap<>();
+    private @Nullable Route lastRoute;
+    private long groupChanges;
+    private long blockChanges;
+    private int pointers;
+
+    public SendMessageApplier(EntryState state) {
+        this.state = state;
+    }
+
+    /** The destination of one sender's messages to one name: a queue, or a list of inboxes. A group send skips the sender's inbox. */
+    private record Route(
+            String sender,
+            String to,
+            OpenConversation conversation,
+            List<OpenInbox> inboxes,
+            @Nullable OpenQueue queue) {
+        boolean isDirect() {
+            return Conversations.isDirect(conversation.conversation());
+        }
+    }
+
+    /** A group's members and their inboxes. Valid while the group returns the same list instance. */
+    private record Members(List<String> names, List<OpenInbox> inboxes) {}
+
+    /** Sends {@code bodies}, which are some or all of the request's bodies, and returns the result of the first. */
+    public RequestResult apply(String sender, SendMessage request, List<ByteString> bodies) {
+        Route route = knownRoute(sender, request.getTo());
+        if (route == null) {
+            NameKind kind = state.nameKind(request.getTo());
+            Rejection refusal = refusal(sender, request.getTo(), kind);
+            if (refusal == null && kind == NameKind.GROUP) {
+                // Check the limit before resolving the members' inboxes, which is expensive for a large group.
+                refusal = fanOutRefusal();
+            }
+            if (refusal != null) {
+                return new RequestResult.Refused(refusal);
+            }
+            route = newRoute(sender, request.getTo(), kind);
+            routes.computeIfAbsent(sender, any -> new TreeMap<>()).put(request.getTo(), route);
+        }
+        lastRoute = route;
+        boolean direct = route.isDirect();
+        if (route.queue() != null) {
+            return enqueue(route, route.queue(), request, bodies);
+        }
+        if (request.getReplyToSequence() > 0
+                && state.entry().supports(Formats.APPLICATIONS)
+                && new QueueApplier(state).isStaleReply(sender, request)) {
+            return new RequestResult.Refused(Rejection.LEASE_LOST);
+        }
+        InboxAdmission admission =
+                direct ? new InboxAdmission(state, route.inboxes().get(0), sender, request) : null;
+        Rejection full = admission == null ? fanOutRefusal() : admission.refusal();
+        if (full != null) {
+            return new RequestResult.Refused(full);
+        }
+        Accounting accounting =
+                admission == null ? Accounting.GROUP : admission.isCharged() ? Accounting.CHARGED : Accounting.DIRECT;
+        OpenConversation conversation = route.conversation();
+        long sequence = conversation.append(sender, request, bodies);
+        long bytes = bytes(bodies) + request.getMetadata().size();
+        for (OpenInbox recipient : route.inboxes()) {
+            boolean isAddressed = direct || !recipient.peer().equals(sender);
+            if (isAddressed
+                    && !recipient.appendMessages(
+                            conversation.conversation(),
+                            sender,
+                            sequence,
+                            bodies.size(),
+                            bytes,
+                            request.getNoReceipts(),
+                            accounting)) {
+                pointers++;
+            }
+        }
+        if (accounting == Accounting.CHARGED) {
+            InboxShares.add(state.transaction(), route.to(), sender, bodies.size(), bytes);
+        }
+        if (direct) {
+            indexReply(route, request, sequence, bodies.size());
+        }
+        return new RequestResult.Sent(
+                conversation.conversation(),
+                sequence,
+                state.clockMs(),
+                route.inboxes().size() - (direct ? 0 : 1));
+    }
+
+    private @Nullable Rejection fanOutRefusal() {
+        return pointers >= POINTERS_MAX ? Rejection.FANOUT_LIMITED : null;
+    }
+
+    /** Adds jobs to a queue. The limits are checked once per request, so one request can exceed them. */
+    private RequestResult enqueue(Route route, OpenQueue queue, SendMessage request, List<ByteString> bodies) {
+        if (InboxAdmission.reaches(queue.size(), request.getInboxMax())) {
+            return new RequestResult.Refused(Rejection.QUEUE_FULL);
+        }
+        if (InboxAdmission.reaches(queue.record().getBytes(), request.getInboxBytesMax())) {
+            return new RequestResult.Refused(Rejection.QUEUE_BYTES_FULL);
+        }
+        route.conversation().holdsJobs();
+        long first = route.conversation().append(route.sender(), request, bodies);
+        // A lease returns the metadata once for each range of jobs, so it counts for each job.
+        long bytes =
+                bytes(bodies) + (long) bodies.size() * request.getMetadata().size();
+        new JobLifecycle(state, queue).add(first, bodies.size(), bytes, route.sender(), request);
+        return new RequestResult.Sent(queue.name(), first, state.clockMs(), 1);
+    }
+
+    /** Indexes the first of the messages, which the recipient's inbox has just received, if they answer another one. */
+    private void indexReply(Route route, SendMessage request, long sequence, int count) {
+        String conversation = request.getReplyToConversation();
+        if (request.getReplyToSequence() > 0
+                && conversation.indexOf(0) < 0
+                && state.entry().hasQueuesAndChat()) {
+            state.replies()
+                    .add(
+                            new Replies.Request(route.to(), conversation, request.getReplyToSequence()),
+                            route.sender(),
+                            ReplyRecord.newBuilder()
+                                    .setSequence(sequence)
+                                    .setInboxSequence(route.inboxes().get(0).head() - count + 1)
+                                    .build());
+        }
+    }
+
+    /** Returns the number of leading messages that get the same admission decision. Each such part is applied separately. */
+    public int countWithSameResult(String sender, SendMessage request, List<ByteString> bodies) {
+        boolean limited = bodies.size() > 1
+                && (request.getInboxMax() != 0 || request.getInboxBytesMax() != 0)
+                && state.entry().hasQueuesAndChat()
+                && state.nameKind(request.getTo()) == NameKind.PEER;
+        return limited
+                ? new InboxAdmission(state, state.inboxes().of(request.getTo()), sender, request)
+                        .countWithSameResult(bodies)
+                : bodies.size();
+    }
+
+    private static long bytes(List<ByteString> bodies) {
+        long bytes = 0;
+        for (ByteString body : bodies) {
+            bytes += body.size();
+        }
+        return bytes;
+    }
+
+    private @Nullable Rejection refusal(String sender, String to, NameKind kind) {
+        return switch (kind) {
+            // A blocked sender gets the same error as for an unknown name.
+            case PEER -> state.peers().isBlocked(to, sender) ? Rejection.UNKNOWN_NAME : null;
+            case GROUP, QUEUE -> {
+                MemberRecord member = state.groups().member(to, sender);
+                if (member == null) {
+                    yield Rejection.NOT_A_MEMBER;
+                }
+                yield member.getRole() == Role.ROLE_READER ? Rejection.READ_ONLY : null;
+            }
+            case NAME_KIND_UNSPECIFIED, DELETED_GROUP -> Rejection.UNKNOWN_NAME;
+            case UNRECOGNIZED -> throw new IllegalStateException("name " + to + " of unknown kind");
+        };
+    }
+
+    private @Nullable Route knownRoute(String sender, String to) {
+        if (groupChanges != state.groups().changes()) {
+            groupChanges = state.groups().changes();
+            blockChanges = -1;
+        }
+        if (blockChanges != state.peers().blockChanges()) {
+            blockChanges = state.peers().blockChanges();
+            routes.clear();
+            lastRoute = null;
+        }
+        if (lastRoute != null && lastRoute.to().equals(to) && lastRoute.sender().equals(sender)) {
+            return lastRoute;
+        }
+        Map<String, Route> known = routes.get(sender);
+        return known == null ? null : known.get(to);
+    }
+
+    // Returns the members' inboxes. Lists are compared by identity, because comparing thousands of names costs as much
+    // as the lookups.
+    @SuppressWarnings("ReferenceEquality")
+    private List<OpenInbox> inboxesOfMembers(String group) {
+        List<String> names = state.groups().members(group);
+        Members known = members.getOrDefault(group, NO_MEMBERS);
+        if (known.names() != names) {
+            known = new Members(names, inboxes(names, known));
+            members.put(group, known);
+        }
+        return known.inboxes();
+    }
+
+    /** Resolves the inboxes, reusing those of the previous member list. Both lists are sorted and usually differ by a few names. */
+    private List<OpenInbox> inboxes(List<String> names, Members before) {
+        List<OpenInbox> inboxes = new ArrayList<>(names.size());
+        int at = 0;
+        for (String name : names) {
+            // Test equals first: most names are the same instance, so it returns immediately.
+            while (at < before.names().size()
+                    && !before.names().get(at).equals(name)
+                    && before.names().get(at).compareTo(name) < 0) {
+                at++;
+            }
+            boolean isKnown =
+                    at < before.names().size() && before.names().get(at).equals(name);
+            inboxes.add(isKnown ? before.inboxes().get(at) : state.inboxes().of(name));
+        }
+        return inboxes;
+    }
+
+    private Route newRoute(String sender, String to, NameKind kind) {
+        return switch (kind) {
+            case PEER ->
+                new Route(
+                        sender,
+                        to,
+                        state.messages().of(Conversations.direct(sender, to)),
+                        List.of(state.inboxes().of(to)),
+                        null);
+            case GROUP -> new Route(sender, to, state.messages().of(to), inboxesOfMembers(to), null);
+            case QUEUE ->
+                new Route(
+                        sender,
+                        to,
+                        state.messages().of(to),
+                        List.of(),
+                        state.queues().of(to));
+            case NAME_KIND_UNSPECIFIED, DELETED_GROUP, UNRECOGNIZED ->
+                throw new IllegalStateException("no route to " + to);
+        };
+    }
+}

@@ -1,0 +1,41 @@
+package io.peerlink.statemachine.apply.peer;
+
+import io.peerlink.log.v1.HidePresence;
+import io.peerlink.log.v1.SetProfile;
+import io.peerlink.state.v1.ProfileRecord;
+import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.state.Directory;
+import io.peerlink.statemachine.state.EntryState;
+import java.util.stream.Stream;
+
+/** Updates the caller's directory profile and the visibility of its presence. */
+public final class ProfileApplier {
+    private final EntryState state;
+
+    public ProfileApplier(EntryState state) {
+        this.state = state;
+    }
+
+    public RequestResult setProfile(String peer, SetProfile request) {
+        if (Stream.concat(request.getTermsList().stream(), request.getTagsList().stream())
+                .anyMatch(text -> text.indexOf(0) >= 0)) {
+            return new RequestResult.Refused(Rejection.BAD_PROFILE);
+        }
+        Directory.replace(
+                state.transaction(),
+                peer,
+                ProfileRecord.newBuilder()
+                        .setDisplayName(request.getDisplayName())
+                        .setDescription(request.getDescription())
+                        .addAllTags(request.getTagsList())
+                        .addAllTerms(request.getTermsList())
+                        .build());
+        return new RequestResult.Done(peer, state.clockMs());
+    }
+
+    public RequestResult hidePresence(String peer, HidePresence request) {
+        state.peers().hidePresence(peer, request.getHidden());
+        return new RequestResult.Done(peer, state.clockMs());
+    }
+}

@@ -1,0 +1,77 @@
+package io.peerlink.statemachine.apply.peer;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Caller;
+import io.peerlink.log.v1.CreateToken;
+import io.peerlink.log.v1.JwtGrant;
+import io.peerlink.log.v1.RevokeToken;
+import io.peerlink.log.v1.TokenGrant;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.StateView.TokenView;
+import io.peerlink.statemachine.apply.shared.Callers;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Tokens;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and revokes API tokens. Creating one also deletes the peer's expired tokens. */
+public final class TokenApplier {
+    private static final long TTL_MS_MAX = Long.MAX_VALUE / 4;
+    private static final int ID_BYTES = 8;
+
+    private final EntryState state;
+
+    public TokenApplier(EntryState state) {
+        this.state = state;
+    }
+
+    public Outcome create(CreateToken command) {
+        Rejection refusal = Callers.refusal(state, command.getCaller());
+        if (refusal != null) {
+            return new Outcome.Refused(refusal);
+        }
+        String peer = command.getCaller().getPeer();
+        TokenGrant grant = command.getToken();
+        long expiresAtMs = grant.getTtlMs() <= 0 ? 0 : state.clockMs() + Math.min(grant.getTtlMs(), TTL_MS_MAX);
+        TokenView parent = parent(command.getCaller());
+        if (parent != null) {
+            if ((grant.getScopes() & ~parent.scopes()) != 0) {
+                return new Outcome.Refused(Rejection.NOT_PERMITTED);
+            }
+            if (expiresAtMs == 0 || parent.hasExpired(expiresAtMs)) {
+                expiresAtMs = parent.expiresAtMs();
+            }
+        }
+        List<TokenView> live = state.tokens().removeIf(peer, token -> token.hasExpired(state.clockMs()));
+        if (Integer.compareUnsigned(live.size(), command.getTokensMax()) >= 0) {
+            return new Outcome.Refused(Rejection.TOO_MANY_TOKENS);
+        }
+        return new Outcome.TokenCreated(state.tokens().add(peer, grant, expiresAtMs));
+    }
+
+    /** The credential whose scopes and expiry bound a new token; null for a key. */
+    private @Nullable TokenView parent(Caller caller) {
+        if (caller.hasJwt()) {
+            JwtGrant jwt = caller.getJwt();
+            return new TokenView(ByteString.EMPTY, jwt.getScopes(), "", 0, jwt.getExpiresAtMs());
+        }
+        return state.tokens().valid(caller.getPeer(), caller.getToken());
+    }
+
+    public Outcome revoke(RevokeToken command) {
+        boolean byOperator = !command.getOperator().isEmpty() && state.entry().hasQueuesAndChat();
+        Rejection refusal = byOperator ? null : Callers.refusal(state, command.getCaller());
+        if (refusal != null) {
+            return new Outcome.Refused(refusal);
+        }
+        String peer = command.getCaller().getPeer();
+        if (command.getId().size() != ID_BYTES
+                || Tokens.all(state.transaction(), peer).stream()
+                        .noneMatch(token -> token.hash().startsWith(command.getId()))) {
+            return new Outcome.Refused(Rejection.UNKNOWN_TOKEN);
+        }
+        state.tokens().removeIf(peer, token -> token.hash().startsWith(command.getId()));
+        return new Outcome.AccessChanged(state.clockMs());
+    }
+}

@@ -1,0 +1,182 @@
+package io.peerlink.statemachine.apply.queue;
+
+import io.peerlink.log.v1.CreateQueue;
+import io.peerlink.log.v1.QueueCommand;
+import io.peerlink.log.v1.SendMessage;
+import io.peerlink.state.v1.MemberRecord;
+import io.peerlink.state.v1.NameKind;
+import io.peerlink.state.v1.QueueRecord;
+import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.shared.Callers;
+import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.JobRange;
+import io.peerlink.statemachine.state.OpenQueue;
+import io.peerlink.statemachine.state.ScheduledTask;
+import org.jspecify.annotations.Nullable;
+
+/** Authorizes and executes queue commands, and runs the queues' timers. */
+public final class QueueApplier {
+    /** The maximum number of rows that one dead-letter command changes, or that one task checks. */
+    private static final int ROWS_MAX = 500;
+    /** Far above the edge's limits, and low enough that no sum or backoff overflows. */
+    private static final long DURATION_MS_MAX = 1L << 40;
+
+    private final EntryState state;
+
+    public QueueApplier(EntryState state) {
+        this.state = state;
+    }
+
+    static long clampMs(long durationMs) {
+        return Math.max(0, Math.min(durationMs, DURATION_MS_MAX));
+    }
+
+    /** Stores the settings of a queue whose group has just been created. */
+    public void create(CreateQueue request) {
+        state.queues()
+                .create(
+                        request.getGroup().getGroup(),
+                        QueueRecord.newBuilder()
+                                .setMaxAttempts(Math.max(1, request.getMaxAttempts()))
+                                .setLeaseMs(Math.max(1, clampMs(request.getLeaseMs())))
+                                .setBackoffMs(clampMs(request.getBackoffMs()))
+                                .build());
+    }
+
+    /** Fails the queue's waiting jobs and purges its dead letters, over the next ticks. Leased jobs can still be confirmed. */
+    public void delete(String name) {
+        OpenQueue queue = state.queues().of(name);
+        queue.markDeleted();
+        new JobLifecycle(state, queue)
+                .checkAt(
+                        state.clockMs(),
+                        new Interval(1, state.messages().of(name).lastSequence()));
+    }
+
+    public Outcome apply(QueueCommand command) {
+        Rejection refusal = isByOperator(command) ? null : Callers.refusal(state, command.getCaller());
+        if (refusal == null) {
+            refusal = refusal(command);
+        }
+        if (refusal != null) {
+            return new Outcome.Refused(refusal);
+        }
+        OpenQueue queue = state.queues().of(command.getQueue());
+        JobLease lease = new JobLease(state, queue, command.getCaller().getPeer(), command.getLeaseId());
+        return switch (command.getKindCase()) {
+            case LEASE -> lease.take(command.getLease(), command.getCaller().getIncarnation());
+            case EXTEND -> lease.extend();
+            case SETTLE -> lease.settle(command.getSettle().getResultsList());
+            case CHANGE_DEAD -> changeDead(queue, command.getChangeDead());
+            case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
+        };
+    }
+
+    /** Returns true if the message replies to a job whose lease the sender lost, so that another worker has run or will run it. */
+    public boolean isStaleReply(String sender, SendMessage message) {
+        String queue = message.getReplyToConversation();
+        long sequence = message.getReplyToSequence();
+        if (sequence <= 0
+                || sequence > Long.MAX_VALUE / 2
+                || queue.isEmpty()
+                || queue.indexOf(0) >= 0
+                || state.queues().find(queue) == null) {
+            return false;
+        }
+        JobRange job = JobRange.find(state.transaction(), queue, sequence, sequence);
+        if (job == null || !job.run().getSender().equals(message.getTo())) {
+            return false;
+        }
+        return switch (job.state()) {
+            case JOB_RETRY, JOB_DELAYED, JOB_LEASED, JOB_CONFIRMED -> job.wasLostBy(sender);
+            default -> false;
+        };
+    }
+
+    /** Returns true for an operator's dead-letter command. The leader has authenticated the operator, who cannot lease jobs. */
+    private static boolean isByOperator(QueueCommand command) {
+        return command.hasChangeDead() && !command.getOperator().isEmpty();
+    }
+
+    private @Nullable Rejection refusal(QueueCommand command) {
+        String name = command.getQueue();
+        String peer = command.getCaller().getPeer();
+        OpenQueue queue = state.queues().find(name);
+        if (command.hasSettle() && queue != null && queue.lease(peer, command.getLeaseId()) != null) {
+            // The sender learns the result even if the worker was removed, or the queue deleted, while the job ran.
+            return null;
+        }
+        NameKind kind = state.nameKind(name);
+        if (kind != NameKind.QUEUE) {
+            return kind == NameKind.PEER || kind == NameKind.GROUP ? Rejection.NOT_A_QUEUE : Rejection.UNKNOWN_NAME;
+        }
+        if (isByOperator(command)) {
+            return null;
+        }
+        MemberRecord member = state.groups().member(name, peer);
+        if (member == null) {
+            return Rejection.NOT_A_MEMBER;
+        }
+        boolean administers = member.getRole() == Role.ROLE_ADMIN || member.getRole() == Role.ROLE_OWNER;
+        return command.hasChangeDead() && !administers ? Rejection.ROLE_TOO_LOW : null;
+    }
+
+    private Outcome changeDead(OpenQueue queue, QueueCommand.ChangeDead change) {
+        if (state.scanBudgetLeft() == 0) {
+            return new Outcome.Refused(Rejection.RATE_LIMITED);
+        }
+        JobLifecycle lifecycle = new JobLifecycle(state, queue);
+        long next = Math.max(1, change.getFirst());
+        long count = 0;
+        for (int rows = 0; queue.record().getDeadJobs() > 0; rows++) {
+            JobRange row = JobRange.findDead(state.transaction(), queue.name(), next, Math.max(0, change.getLast()));
+            if (row == null) {
+                break;
+            }
+            if (rows == ROWS_MAX) {
+                return new Outcome.DeadLettersChanged(count, row.first());
+            }
+            JobRange dead = queue.isolate(row, next, change.getLast());
+            if (change.getPurge()) {
+                lifecycle.purgeDead(dead);
+            } else {
+                lifecycle.retryDead(dead);
+            }
+            state.chargeScan(1);
+            count += dead.run().getCount();
+            next = dead.last() + 1;
+        }
+        return new Outcome.DeadLettersChanged(count, 0);
+    }
+
+    public void timeOutLease(ScheduledTask task, long nowMs, long servingSinceMs, RowBudget budget) {
+        budget.charge(new JobLease(state, state.queues().of(task.name()), task.peer(), task.number())
+                .timeOut(nowMs, servingSinceMs));
+    }
+
+    public void checkJobs(ScheduledTask task, RowBudget budget) {
+        OpenQueue queue = state.queues().find(task.name());
+        if (queue == null) {
+            // An operator freed the name before the tick that follows the deletion.
+            return;
+        }
+        JobLifecycle lifecycle = new JobLifecycle(state, queue);
+        long next = Math.max(task.number(), state.messages().of(task.name()).firstSequence());
+        for (int rows = 0; queue.size() > 0; rows++) {
+            JobRange row = JobRange.find(state.transaction(), task.name(), next, task.upTo());
+            if (row == null) {
+                return;
+            }
+            if (rows == ROWS_MAX) {
+                state.taskQueue().put(task.rest(row.first(), task.upTo()));
+                return;
+            }
+            budget.charge(lifecycle.applyDue(row) ? 3 : 1);
+            next = row.last() + 1;
+        }
+    }
+}

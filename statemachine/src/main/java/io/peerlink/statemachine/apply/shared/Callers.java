@@ -1,0 +1,40 @@
+package io.peerlink.statemachine.apply.shared;
+
+import io.peerlink.log.v1.Caller;
+import io.peerlink.log.v1.JwtGrant;
+import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Peers;
+import io.peerlink.statemachine.state.SessionLedger;
+import org.jspecify.annotations.Nullable;
+
+/** Rechecks a caller's credential in log order, so that a command in flight cannot outlive a revocation. */
+public final class Callers {
+    private Callers() {}
+
+    /** Returns true if the JWT has not expired, its issuer owns the name, and the name is not locked. */
+    public static boolean isValid(EntryState state, String name, JwtGrant jwt) {
+        PeerRecord peer = state.peers().find(name);
+        return peer != null
+                && !jwt.getIssuer().isEmpty()
+                && Peers.activeIssuer(peer).equals(jwt.getIssuer())
+                && state.clockMs() < jwt.getExpiresAtMs();
+    }
+
+    /** Returns why the caller may no longer act, or null if it may. */
+    public static @Nullable Rejection refusal(EntryState state, Caller caller) {
+        if (caller.hasJwt()) {
+            return isValid(state, caller.getPeer(), caller.getJwt()) ? null : Rejection.BAD_TOKEN;
+        }
+        if (!caller.getToken().isEmpty()) {
+            return state.tokens().valid(caller.getPeer(), caller.getToken()) == null ? Rejection.BAD_TOKEN : null;
+        }
+        SessionLedger session = state.sessions().find(caller.getPeer(), caller.getIncarnation());
+        if (session == null) {
+            return Rejection.UNKNOWN_INCARNATION;
+        }
+        PeerRecord peer = state.peers().find(caller.getPeer());
+        return peer == null || peer.getKeyChanges() != session.keyChanges() ? Rejection.WRONG_KEY : null;
+    }
+}
