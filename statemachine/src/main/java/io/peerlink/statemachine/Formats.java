@@ -34,7 +34,7 @@ public final class Formats {
     private Formats() {}
 
     /** Refuses a log entry that this version cannot apply. The message says how to proceed. */
-    static void requireReadable(int format, LogPosition position) {
+    public static void requireReadable(int format, LogPosition position) {
         if (format >= BASELINE && format <= NEWEST) {
             return;
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.RaiseFormat;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.state.Tables;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Request;
+import io.peerlink.statemachine.engine.StateMachine;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HexFormat;

@@ -6,6 +6,7 @@ import io.peerlink.log.v1.Batch;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.InboxPage;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.state.RunningHash;
 import io.peerlink.statemachine.store.RocksStore;

@@ -9,6 +9,7 @@ import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.QueueModel.Job;
 import io.peerlink.statemachine.QueueModel.Lease;
 import io.peerlink.statemachine.QueueView.State;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import io.peerlink.statemachine.state.Tables;

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.nio.file.Path;
 import java.util.Collections;

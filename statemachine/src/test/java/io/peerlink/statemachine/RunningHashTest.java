@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.nio.file.Path;
 import java.util.List;

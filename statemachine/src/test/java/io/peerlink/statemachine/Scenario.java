@@ -10,6 +10,7 @@ import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.MessagesView;
 import io.peerlink.statemachine.StateView.ReceiptView;
 import io.peerlink.statemachine.StateView.RecipientState;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import io.peerlink.statemachine.store.ColumnFamily;

@@ -19,6 +19,7 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.StateView.PeerKeysView;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.state.SessionLedger;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -15,6 +15,7 @@ import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.StateView.TokenView;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.store.ColumnFamily;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.peerlink.server.backup;
 
 import io.peerlink.statemachine.StateDigest;
-import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.io.IOException;
 import java.nio.file.Files;

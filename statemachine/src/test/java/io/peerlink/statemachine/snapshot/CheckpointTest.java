@@ -12,7 +12,7 @@ import io.peerlink.state.v1.CheckpointManifest;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

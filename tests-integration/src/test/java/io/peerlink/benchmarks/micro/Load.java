@@ -11,7 +11,7 @@ import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SessionRequests;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

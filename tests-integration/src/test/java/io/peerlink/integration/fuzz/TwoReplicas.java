@@ -20,7 +20,7 @@ import io.peerlink.statemachine.ApplyResult;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import java.util.List;
 
 /**

@@ -6,7 +6,7 @@ import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.HostPort;
 import io.peerlink.server.config.ServerConfig.RouterAddress;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.store.ColumnFamily;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.peerlink.integration.simulation;
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.ColumnFamily;

@@ -14,8 +14,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.peerlink.server.raft.FatalFault;
-import io.peerlink.statemachine.StateMachine;
 import io.peerlink.statemachine.apply.CommandApplier;
+import io.peerlink.statemachine.engine.StateMachine;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

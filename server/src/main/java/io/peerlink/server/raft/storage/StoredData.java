@@ -8,7 +8,7 @@ import io.peerlink.server.raft.DamagedDataException;
 import io.peerlink.server.raft.transport.RaftMembers;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointException;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;

@@ -11,7 +11,7 @@ import io.peerlink.server.raft.storage.RaftConfigBackup;
 import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -13,7 +13,7 @@ import io.peerlink.server.raft.node.ReplicatedStateMachine;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.peerlink.server.raft.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.DamagedDataException;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
-import io.peerlink.statemachine.StateMachine;
+import io.peerlink.statemachine.engine.StateMachine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,7 +1,13 @@
-package io.peerlink.statemachine;
+package io.peerlink.statemachine.engine;
 
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
+import io.peerlink.statemachine.ApplyResult;
+import io.peerlink.statemachine.Effect;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.apply.CommandApplier;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
