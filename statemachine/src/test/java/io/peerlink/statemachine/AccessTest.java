@@ -30,28 +30,17 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Outcome.RequestResult;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests access control: registration, keys, group roles and block lists. */
+@ExtendWith(ScenarioExtension.class)
 final class AccessTest {
 
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol", "dave");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    AccessTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol", "dave");
     }
 
     @Test

@@ -6,29 +6,18 @@ import static io.peerlink.statemachine.Scenario.TTL_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.statemachine.StateView.Backlog;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the total backlog of all inboxes. */
+@ExtendWith(ScenarioExtension.class)
 final class BacklogTest {
     private static final int ALL = 100;
 
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    BacklogTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
     }
 
     private Backlog afterTick(int peersMax) {

@@ -9,30 +9,24 @@ import static io.peerlink.statemachine.Scenario.TTL_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.statemachine.Outcome.RequestResult;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests which changes affect the content digest, and which affect only the full digest. */
+@ExtendWith(ScenarioExtension.class)
 final class ContentDigestTest {
-    @TempDir
-    Path directory;
-
-    private Scenario scenario;
+    private final Scenario scenario;
     private StateDigest before;
 
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob", "mallory");
-        scenario.execute("alice", createPrivateGroup("closed"));
-        before = scenario.view().digest();
+    ContentDigestTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "mallory");
     }
 
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    @BeforeEach
+    void setUp() {
+        scenario.execute("alice", createPrivateGroup("closed"));
+        before = scenario.view().digest();
     }
 
     private void assertOnlyBookkeepingChanged() {

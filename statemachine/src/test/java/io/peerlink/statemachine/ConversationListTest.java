@@ -4,26 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The migration and the limits of conversation lists. {@code ModelTest} checks their order and counts. */
+@ExtendWith(ScenarioExtension.class)
 final class ConversationListTest {
     private static final long TTL_MS = 1_000_000;
 
     private final Scenario scenario;
 
-    ConversationListTest(@TempDir Path directory) {
-        scenario = new Scenario(directory);
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    ConversationListTest(Scenario scenario) {
+        this.scenario = scenario;
     }
 
     @Test

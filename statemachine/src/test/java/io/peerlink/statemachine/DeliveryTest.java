@@ -16,30 +16,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.StateView.RecipientState;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests message delivery: inboxes, receipts, groups, expiry and retention. */
+@ExtendWith(ScenarioExtension.class)
 final class DeliveryTest {
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    DeliveryTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
     }
 
     @Test

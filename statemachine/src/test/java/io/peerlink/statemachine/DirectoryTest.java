@@ -6,24 +6,18 @@ import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SetProfile;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(ScenarioExtension.class)
 final class DirectoryTest {
     private final Scenario scenario;
 
-    DirectoryTest(@TempDir Path directory) {
-        scenario = new Scenario(directory);
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    DirectoryTest(Scenario scenario) {
+        this.scenario = scenario;
     }
 
     @BeforeEach

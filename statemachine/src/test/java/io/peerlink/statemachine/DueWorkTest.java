@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tasks that one entry schedules for the same time share a row. Ticks with a small budget must consume it incrementally. */
+@ExtendWith(ScenarioExtension.class)
 final class DueWorkTest {
     private static final long TTL = 100;
     private static final long LONG = Long.MAX_VALUE / 8;
@@ -26,51 +28,49 @@ final class DueWorkTest {
     Path directory;
 
     @Test
-    void nextTickResumesAPartlyProcessedTaskRow() {
-        try (Scenario scenario = new Scenario(directory.resolve("one")).peers("a", "b", "c", "d", "e", "f")) {
-            LogPosition sent = sendToAll(scenario.machine);
-            long now = scenario.view().clockMs() + TTL;
+    void nextTickResumesAPartlyProcessedTaskRow(Scenario scenario) {
+        scenario.peers("a", "b", "c", "d", "e", "f");
+        LogPosition sent = sendToAll(scenario.machine);
+        long now = scenario.view().clockMs() + TTL;
 
-            // Each task costs eight rows: its own, the message's, and the reads and writes for two peers.
-            List<Set<String>> expired = new ArrayList<>();
-            LogPosition position = next(sent);
-            scenario.machine.apply(position, batch(now, tick(LONG, LONG, 11)));
-            expired.add(expiredRecipients(scenario.machine));
-            Checkpoint checkpoint = scenario.machine.checkpoint(directory.resolve("checkpoints"), position);
-            try (StateMachine restored = StateMachine.open(directory.resolve("two"), checkpoint)) {
-                for (int i = 0; i < 2; i++) {
-                    position = next(position);
-                    restored.apply(position, batch(now, tick(LONG, LONG, 11)));
-                    expired.add(expiredRecipients(restored));
-                }
+        // Each task costs eight rows: its own, the message's, and the reads and writes for two peers.
+        List<Set<String>> expired = new ArrayList<>();
+        LogPosition position = next(sent);
+        scenario.machine.apply(position, batch(now, tick(LONG, LONG, 11)));
+        expired.add(expiredRecipients(scenario.machine));
+        Checkpoint checkpoint = scenario.machine.checkpoint(directory.resolve("checkpoints"), position);
+        try (StateMachine restored = StateMachine.open(directory.resolve("two"), checkpoint)) {
+            for (int i = 0; i < 2; i++) {
+                position = next(position);
+                restored.apply(position, batch(now, tick(LONG, LONG, 11)));
+                expired.add(expiredRecipients(restored));
             }
-            assertThat(expired.get(0)).containsExactly("b", "c");
-            assertThat(expired.get(1)).containsExactly("b", "c", "d", "e");
-            assertThat(expired.get(2)).containsExactly("b", "c", "d", "e", "f");
         }
+        assertThat(expired.get(0)).containsExactly("b", "c");
+        assertThat(expired.get(1)).containsExactly("b", "c", "d", "e");
+        assertThat(expired.get(2)).containsExactly("b", "c", "d", "e", "f");
     }
 
     @Test
-    void tasksScheduledBeforeAndAfterATickInOneEntryAreKept() {
-        try (Scenario scenario = new Scenario(directory.resolve("one")).peers("a", "b", "c", "d")) {
-            StateMachine machine = scenario.machine;
-            long now = scenario.view().clockMs();
-            LogPosition position = next(scenario.view().applied());
-            machine.apply(
-                    position,
-                    batch(
-                            now,
-                            requests("a", 1, 1, 0, List.of(send("b", "x", TTL), send("c", "x", TTL))),
-                            tick(LONG, LONG, 1_000),
-                            requests("a", 1, 3, 0, List.of(send("d", "x", TTL), send("b", "y", TTL)))));
-            position = next(position);
-            machine.apply(position, batch(now + TTL, tick(LONG, LONG, 1_000)));
+    void tasksScheduledBeforeAndAfterATickInOneEntryAreKept(Scenario scenario) {
+        scenario.peers("a", "b", "c", "d");
+        StateMachine machine = scenario.machine;
+        long now = scenario.view().clockMs();
+        LogPosition position = next(scenario.view().applied());
+        machine.apply(
+                position,
+                batch(
+                        now,
+                        requests("a", 1, 1, 0, List.of(send("b", "x", TTL), send("c", "x", TTL))),
+                        tick(LONG, LONG, 1_000),
+                        requests("a", 1, 3, 0, List.of(send("d", "x", TTL), send("b", "y", TTL)))));
+        position = next(position);
+        machine.apply(position, batch(now + TTL, tick(LONG, LONG, 1_000)));
 
-            assertThat(expiredRecipients(machine)).containsExactly("b", "c", "d");
-            assertThat(machine.view().inboxState("a").orElseThrow().head())
-                    .as("two for b")
-                    .isEqualTo(4);
-        }
+        assertThat(expiredRecipients(machine)).containsExactly("b", "c", "d");
+        assertThat(machine.view().inboxState("a").orElseThrow().head())
+                .as("two for b")
+                .isEqualTo(4);
     }
 
     /** Returns the peers for which a's inbox has an expiry receipt. */

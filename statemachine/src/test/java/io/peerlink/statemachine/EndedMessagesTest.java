@@ -8,27 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.StateView.RecipientState;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the receipts for expired messages and their neighbours. */
+@ExtendWith(ScenarioExtension.class)
 final class EndedMessagesTest {
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    EndedMessagesTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
     }
 
     /** A sender that missed the EXPIRED receipt would otherwise treat the message as delivered and read. */

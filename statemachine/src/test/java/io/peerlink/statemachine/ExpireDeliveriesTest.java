@@ -7,27 +7,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.statemachine.StateView.InboxRange;
 import io.peerlink.statemachine.StateView.RecipientState;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A recipient ends messages that it skipped, before a tick does. */
+@ExtendWith(ScenarioExtension.class)
 final class ExpireDeliveriesTest {
-    private Scenario scenario;
+    private final Scenario scenario;
+
+    ExpireDeliveriesTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
+    }
 
     @BeforeEach
-    void sendFour(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob");
+    void sendFour() {
         for (String body : new String[] {"1", "2", "3", "4"}) {
             scenario.execute("alice", send("bob", body, Scenario.TTL_MS));
         }
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
     }
 
     @Test

@@ -18,33 +18,27 @@ import io.peerlink.log.v1.Request;
 import io.peerlink.state.v1.Role;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests that a reader cannot regain the right to send by rejoining. Bob is a reader in alice's public group. */
+@ExtendWith(ScenarioExtension.class)
 final class FormerReaderTest {
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
+    FormerReaderTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
+    }
 
     @BeforeEach
     void muteBob() {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol");
         done("alice", createGroup("team"));
         done("bob", joinGroup("team"));
         done("carol", joinGroup("team"));
         done("alice", setRole("team", "bob", Role.ROLE_READER, false));
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
     }
 
     @Test

@@ -12,25 +12,19 @@ import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.KeyCodec;
-import java.nio.file.Path;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An operator frees the name of a deleted group or queue, and its next owner inherits nothing. */
+@ExtendWith(ScenarioExtension.class)
 final class FreeNameTest {
     private static final Outcome FREED = new Outcome.NameFreed(true);
 
     private final Scenario scenario;
 
-    FreeNameTest(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol", "mallory");
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    FreeNameTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol", "mallory");
     }
 
     @Test

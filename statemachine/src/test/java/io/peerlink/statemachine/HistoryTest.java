@@ -8,32 +8,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.StateView.HistoryPage;
 import io.peerlink.statemachine.StateView.MessagesView;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the size limits of history pages, and that paging returns every message once. */
+@ExtendWith(ScenarioExtension.class)
 final class HistoryTest {
     private static final int QUARTER = StateView.HISTORY_BODY_BYTES_MAX / 4;
 
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice");
-        scenario.execute("alice", createGroup("team"));
+    HistoryTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice");
     }
 
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    @BeforeEach
+    void setUp() {
+        scenario.execute("alice", createGroup("team"));
     }
 
     @Test

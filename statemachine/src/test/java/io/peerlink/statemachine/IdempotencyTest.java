@@ -8,23 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.Command;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests sends with an idempotency key. */
+@ExtendWith(ScenarioExtension.class)
 final class IdempotencyTest {
     private final Scenario scenario;
 
-    IdempotencyTest(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob");
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    IdempotencyTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
     }
 
     @Test

@@ -4,22 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.util.Collections;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(ScenarioExtension.class)
 final class InboxShareTest {
     private final Scenario scenario;
 
-    InboxShareTest(@TempDir Path directory) {
-        scenario = new Scenario(directory);
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    InboxShareTest(Scenario scenario) {
+        this.scenario = scenario;
     }
 
     @Test

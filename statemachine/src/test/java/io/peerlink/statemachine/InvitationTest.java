@@ -10,30 +10,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the limits on a peer's pending group invitations. */
+@ExtendWith(ScenarioExtension.class)
 final class InvitationTest {
     private static final int TEN_EACH = 100;
 
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    InvitationTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
     }
 
     @Test

@@ -14,14 +14,13 @@ import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.log.v1.OpenSession;
 import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.Request;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Names that a JWT issuer owns. The issuer "shop" owns carol, and keys own alice and bob. */
+@ExtendWith(ScenarioExtension.class)
 final class IssuerTest {
     private static final Outcome BAD_TOKEN = new Outcome.Refused(Rejection.BAD_TOKEN);
     private static final Outcome NAME_TAKEN = new Outcome.Refused(Rejection.NAME_TAKEN);
@@ -31,15 +30,10 @@ final class IssuerTest {
     private final Scenario scenario;
     private final long expiresAtMs;
 
-    IssuerTest(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob");
+    IssuerTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
         scenario.one(register("carol", "shop", ByteString.EMPTY));
         expiresAtMs = scenario.timeMs + 60_000;
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
     }
 
     @Test
@@ -184,15 +178,13 @@ final class IssuerTest {
     }
 
     @Test
-    void olderFormatIgnoresSubjectsAndReservedNames(@TempDir Path directory) {
+    void olderFormatIgnoresSubjectsAndReservedNames(Scenario older) {
         Command.Builder reserved = login("dana", "1").toBuilder();
         reserved.getRegisterPeerBuilder().setReserved(true);
-        try (Scenario older = new Scenario(directory)) {
-            older.format = Formats.QUEUES_AND_CHAT;
+        older.format = Formats.QUEUES_AND_CHAT;
 
-            assertThat(older.one(reserved.build())).isEqualTo(new Outcome.Registered(true));
-            assertThat(older.view().jwtOwner("dana").orElseThrow().subject()).isEmpty();
-        }
+        assertThat(older.one(reserved.build())).isEqualTo(new Outcome.Registered(true));
+        assertThat(older.view().jwtOwner("dana").orElseThrow().subject()).isEmpty();
         assertThat(scenario.one(reserved.build())).isEqualTo(new Outcome.Refused(Rejection.NAME_RESERVED));
     }
 

@@ -10,35 +10,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the outcomes kept for retries. The newest are stored in the incarnation's row, and the others in separate rows. */
+@ExtendWith(ScenarioExtension.class)
 final class KeptOutcomesTest {
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory);
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    KeptOutcomesTest(Scenario scenario) {
+        this.scenario = scenario;
     }
 
     @Test

@@ -11,16 +11,15 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.QueueCommand.Action;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests lease timeouts for prefetched jobs, after an outage, and with a late reply. */
+@ExtendWith(ScenarioExtension.class)
 final class LeaseTimeoutTest {
     private static final long TTL_MS = 10_000_000;
     private static final long LEASE_MS = 6_000;
@@ -28,13 +27,8 @@ final class LeaseTimeoutTest {
     private final Scenario scenario;
     private long leaseId;
 
-    LeaseTimeoutTest(@TempDir Path directory) {
-        scenario = new Scenario(directory);
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    LeaseTimeoutTest(Scenario scenario) {
+        this.scenario = scenario;
     }
 
     private void queueOf(int count, int maxAttempts) {

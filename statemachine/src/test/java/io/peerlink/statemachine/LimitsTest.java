@@ -8,29 +8,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the limits that the leader writes into requests. */
+@ExtendWith(ScenarioExtension.class)
 final class LimitsTest {
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    LimitsTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
     }
 
     @Test

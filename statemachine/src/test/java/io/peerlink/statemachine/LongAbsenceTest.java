@@ -11,34 +11,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests that a large backlog is processed in bounded steps, so that no single entry handles all of it. */
+@ExtendWith(ScenarioExtension.class)
 final class LongAbsenceTest {
     private static final int BATCH_SIZE = 1_000;
     private static final long LONG = 1_000_000;
 
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    LongAbsenceTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
     }
 
     @Test

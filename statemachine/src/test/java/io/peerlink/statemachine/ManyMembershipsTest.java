@@ -14,18 +14,17 @@ import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.store.Row;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Table;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Bob repeatedly joins a group, sends and leaves. A query about one sequence must not read all of his memberships. */
+@ExtendWith(ScenarioExtension.class)
 final class ManyMembershipsTest {
     private static final int ROUNDS = 200;
     private static final long TTL = 1_000_000;
@@ -34,15 +33,15 @@ final class ManyMembershipsTest {
     /** The maximum number of rows that one query may read. */
     private static final int ROWS_MAX = 6;
 
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
+    ManyMembershipsTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
+    }
 
     /** In round n, bob is a member for his own message 3n + 1 and for message 3n + 2, but not for message 3n + 3. */
     @BeforeEach
     void joinAndLeaveRepeatedly() {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol");
         scenario.execute("alice", createGroup("team"));
         for (int i = 0; i < ROUNDS; i++) {
             scenario.execute("bob", joinGroup("team"), send("team", "it's me", TTL));
@@ -50,11 +49,6 @@ final class ManyMembershipsTest {
             scenario.execute("bob", leaveGroup("team"));
             scenario.execute("alice", send("team", "gone", TTL));
         }
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
     }
 
     @Test

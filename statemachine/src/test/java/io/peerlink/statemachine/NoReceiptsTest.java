@@ -4,27 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.StateView.RecipientState;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A message sent without receipts has a status, but no receipt covers it. */
+@ExtendWith(ScenarioExtension.class)
 final class NoReceiptsTest {
     private static final long TTL_MS = 60_000;
 
     private final Scenario scenario;
 
-    NoReceiptsTest(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol");
+    NoReceiptsTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
         scenario.execute("alice", Commands.createGroup("team"));
         scenario.execute("bob", Commands.joinGroup("team"));
         scenario.execute("carol", Commands.joinGroup("team"));
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
     }
 
     @Test

@@ -10,34 +10,23 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the limits that all commands of one log entry share. */
+@ExtendWith(ScenarioExtension.class)
 final class OneEntryTest {
     private static final int LONG = 10_000;
 
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    OneEntryTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice");
     }
 
     /** Creates peers that each have 10,000 pending messages. */

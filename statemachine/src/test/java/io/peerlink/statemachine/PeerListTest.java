@@ -9,27 +9,21 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.statemachine.StateView.PeerFilter;
 import io.peerlink.statemachine.StateView.PeerPage;
 import io.peerlink.statemachine.StateView.PeerView;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The bounds of the operator's list of peers. */
+@ExtendWith(ScenarioExtension.class)
 final class PeerListTest {
     private static final long TTL_MS = 1_000_000;
 
     private final Scenario scenario;
 
-    PeerListTest(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob", "carol");
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    PeerListTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
     }
 
     private void send(String to, int count) {

@@ -12,27 +12,21 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.QueueCommand.Action;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The rules of queues that {@link QueueModelTest} does not reach: access, limits and large amounts. */
+@ExtendWith(ScenarioExtension.class)
 final class QueueTest {
     private static final long TTL_MS = 1_000_000;
 
     private final Scenario scenario;
 
-    QueueTest(@TempDir Path directory) {
-        scenario = new Scenario(directory);
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    QueueTest(Scenario scenario) {
+        this.scenario = scenario;
     }
 
     @BeforeEach
@@ -191,12 +185,10 @@ final class QueueTest {
     }
 
     @Test
-    void earlierFormatRejectsQueues(@TempDir Path directory) {
-        try (Scenario old = new Scenario(directory)) {
-            old.format = Formats.TOKENS_AND_HEADERS;
+    void earlierFormatRejectsQueues(Scenario old) {
+        old.format = Formats.TOKENS_AND_HEADERS;
 
-            assertThat(old.peers("boss").executeOne("boss", QueueCommands.create("jobs", 2, 500, 100)))
-                    .isEqualTo(refused(Rejection.BAD_REQUEST));
-        }
+        assertThat(old.peers("boss").executeOne("boss", QueueCommands.create("jobs", 2, 500, 100)))
+                .isEqualTo(refused(Rejection.BAD_REQUEST));
     }
 }

@@ -15,30 +15,24 @@ import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests late retries, and extreme sequence numbers and timestamps. */
+@ExtendWith(ScenarioExtension.class)
 final class RepeatTest {
     private static final int OTHERS = 1_025;
 
     @TempDir
     Path directory;
 
-    private Scenario scenario;
+    private final Scenario scenario;
 
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    RepeatTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
     }
 
     @Test

@@ -6,26 +6,20 @@ import io.peerlink.log.v1.EndDelivery;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Replies, and messages that their recipient ends ahead of its cursor. */
+@ExtendWith(ScenarioExtension.class)
 final class ReplyTest {
     private static final long TTL_MS = 1_000_000;
 
     private final Scenario scenario;
 
-    ReplyTest(@TempDir Path directory) {
-        scenario = new Scenario(directory);
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    ReplyTest(Scenario scenario) {
+        this.scenario = scenario;
     }
 
     @BeforeEach

@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A state machine for scripted tests, with a manual clock and a request sequence for each peer. It must be closed. */
+/** A state machine for scripted tests, with a manual clock and a request sequence for each peer. See {@link ScenarioExtension}. */
 final class Scenario implements AutoCloseable {
     static final long TTL_MS = 1_000;
     static final long RETENTION_MS = 10_000;

@@ -21,29 +21,18 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.StateView.PeerKeysView;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.state.SessionLedger;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests registration, incarnations and request sequences. */
+@ExtendWith(ScenarioExtension.class)
 final class SessionTest {
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory);
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    SessionTest(Scenario scenario) {
+        this.scenario = scenario;
     }
 
     @Test

@@ -8,29 +8,21 @@ import io.peerlink.statemachine.StateView.InboxEntry;
 import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.InboxPage;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests what a session can read after another session of the same peer has advanced the cursor. */
+@ExtendWith(ScenarioExtension.class)
 final class SharedInboxTest {
     private static final long LONG_MS = Duration.ofDays(7).toMillis();
 
-    private Scenario scenario;
+    private final Scenario scenario;
 
-    @BeforeEach
-    void open(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob");
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    SharedInboxTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
     }
 
     @Test

@@ -12,16 +12,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.store.ColumnFamily;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests that a tick does bounded work, because it delays all later entries. The ticks here have the budget for one task each. */
+@ExtendWith(ScenarioExtension.class)
 final class ShortTickTest {
     private static final int MANY = 5_000;
     private static final int MEMBERS = 700;
@@ -30,19 +28,10 @@ final class ShortTickTest {
 
     private static final long TTL = 1_000;
 
-    @TempDir
-    Path directory;
+    private final Scenario scenario;
 
-    private Scenario scenario;
-
-    @BeforeEach
-    void openMachine() {
-        scenario = new Scenario(directory).peers("alice", "bob");
-    }
-
-    @AfterEach
-    void closeMachine() {
-        scenario.close();
+    ShortTickTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
     }
 
     @Test

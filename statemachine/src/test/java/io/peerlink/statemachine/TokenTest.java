@@ -21,24 +21,20 @@ import io.peerlink.statemachine.store.ColumnFamily;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** The life cycle of API tokens. */
+@ExtendWith(ScenarioExtension.class)
 final class TokenTest {
     private final Scenario scenario;
 
-    TokenTest(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob");
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    TokenTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
     }
 
     @Test

@@ -6,24 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.Outcome.RequestResult;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A sender that never confirms its receipts. */
+@ExtendWith(ScenarioExtension.class)
 final class UnreadReceiptsTest {
     private static final long RETENTION_MS = 100_000;
 
     private final Scenario scenario;
 
-    UnreadReceiptsTest(@TempDir Path directory) {
-        scenario = new Scenario(directory).peers("alice", "bob");
-    }
-
-    @AfterEach
-    void close() {
-        scenario.close();
+    UnreadReceiptsTest(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob");
     }
 
     @Test
