@@ -11,6 +11,7 @@ import io.peerlink.client.outbox.Outbox;
 import io.peerlink.client.session.Credential;
 import io.peerlink.client.session.Endpoint;
 import io.peerlink.client.session.Platform;
+import io.peerlink.client.session.Rpc;
 import io.peerlink.client.session.Session;
 import io.peerlink.client.session.SessionSettings;
 import io.peerlink.protocol.v1.GetPeerKeysRequest;
@@ -377,9 +378,11 @@ public final class ClientBuilder {
                 new EndToEnd.Dependencies(
                         directory,
                         peer -> session.queries()
-                                .getPeerKeys(GetPeerKeysRequest.newBuilder()
-                                        .setPeer(peer)
-                                        .build()),
+                                .callOnSessionThread(
+                                        Rpc.GET_PEER_KEYS,
+                                        GetPeerKeysRequest.newBuilder()
+                                                .setPeer(peer)
+                                                .build()),
                         () -> session.attachment()
                                 .map(Attachment::clusterId)
                                 .orElseThrow(() ->

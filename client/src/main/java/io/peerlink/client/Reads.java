@@ -57,7 +57,7 @@ final class Reads {
 
     private CompletableFuture<MessageStatus> status(
             MessageId id, GetStatusRequest request, List<MessageStatus.RecipientStatus> items) {
-        return queries.getStatus(request).thenCompose(page -> {
+        return queries.call(Rpc.GET_STATUS, request).thenCompose(page -> {
             page.getRecipientsList().forEach(recipient -> items.add(recipientStatus(recipient)));
             if (hasNextPage(page.getMore(), page.getRecipientsCount(), items)) {
                 String last = items.get(items.size() - 1).peer();
@@ -112,7 +112,9 @@ final class Reads {
     }
 
     CompletableFuture<PendingMessages> pending(String peer) {
-        return queries.listPending(ListPendingRequest.newBuilder().setPeer(peer).build())
+        return queries.call(
+                        Rpc.LIST_PENDING,
+                        ListPendingRequest.newBuilder().setPeer(peer).build())
                 .thenApply(Reads::pending);
     }
 
@@ -129,11 +131,13 @@ final class Reads {
             throw new IllegalArgumentException(
                     "the sequence and the message limit must not be negative: " + Math.min(before, (long) limit));
         }
-        return queries.getHistory(GetHistoryRequest.newBuilder()
-                        .setConversation(conversation)
-                        .setBeforeSequence(before)
-                        .setPageSize(limit)
-                        .build())
+        return queries.call(
+                        Rpc.GET_HISTORY,
+                        GetHistoryRequest.newBuilder()
+                                .setConversation(conversation)
+                                .setBeforeSequence(before)
+                                .setPageSize(limit)
+                                .build())
                 .thenApply(this::history);
     }
 
@@ -169,10 +173,12 @@ final class Reads {
     CompletableFuture<List<String>> groups() {
         return pages(
                 "",
-                after -> queries.listGroups(ListGroupsRequest.newBuilder()
-                        .setAfterGroup(after)
-                        .setPageSize(PAGE)
-                        .build()),
+                after -> queries.call(
+                        Rpc.LIST_GROUPS,
+                        ListGroupsRequest.newBuilder()
+                                .setAfterGroup(after)
+                                .setPageSize(PAGE)
+                                .build()),
                 page -> new Rows<>(page.getGroupsList(), page.getMore()),
                 Function.identity());
     }
@@ -194,10 +200,12 @@ final class Reads {
     CompletableFuture<List<String>> blocked() {
         return pages(
                 "",
-                after -> queries.listBlocked(ListBlockedRequest.newBuilder()
-                        .setAfterPeer(after)
-                        .setPageSize(PAGE)
-                        .build()),
+                after -> queries.call(
+                        Rpc.LIST_BLOCKED,
+                        ListBlockedRequest.newBuilder()
+                                .setAfterPeer(after)
+                                .setPageSize(PAGE)
+                                .build()),
                 page -> new Rows<>(page.getPeersList(), page.getMore()),
                 Function.identity());
     }
@@ -205,10 +213,12 @@ final class Reads {
     CompletableFuture<List<GroupInvitation>> invitations() {
         return pages(
                 "",
-                after -> queries.listInvitations(ListInvitationsRequest.newBuilder()
-                        .setAfterGroup(after)
-                        .setPageSize(PAGE)
-                        .build()),
+                after -> queries.call(
+                        Rpc.LIST_INVITATIONS,
+                        ListInvitationsRequest.newBuilder()
+                                .setAfterGroup(after)
+                                .setPageSize(PAGE)
+                                .build()),
                 page -> new Rows<>(
                         page.getInvitationsList().stream()
                                 .map(invitation -> new GroupInvitation(
@@ -223,11 +233,13 @@ final class Reads {
     CompletableFuture<List<GroupMember>> members(String group) {
         return pages(
                 "",
-                after -> queries.listMembers(ListMembersRequest.newBuilder()
-                        .setGroup(group)
-                        .setAfterPeer(after)
-                        .setPageSize(PAGE)
-                        .build()),
+                after -> queries.call(
+                        Rpc.LIST_MEMBERS,
+                        ListMembersRequest.newBuilder()
+                                .setGroup(group)
+                                .setAfterPeer(after)
+                                .setPageSize(PAGE)
+                                .build()),
                 page -> new Rows<>(
                         page.getMembersList().stream()
                                 .map(member -> new GroupMember(

@@ -2,7 +2,10 @@ package io.peerlink.client;
 
 import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.session.Queries;
+import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.CreateTokenRequest;
+import io.peerlink.protocol.v1.ListTokensRequest;
+import io.peerlink.protocol.v1.RevokeTokenRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -20,13 +23,13 @@ record SessionTokens(Queries queries) implements Tokens {
         scopes.forEach(scope -> request.addScopes(wire(scope)));
         // Round up to 1 ms, because 0 means no expiry.
         ttl.ifPresent(given -> request.setTtlMs(Math.max(1, given.toMillis())));
-        return queries.createToken(request.build())
+        return queries.call(Rpc.CREATE_TOKEN, request.build())
                 .thenApply(response -> new Created(ApiToken.of(response.getToken()), info(response.getInfo())));
     }
 
     @Override
     public CompletableFuture<List<TokenInfo>> list() {
-        return queries.listTokens()
+        return queries.call(Rpc.LIST_TOKENS, ListTokensRequest.getDefaultInstance())
                 .thenApply(response -> response.getTokensList().stream()
                         .map(SessionTokens::info)
                         .toList());
@@ -34,7 +37,8 @@ record SessionTokens(Queries queries) implements Tokens {
 
     @Override
     public CompletableFuture<Void> revoke(String id) {
-        return queries.revokeToken(id);
+        RevokeTokenRequest request = RevokeTokenRequest.newBuilder().setId(id).build();
+        return queries.call(Rpc.REVOKE_TOKEN, request).thenApply(response -> null);
     }
 
     private static TokenInfo info(io.peerlink.protocol.v1.TokenInfo token) {

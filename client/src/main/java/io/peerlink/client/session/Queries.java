@@ -8,30 +8,6 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.protocol.v1.AccountsGrpc;
-import io.peerlink.protocol.v1.CreateTokenRequest;
-import io.peerlink.protocol.v1.CreateTokenResponse;
-import io.peerlink.protocol.v1.GetHistoryRequest;
-import io.peerlink.protocol.v1.GetHistoryResponse;
-import io.peerlink.protocol.v1.GetPeerKeysRequest;
-import io.peerlink.protocol.v1.GetPeerKeysResponse;
-import io.peerlink.protocol.v1.GetStatusRequest;
-import io.peerlink.protocol.v1.GetStatusResponse;
-import io.peerlink.protocol.v1.ListBlockedRequest;
-import io.peerlink.protocol.v1.ListBlockedResponse;
-import io.peerlink.protocol.v1.ListGroupsRequest;
-import io.peerlink.protocol.v1.ListGroupsResponse;
-import io.peerlink.protocol.v1.ListInvitationsRequest;
-import io.peerlink.protocol.v1.ListInvitationsResponse;
-import io.peerlink.protocol.v1.ListMembersRequest;
-import io.peerlink.protocol.v1.ListMembersResponse;
-import io.peerlink.protocol.v1.ListPendingRequest;
-import io.peerlink.protocol.v1.ListPendingResponse;
-import io.peerlink.protocol.v1.ListTokensRequest;
-import io.peerlink.protocol.v1.ListTokensResponse;
-import io.peerlink.protocol.v1.QueriesGrpc;
-import io.peerlink.protocol.v1.RevokeTokenRequest;
-import io.peerlink.protocol.v1.RotateKeyRequest;
-import io.peerlink.protocol.v1.RotateKeyResponse;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -103,93 +79,35 @@ public final class Queries {
         return RETRIED.contains(code) || (code == ErrorCode.BAD_TOKEN && credential.isRenewable());
     }
 
-    /** {@code Queries.GetStatus}. */
-    public CompletableFuture<GetStatusResponse> getStatus(GetStatusRequest request) {
-        return ask(QueriesGrpc.getGetStatusMethod(), request);
-    }
-
-    /** {@code Queries.ListPending}. */
-    public CompletableFuture<ListPendingResponse> listPending(ListPendingRequest request) {
-        return ask(QueriesGrpc.getListPendingMethod(), request);
-    }
-
-    /** {@code Queries.GetHistory}. */
-    public CompletableFuture<GetHistoryResponse> getHistory(GetHistoryRequest request) {
-        return ask(QueriesGrpc.getGetHistoryMethod(), request);
-    }
-
-    /** {@code Queries.ListGroups}. */
-    public CompletableFuture<ListGroupsResponse> listGroups(ListGroupsRequest request) {
-        return ask(QueriesGrpc.getListGroupsMethod(), request);
-    }
-
-    /** {@code Queries.ListMembers}. */
-    public CompletableFuture<ListMembersResponse> listMembers(ListMembersRequest request) {
-        return ask(QueriesGrpc.getListMembersMethod(), request);
-    }
-
-    /** {@code Queries.ListInvitations}. */
-    public CompletableFuture<ListInvitationsResponse> listInvitations(ListInvitationsRequest request) {
-        return ask(QueriesGrpc.getListInvitationsMethod(), request);
-    }
-
-    /** {@code Queries.ListBlocked}. */
-    public CompletableFuture<ListBlockedResponse> listBlocked(ListBlockedRequest request) {
-        return ask(QueriesGrpc.getListBlockedMethod(), request);
+    /** Calls a method that is safe to repeat and is not a long poll. */
+    public <Q, R> CompletableFuture<R> call(Rpc<Q, R> rpc, Q request) {
+        return start(rpc, live -> request, answers);
     }
 
     /**
-     * {@code Queries.GetPeerKeys}. Completes on the session thread, which must not wait: a send may need the answer while the
-     * program's own thread, the one of the lanes, waits for that send.
+     * Like {@link #call}, but completes the future on the session thread, so dependent stages must not block. Use it for a response that a
+     * send needs: the application's executor may be blocked waiting for that send.
      */
-    public CompletableFuture<GetPeerKeysResponse> getPeerKeys(GetPeerKeysRequest request) {
-        return ask(QueriesGrpc.getGetPeerKeysMethod(), live -> request, Runnable::run);
+    public <Q, R> CompletableFuture<R> callOnSessionThread(Rpc<Q, R> rpc, Q request) {
+        return start(rpc, live -> request, Runnable::run);
     }
 
-    /** {@code Accounts.RotateKey}: a compare-and-set, so it too may be asked again. */
+    /**
+     * Rotates the peer's key. The request is signed for the current stream, so each attempt builds a new one. A retry is safe because the
+     * rotation is a compare-and-set.
+     */
     public CompletableFuture<Void> rotateKey(Identity next) {
         if (!(settings.credential() instanceof Credential.Key key)) {
             return CompletableFuture.failedFuture(new PeerLinkException(
                     ErrorCode.NOT_PERMITTED, "a token cannot rotate the key", "Connect with the current key.", false));
         }
-        return this.<RotateKeyRequest, RotateKeyResponse>ask(
-                        AccountsGrpc.getRotateKeyMethod(),
-                        live -> Handshake.rotation(key.identity(), next, live),
-                        answers)
+        return start(Rpc.ROTATE_KEY, live -> Handshake.rotation(key.identity(), next, live), answers)
                 .thenApply(done -> null);
     }
 
-    /** {@code Accounts.CreateToken}. A repeat creates another token, whose secret replaces the lost one. */
-    public CompletableFuture<CreateTokenResponse> createToken(CreateTokenRequest request) {
-        return ask(AccountsGrpc.getCreateTokenMethod(), request);
-    }
-
-    /** {@code Accounts.ListTokens}. */
-    public CompletableFuture<ListTokensResponse> listTokens() {
-        return ask(AccountsGrpc.getListTokensMethod(), ListTokensRequest.getDefaultInstance());
-    }
-
-    /** {@code Accounts.RevokeToken}. */
-    public CompletableFuture<Void> revokeToken(String id) {
-        return ask(
-                        AccountsGrpc.getRevokeTokenMethod(),
-                        RevokeTokenRequest.newBuilder().setId(id).build())
-                .thenApply(done -> null);
-    }
-
-    /** Calls a method that is safe to repeat and does not wait. */
-    public <Q, R> CompletableFuture<R> call(Rpc<Q, R> rpc, Q request) {
-        return ask(rpc.method(), request);
-    }
-
-    private <Q, R> CompletableFuture<R> ask(MethodDescriptor<Q, R> method, Q request) {
-        return ask(method, live -> request, answers);
-    }
-
-    private <Q, R> CompletableFuture<R> ask(
-            MethodDescriptor<Q, R> method, Function<LiveStream, Q> request, Executor completeOn) {
+    private <Q, R> CompletableFuture<R> start(Rpc<Q, R> rpc, Function<LiveStream, Q> request, Executor completeOn) {
         Query<Q, R> query = new Query<>(
-                method,
+                rpc.method(),
                 request,
                 nanoTime.getAsLong() + settings.requestTimeout().toNanos(),
                 completeOn);

@@ -1,30 +1,56 @@
 package io.peerlink.client.session;
 
 import io.grpc.MethodDescriptor;
+import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.AcknowledgeRequest;
 import io.peerlink.protocol.v1.AcknowledgeResponse;
 import io.peerlink.protocol.v1.AwaitReplyRequest;
 import io.peerlink.protocol.v1.AwaitReplyResponse;
 import io.peerlink.protocol.v1.ChatGrpc;
+import io.peerlink.protocol.v1.CreateTokenRequest;
+import io.peerlink.protocol.v1.CreateTokenResponse;
 import io.peerlink.protocol.v1.DeadLetterChange;
 import io.peerlink.protocol.v1.DeadLetterSelection;
 import io.peerlink.protocol.v1.ExtendLeaseRequest;
 import io.peerlink.protocol.v1.ExtendLeaseResponse;
+import io.peerlink.protocol.v1.GetHistoryRequest;
+import io.peerlink.protocol.v1.GetHistoryResponse;
+import io.peerlink.protocol.v1.GetPeerKeysRequest;
+import io.peerlink.protocol.v1.GetPeerKeysResponse;
 import io.peerlink.protocol.v1.GetPresenceRequest;
 import io.peerlink.protocol.v1.GetPresenceResponse;
 import io.peerlink.protocol.v1.GetProfileRequest;
 import io.peerlink.protocol.v1.GetProfileResponse;
 import io.peerlink.protocol.v1.GetQueueRequest;
+import io.peerlink.protocol.v1.GetStatusRequest;
+import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.LeaseJobsRequest;
 import io.peerlink.protocol.v1.LeaseJobsResponse;
+import io.peerlink.protocol.v1.ListBlockedRequest;
+import io.peerlink.protocol.v1.ListBlockedResponse;
 import io.peerlink.protocol.v1.ListConversationsRequest;
 import io.peerlink.protocol.v1.ListConversationsResponse;
 import io.peerlink.protocol.v1.ListDeadLettersRequest;
 import io.peerlink.protocol.v1.ListDeadLettersResponse;
+import io.peerlink.protocol.v1.ListGroupsRequest;
+import io.peerlink.protocol.v1.ListGroupsResponse;
+import io.peerlink.protocol.v1.ListInvitationsRequest;
+import io.peerlink.protocol.v1.ListInvitationsResponse;
+import io.peerlink.protocol.v1.ListMembersRequest;
+import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListPendingRequest;
+import io.peerlink.protocol.v1.ListPendingResponse;
 import io.peerlink.protocol.v1.ListQueuesRequest;
 import io.peerlink.protocol.v1.ListQueuesResponse;
+import io.peerlink.protocol.v1.ListTokensRequest;
+import io.peerlink.protocol.v1.ListTokensResponse;
+import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.QueuesGrpc;
+import io.peerlink.protocol.v1.RevokeTokenRequest;
+import io.peerlink.protocol.v1.RevokeTokenResponse;
+import io.peerlink.protocol.v1.RotateKeyRequest;
+import io.peerlink.protocol.v1.RotateKeyResponse;
 import io.peerlink.protocol.v1.RouterGrpc;
 import io.peerlink.protocol.v1.SearchPeersRequest;
 import io.peerlink.protocol.v1.SearchPeersResponse;
@@ -33,8 +59,39 @@ import io.peerlink.protocol.v1.SendTypingResponse;
 import io.peerlink.protocol.v1.SettleJobsRequest;
 import io.peerlink.protocol.v1.SettleJobsResponse;
 
-/** A unary method of the protocol. It lets other packages name a method without depending on gRPC. */
+/**
+ * A unary method of the protocol. Callers pass one of these constants to {@link Queries} or {@link LeaderCalls}, so they can name a method
+ * without depending on gRPC.
+ */
 public final class Rpc<Q, R> {
+    public static final Rpc<GetStatusRequest, GetStatusResponse> GET_STATUS =
+            new Rpc<>(QueriesGrpc.getGetStatusMethod());
+    public static final Rpc<ListPendingRequest, ListPendingResponse> LIST_PENDING =
+            new Rpc<>(QueriesGrpc.getListPendingMethod());
+    public static final Rpc<GetHistoryRequest, GetHistoryResponse> GET_HISTORY =
+            new Rpc<>(QueriesGrpc.getGetHistoryMethod());
+    public static final Rpc<ListGroupsRequest, ListGroupsResponse> LIST_GROUPS =
+            new Rpc<>(QueriesGrpc.getListGroupsMethod());
+    public static final Rpc<ListMembersRequest, ListMembersResponse> LIST_MEMBERS =
+            new Rpc<>(QueriesGrpc.getListMembersMethod());
+    public static final Rpc<ListInvitationsRequest, ListInvitationsResponse> LIST_INVITATIONS =
+            new Rpc<>(QueriesGrpc.getListInvitationsMethod());
+    public static final Rpc<ListBlockedRequest, ListBlockedResponse> LIST_BLOCKED =
+            new Rpc<>(QueriesGrpc.getListBlockedMethod());
+    public static final Rpc<GetPeerKeysRequest, GetPeerKeysResponse> GET_PEER_KEYS =
+            new Rpc<>(QueriesGrpc.getGetPeerKeysMethod());
+
+    public static final Rpc<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY =
+            new Rpc<>(AccountsGrpc.getRotateKeyMethod());
+    /** A retry creates another token, because the secret in a lost response cannot be recovered. */
+    public static final Rpc<CreateTokenRequest, CreateTokenResponse> CREATE_TOKEN =
+            new Rpc<>(AccountsGrpc.getCreateTokenMethod());
+
+    public static final Rpc<ListTokensRequest, ListTokensResponse> LIST_TOKENS =
+            new Rpc<>(AccountsGrpc.getListTokensMethod());
+    public static final Rpc<RevokeTokenRequest, RevokeTokenResponse> REVOKE_TOKEN =
+            new Rpc<>(AccountsGrpc.getRevokeTokenMethod());
+
     public static final Rpc<AwaitReplyRequest, AwaitReplyResponse> AWAIT_REPLY =
             new Rpc<>(RouterGrpc.getAwaitReplyMethod());
     public static final Rpc<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE_REPLY =
