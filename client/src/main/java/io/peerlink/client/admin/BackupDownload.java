@@ -3,6 +3,7 @@ package io.peerlink.client.admin;
 import com.google.protobuf.ByteString;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.home.DurableFiles;
 import io.peerlink.client.identity.SecretFile;
 import io.peerlink.protocol.v1.BackupHeader;
 import io.peerlink.protocol.v1.BackupPart;
@@ -13,8 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Iterator;
@@ -59,8 +58,8 @@ final class BackupDownload {
         }
         Path temporary = directory.resolve(MANIFEST + ".tmp");
         SecretFile.writeSynced(temporary, info.json().getBytes(StandardCharsets.UTF_8));
-        Files.move(temporary, directory.resolve(MANIFEST), StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
+        DurableFiles.move(temporary, directory.resolve(MANIFEST));
+        DurableFiles.syncDirectory(directory);
         return info;
     }
 
@@ -126,12 +125,6 @@ final class BackupDownload {
             }
         }
         return (int) crc.getValue();
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 
     private static PeerLinkException invalidBackup(String what) {

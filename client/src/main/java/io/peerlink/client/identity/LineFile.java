@@ -2,6 +2,7 @@ package io.peerlink.client.identity;
 
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.home.DurableFiles;
 import io.peerlink.text.UserText;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -11,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.EnumSet;
@@ -142,7 +142,7 @@ public final class LineFile {
     public void setAside() {
         Path old = sibling("old");
         try {
-            Files.move(file, old, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(file, old);
             LOGGER.warn("the list of {} {} is unusable; moved it to {} and started a new one", what, file, old);
         } catch (IOException e) {
             throw bad("cannot be moved", e);
@@ -199,7 +199,7 @@ public final class LineFile {
                 out.getFD().sync();
             }
             if (isNew) {
-                SecretFile.sync(Objects.requireNonNull(file.getParent(), "an absolute path"));
+                DurableFiles.syncDirectory(Objects.requireNonNull(file.getParent(), "an absolute path"));
             }
         } catch (IOException e) {
             throw bad("cannot be written", e);
@@ -227,7 +227,7 @@ public final class LineFile {
         try (FileOutputStream out = open(next, false)) {
             out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
             out.getFD().sync();
-            Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(next, file);
         } catch (IOException e) {
             throw bad("cannot be written", e);
         }

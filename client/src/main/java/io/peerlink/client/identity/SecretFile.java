@@ -2,6 +2,7 @@ package io.peerlink.client.identity;
 
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
+import io.peerlink.client.home.DurableFiles;
 import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,7 +13,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -89,7 +89,7 @@ public final class SecretFile {
             } finally {
                 Files.deleteIfExists(temporary);
             }
-            sync(directory);
+            DurableFiles.syncDirectory(directory);
         } catch (IOException e) {
             throw bad("the key file " + file + " cannot be written: " + e.getMessage(), "", e);
         }
@@ -116,11 +116,13 @@ public final class SecretFile {
     /** Atomically replaces one key file with another. */
     static void replace(Path from, Path to) {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.move(from, to);
             // Sync the target directory first, so that a power failure can leave the key in both places but never in
             // neither.
-            sync(Objects.requireNonNull(to.getParent(), "a key file must have a parent directory"));
-            sync(Objects.requireNonNull(from.getParent(), "a key file must have a parent directory"));
+            DurableFiles.syncDirectory(
+                    Objects.requireNonNull(to.getParent(), "a key file must have a parent directory"));
+            DurableFiles.syncDirectory(
+                    Objects.requireNonNull(from.getParent(), "a key file must have a parent directory"));
         } catch (IOException e) {
             throw bad("the key file " + from + " cannot be moved to " + to + ": " + e.getMessage(), "", e);
         }
@@ -142,14 +144,7 @@ public final class SecretFile {
             Files.createDirectories(directory);
         }
         if (parent != null) {
-            sync(parent);
-        }
-    }
-
-    /** Fsyncs a directory, which makes its new entries durable. */
-    static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+            DurableFiles.syncDirectory(parent);
         }
     }
 
