@@ -1,5 +1,7 @@
 package io.peerlink.integration.structure;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -8,11 +10,18 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.theClass;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import com.tngtech.archunit.library.dependencies.syntax.GivenSlices;
+import io.peerlink.client.CursorStore;
+import io.peerlink.client.OutgoingMessage;
+import io.peerlink.client.RouterTrust;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.statemachine.apply.CommandApplier;
 import io.peerlink.statemachine.engine.StateMachine;
@@ -26,6 +35,7 @@ final class ArchitectureTest {
             .importPackages("io.peerlink");
 
     private static final String APPLY = "io.peerlink.statemachine.apply..";
+    private static final String CLIENT = "io.peerlink.client";
 
     /** One package for each client protocol. Everything else below {@code server.edge} is the core. */
     private static final String[] ADAPTERS = {"io.peerlink.server.edge.grpc..", "io.peerlink.server.edge.web.."};
@@ -300,15 +310,36 @@ final class ArchitectureTest {
     }
 
     @Test
-    void packagesHaveNoCycles() {
-        for (String module : new String[] {"statemachine", "client", "server", "cli"}) {
-            check(slices().matching("io.peerlink." + module + ".(*)..").should().beFreeOfCycles());
-        }
+    void serverPackagesHaveNoCycles() {
+        check(slices().matching("io.peerlink.server.(*)..").should().beFreeOfCycles());
+        check(slices().matching("io.peerlink.server.(**)").should().beFreeOfCycles());
+    }
+
+    @Test
+    void stateMachinePackagesHaveNoCycles() {
+        check(rootAndSubpackages("io.peerlink.statemachine").should().beFreeOfCycles());
+        check(slices().matching("io.peerlink.statemachine.(**)").should().beFreeOfCycles());
+    }
+
+    @Test
+    void commandLinePackagesHaveNoCycles() {
+        check(rootAndSubpackages("io.peerlink.cli").should().beFreeOfCycles());
         for (String group : new String[] {"cli.command", "cli.bench"}) {
             check(slices().matching("io.peerlink." + group + ".(*)..").should().beFreeOfCycles());
         }
-        check(slices().matching("io.peerlink.server.(**)").should().beFreeOfCycles());
-        check(slices().matching("io.peerlink.statemachine.(**)").should().beFreeOfCycles());
+    }
+
+    /**
+     * The released API has {@code ClientBuilder}, which must construct the implementation, in the same package as the values, listeners
+     * and exceptions that the implementation uses. Dependencies on those types are therefore exempt. Dependencies on the builder, the
+     * client or their implementation classes are not.
+     */
+    @Test
+    void clientPackagesHaveNoCyclesExceptThroughApiValues() {
+        check(rootAndSubpackages(CLIENT)
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(alwaysTrue(), describe("an API value", ArchitectureTest::isClientApiValue)));
     }
 
     /** Appliers are public so that they can call each other across packages. State must still change only through the log. */
@@ -347,6 +378,38 @@ final class ArchitectureTest {
                 .haveNameMatching(".*((?<!Trust)Manager|Helper|Utils?|Impl)")
                 .orShould()
                 .haveNameMatching(".*\\.Abstract[A-Z].*"));
+    }
+
+    /** Returns true for a public type in the SDK's root package that does not lead back into a subpackage. */
+    private static boolean isClientApiValue(JavaClass type) {
+        // These three are released values whose own code uses a subpackage.
+        if (belongToAnyOf(CursorStore.class, OutgoingMessage.class, RouterTrust.class).test(type)) {
+            return true;
+        }
+        return type.getPackageName().equals(CLIENT)
+                && type.getModifiers().contains(JavaModifier.PUBLIC)
+                && type.getDirectDependenciesFromSelf().stream()
+                        .noneMatch(use -> use.getTargetClass().getPackageName().startsWith(CLIENT + "."));
+    }
+
+    /** Makes one slice of the root package and one of each direct subpackage. The pattern {@code root.(*)..} would omit the root. */
+    private static GivenSlices rootAndSubpackages(String root) {
+        return slices().assignedFrom(new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                String name = type.getPackageName() + ".";
+                if (!name.startsWith(root + ".")) {
+                    return SliceIdentifier.ignore();
+                }
+                int end = name.indexOf('.', root.length() + 1);
+                return SliceIdentifier.of(end < 0 ? root : name.substring(0, end));
+            }
+
+            @Override
+            public String getDescription() {
+                return root + " and its subpackages";
+            }
+        });
     }
 
     private static void check(ArchRule rule) {
