@@ -41,7 +41,7 @@ final class ArchitectureTest {
     private static final String[] ADAPTERS = {"io.peerlink.server.edge.grpc..", "io.peerlink.server.edge.web.."};
 
     @Test
-    void theImportFoundTheModules() {
+    void importsAllModules() {
         assertThat(CLASSES.stream().map(type -> type.getPackageName()))
                 .contains(
                         "io.peerlink.statemachine.apply",
@@ -51,7 +51,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void stateMachineSeesNobody() {
+    void stateMachineDependsOnNoOtherModuleOrFramework() {
         check(noClasses()
                 .that()
                 .resideInAnyPackage("io.peerlink.statemachine..", "io.peerlink.log..", "io.peerlink.state..")
@@ -101,7 +101,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void appliersAndTablesIterateNothingUnordered() {
+    void appliersAndTablesUseNoUnorderedCollections() {
         check(noClasses()
                 .that()
                 .resideInAnyPackage(APPLY, "io.peerlink.statemachine.state..")
@@ -113,7 +113,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyTheRaftPackageSeesRatis() {
+    void onlyTheRaftPackageUsesRatis() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage("io.peerlink.server.raft..")
@@ -123,7 +123,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyTheMetricsPackageSeesMicrometer() {
+    void onlyTheMetricsPackageUsesMicrometer() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage("io.peerlink.server.metrics..")
@@ -133,7 +133,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyStoreAndSnapshotSeeRocksDb() {
+    void onlyStoreAndSnapshotUseRocksDb() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages("io.peerlink.statemachine.store..", "io.peerlink.statemachine.snapshot..")
@@ -143,7 +143,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyTransportPackagesSeeGrpc() {
+    void onlyTransportPackagesUseGrpc() {
         // server.tls uses gRPC's reloading key managers; server.cluster calls other routers.
         check(noClasses()
                 .that()
@@ -191,7 +191,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyTheEncryptionPackageSeesTink() {
+    void onlyTheEncryptionPackageUsesTink() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage("io.peerlink.client.encryption..")
@@ -202,7 +202,7 @@ final class ArchitectureTest {
 
     /** A router without a JWT issuer never loads these classes, and so never loads Nimbus. */
     @Test
-    void onlyTheJwtVerifierSeesNimbus() {
+    void onlyTheJwtVerifierUsesNimbus() {
         check(noClasses()
                 .that()
                 .haveNameNotMatching(".*\\.edge\\.auth\\.(JwtVerifier|JwtClaims|JwtKey|JwksCache)")
@@ -211,9 +211,9 @@ final class ArchitectureTest {
                 .resideInAPackage("com.nimbusds.."));
     }
 
-    /** An embedded router gets its own {@code Halt}, so no other path may end the JVM. */
+    /** An embedded router gets its own {@code Halt}, so no other path may exit the JVM. */
     @Test
-    void onlyTheProcessEntryPointsEndTheJvm() {
+    void onlyTheProcessEntryPointsExitTheJvm() {
         check(noClasses()
                 .that()
                 .resideInAnyPackage("io.peerlink.server..", "io.peerlink.statemachine..", "io.peerlink.testkit..")
@@ -240,7 +240,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void clientAndCommandLineDoNotSeeTheServer() {
+    void clientAndCommandLineDoNotDependOnTheServer() {
         check(noClasses()
                 .that()
                 .resideInAnyPackage("io.peerlink.client..", "io.peerlink.cli..", "io.peerlink.protocol..")
@@ -256,7 +256,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void oneMapperTurnsProtocolRequestsIntoCommands() {
+    void onlyMappersConvertProtocolRequestsToCommands() {
         // The session and the handlers only count and submit the commands that the mappers build.
         check(noClasses()
                 .that()
@@ -278,7 +278,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void stationsDoNotKnowWhoWatchesThem() {
+    void requestPathDoesNotDependOnMonitoring() {
         check(noClasses()
                 .that()
                 .resideInAnyPackage(
@@ -293,7 +293,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void serverStationsPointOneWay() {
+    void lowerServerLayersDoNotDependOnHigherOnes() {
         check(noClasses()
                 .that()
                 .resideInAPackage("io.peerlink.server.raft..")
@@ -366,7 +366,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void namesSayWhatTheyAre() {
+    void classNamesAvoidGenericPrefixesAndSuffixes() {
         check(noClasses()
                 .that()
                 .resideInAnyPackage(
@@ -383,7 +383,8 @@ final class ArchitectureTest {
     /** Returns true for a public type in the SDK's root package that does not lead back into a subpackage. */
     private static boolean isClientApiValue(JavaClass type) {
         // These three are released values whose own code uses a subpackage.
-        if (belongToAnyOf(CursorStore.class, OutgoingMessage.class, RouterTrust.class).test(type)) {
+        if (belongToAnyOf(CursorStore.class, OutgoingMessage.class, RouterTrust.class)
+                .test(type)) {
             return true;
         }
         return type.getPackageName().equals(CLIENT)
