@@ -23,7 +23,7 @@ final class ConversationNames {
         this.self = self;
     }
 
-    /** The id of the conversation between two peers. */
+    /** Returns the id of the conversation between two peers. */
     static String direct(String one, String other) {
         return one.compareTo(other) <= 0 ? one + "~" + other : other + "~" + one;
     }

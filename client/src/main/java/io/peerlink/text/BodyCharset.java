@@ -24,7 +24,7 @@ public final class BodyCharset {
 
     private BodyCharset() {}
 
-    /** The value of the charset parameter, in lower case. */
+    /** Returns the value of the charset parameter, in lower case. */
     public static Optional<String> declared(String contentType) {
         if (contentType.indexOf(';') < 0) {
             return Optional.empty();
@@ -37,7 +37,7 @@ public final class BodyCharset {
                 .findFirst();
     }
 
-    /** The charset in which to encode text for this content type; empty if it is not supported. */
+    /** Returns the charset in which to encode text for this content type, or empty if it is not supported. */
     public static Optional<Charset> of(String contentType) {
         return Optional.of(declared(contentType).orElse("utf-8"))
                 .filter(BodyCharset::isKnown)
@@ -55,12 +55,12 @@ public final class BodyCharset {
         return SUPPORTED.matcher(label).matches() && Charset.isSupported(label);
     }
 
-    /** The text, with U+FFFD in place of malformed bytes. */
+    /** Returns the text, with U+FFFD in place of malformed bytes. */
     public static String decode(String contentType, byte[] body) {
         return new String(body, charset(contentType, body));
     }
 
-    /** The text; empty if the bytes are not valid in the charset. */
+    /** Returns the text, or empty if the bytes are not valid in the charset. */
     public static Optional<String> decodeStrictly(String contentType, byte[] body) {
         try {
             return Optional.of(charset(contentType, body)

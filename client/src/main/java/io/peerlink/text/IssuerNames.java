@@ -27,7 +27,7 @@ public final class IssuerNames {
         return NAME.matcher(claim).matches();
     }
 
-    /** The derived name for a claim; empty if the claim is empty, too long or not valid Unicode. */
+    /** Returns the derived name for a claim, or empty if the claim is empty, too long or not valid Unicode. */
     public static Optional<String> derive(String issuer, String claim) {
         if (claim.isEmpty()
                 || claim.codePointCount(0, claim.length()) > CLAIM_LENGTH_MAX

@@ -25,7 +25,7 @@ public final class UserLines {
         this.input = new BufferedInputStream(input);
     }
 
-    /** The next line without its line end, or empty at the end of the stream. */
+    /** Returns the next line without its line end, or empty at the end of the stream. */
     public Optional<UserText> next() throws IOException {
         Charset encoding = charset == null ? detect() : charset;
         charset = encoding;

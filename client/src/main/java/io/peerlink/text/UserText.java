@@ -70,12 +70,12 @@ public record UserText(String content, Charset charset, boolean byteOrderMark, O
         return text.contains("-----BEGIN ") ? text.getBytes(StandardCharsets.US_ASCII) : bytes;
     }
 
-    /** The line of {@code text} that holds the character at {@code index}, counted from 1. */
+    /** Returns the line of {@code text} that holds the character at {@code index}, counted from 1. */
     public static int lineAt(String text, int index) {
         return (int) (text.substring(0, index) + ".").lines().count();
     }
 
-    /** The content with LF line ends. */
+    /** Returns the content with LF line ends. */
     public String normalized() {
         return content.replace("\r\n", "\n").replace('\r', '\n');
     }

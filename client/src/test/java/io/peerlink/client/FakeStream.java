@@ -37,7 +37,7 @@ final class FakeStream implements StreamObserver<ClientFrame> {
     private long position;
     private int credit;
     private boolean ended;
-    /** Whether the router's known leader is the one that the client reported as lost. */
+    /** True if the router's known leader is the one that the client reported as lost. */
     private boolean knowsOnlyLostLeader;
 
     private @Nullable Attach waiting;

@@ -7,13 +7,13 @@ import java.util.Optional;
 /** Read access to conversation lists, replies and the directory, under the rules of {@link StateView}. */
 public interface ChatView {
     /**
-     * One page of a peer's conversations, most recently active first. The page ends early if it gets large or costly.
+     * Returns one page of a peer's conversations, most recently active first. The page ends early if it gets large or costly.
      *
      * @return empty while conversations from before log format 13 are still being listed
      */
     Optional<ConversationPage> conversations(String peer, ListPosition after, int conversationsMax);
 
-    /** The first reply to a message that the peer sent, from a recipient of that message or a worker that leased it. */
+    /** Returns the first reply to a message that the peer sent, from a recipient of that message or a worker that leased it. */
     Optional<Reply> reply(String requester, String conversation, long sequence);
 
     Optional<Profile> profile(String peer);

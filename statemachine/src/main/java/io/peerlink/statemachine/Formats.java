@@ -48,7 +48,7 @@ public final class Formats {
                 entry + ", but the newest supported format is " + NEWEST + "; upgrade this router");
     }
 
-    /** The table format of a state in this cluster format. */
+    /** Returns the table format that corresponds to a cluster format. */
     public static int tables(int clusterFormat) {
         if (clusterFormat >= APPLICATIONS) {
             return APPLICATIONS_TABLES;
@@ -67,7 +67,7 @@ public final class Formats {
         return tableFormat >= BASELINE_TABLES && tableFormat <= tables(NEWEST);
     }
 
-    /** The table formats that this version opens, for error messages. */
+    /** Returns the table formats that this version opens, for error messages. */
     public static String readableTables() {
         return "formats " + BASELINE_TABLES + " to " + tables(NEWEST);
     }

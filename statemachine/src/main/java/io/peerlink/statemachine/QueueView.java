@@ -5,22 +5,22 @@ import java.util.Optional;
 
 /** Read access to work queues, under the rules of {@link StateView}. */
 public interface QueueView {
-    /** The queue's settings and counts; empty if there is no such queue. */
+    /** Returns the queue's settings and counts, or empty if there is no such queue. */
     Optional<Summary> summary(String queue);
 
-    /** The queues that the peer is a member of, by name. */
+    /** Returns the queues that the peer is a member of, sorted by name. */
     List<Summary> of(String peer, String afterQueue, int queuesMax);
 
-    /** All queues by name, as of the last tick or later. */
+    /** Returns all queues by name, as of the last tick or later. */
     List<Summary> all(String afterQueue, int queuesMax);
 
     /** Like {@link #all}, but reflects every applied entry, and may wait for RocksDB to write them. */
     List<Summary> allCurrent(String afterQueue, int queuesMax);
 
-    /** The stored jobs in {@code first..last}, ascending. */
+    /** Returns the stored jobs in {@code first..last} in ascending order. */
     List<StateView.MessagesView> jobs(String queue, long first, long last);
 
-    /** Dead letters, ascending. The page also ends with the job that reaches 1 MiB of bodies. */
+    /** Returns dead letters in ascending order. The page also ends with the job that reaches 1 MiB of bodies. */
     DeadLetterPage deadLetters(String queue, long afterSequence, int jobsMax);
 
     /**

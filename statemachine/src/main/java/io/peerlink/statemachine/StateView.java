@@ -13,10 +13,10 @@ public interface StateView {
     /** The limit on the body bytes of a history page. Without it, 1,000 maximum-size messages would exceed the response size limit. */
     int HISTORY_BODY_BYTES_MAX = 1024 * 1024;
 
-    /** The last applied entry. */
+    /** Returns the last applied entry. */
     LogPosition applied();
 
-    /** The cluster clock: highest batch time applied, ms since 1970; 0 before the first. */
+    /** Returns the cluster clock: the highest batch time applied, in epoch milliseconds; 0 before the first. */
     long clockMs();
 
     /**
@@ -25,10 +25,10 @@ public interface StateView {
      */
     long epoch();
 
-    /** The log format in force: the highest one applied, and at least {@link Formats#BASELINE}. */
+    /** Returns the active log format: the highest one applied, and at least {@link Formats#BASELINE}. */
     int clusterFormat();
 
-    /** The peer's confirmed cursor and head, or empty if there is no such peer. */
+    /** Returns the peer's confirmed cursor and head, or empty if there is no such peer. */
     Optional<InboxState> inboxState(String peer);
 
     /**
@@ -42,16 +42,19 @@ public interface StateView {
     InboxPage readInbox(String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax);
 
     /**
-     * As {@link #readInbox}, but starts right after {@code afterSequence} even if the cursor is higher. Confirmed entries that are no longer
-     * stored appear as a {@link InboxEntry.GapEntry}.
+     * Like {@link #readInbox}, but starts right after {@code afterSequence} even if the cursor is higher. Confirmed entries that are no
+     * longer stored appear as a {@link InboxEntry.GapEntry}.
      */
     InboxPage continueInbox(String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax);
 
-    /** As {@link #continueInbox}, but empty if the page would need the tables. It never waits for the disk. */
+    /** Like {@link #continueInbox}, but empty if the page would need the tables. It never waits for the disk. */
     Optional<InboxPage> continueInboxFromMemory(
             String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax);
 
-    /** The stored messages with inbox sequences in {@code first..last} that are EXPIRED or LEFT, ascending. Keep the range short. */
+    /**
+     * Returns the stored messages with inbox sequences in {@code first..last} that are EXPIRED or LEFT, in ascending order. Keep the range
+     * short.
+     */
     List<InboxRange> endedInInbox(String peer, long first, long last);
 
     /**
@@ -82,7 +85,7 @@ public interface StateView {
     Optional<MessageStatus> trace(
             String conversation, long sequence, boolean lackingOnly, String afterPeer, int recipientsMax);
 
-    /** Registered peers by name, for operators. The scan is bounded, so a filtered page can be short before the end. */
+    /** Returns registered peers by name, for operators. The scan is bounded, so a filtered page can be short before the end. */
     PeerPage peers(PeerFilter filter, String afterPeer, int peersMax);
 
     /**
@@ -104,7 +107,10 @@ public interface StateView {
      */
     Optional<HistoryPage> history(String viewer, String conversation, long beforeSequence, int messagesMax);
 
-    /** The sequences in {@code first..last} that the peer sent, ascending; empty if one of the messages is no longer stored. */
+    /**
+     * Returns the sequences in {@code first..last} that the peer sent, in ascending order, or empty if one of the messages is no longer
+     * stored.
+     */
     Optional<List<Long>> sentBy(String sender, String conversation, long first, long last);
 
     /** Groups the peer is a member of, by name, without queues. */
@@ -132,7 +138,7 @@ public interface StateView {
     /** Returns true if the peer is currently a member of the group. */
     boolean isMember(String group, String peer);
 
-    /** A peer's public keys, or empty if there is no such peer. */
+    /** Returns a peer's public keys, or empty if there is no such peer. */
     Optional<PeerKeysView> peerKeys(String peer);
 
     /** Returns the peer's token with this SHA-256 hash, even if it has expired. Reflects every change whose outcome has been returned. */
@@ -150,7 +156,7 @@ public interface StateView {
      */
     record JwtOwner(String issuer, ByteString subject) {}
 
-    /** The peer's tokens, including expired ones, in the order of their hashes. */
+    /** Returns the peer's tokens, including expired ones, in the order of their hashes. */
     List<TokenView> tokens(String peer);
 
     /** Returns the running hash after an entry, if the entry is one of the last 2,048 or was recently compared. */

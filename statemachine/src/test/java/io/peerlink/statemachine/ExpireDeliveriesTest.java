@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A recipient ends messages that it skipped, before a tick does. */
+/** Tests that a recipient can expire the messages that it skipped, before a tick does. */
 @ExtendWith(ScenarioExtension.class)
 final class ExpireDeliveriesTest {
     private final Scenario scenario;

@@ -109,7 +109,7 @@ final class Model {
         ModelMessage.@Nullable Run openRun;
     }
 
-    /** The peers that had a message end in the current entry. */
+    /** The peers for which a message has ended in the current entry. */
     final Set<String> withEnded = new TreeSet<>();
 
     ApplyResult apply(Batch batch) {
@@ -360,7 +360,7 @@ final class Model {
         return id;
     }
 
-    /** The newest message that the peer can see. */
+    /** Returns the newest message that the peer can see. */
     private long newestVisible(String id, String peer) {
         Group group = groups.get(id);
         return group == null || group.members.containsKey(peer)

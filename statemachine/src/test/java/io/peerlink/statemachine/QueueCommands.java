@@ -22,7 +22,7 @@ final class QueueCommands {
                 .build();
     }
 
-    /** One request with this many jobs. */
+    /** Returns one request with this many jobs. */
     static Request jobs(String queue, int count, long ttlMs) {
         return Commands.joined(Collections.nCopies(count, Commands.send(queue, "job", ttlMs)))
                 .orElseThrow();

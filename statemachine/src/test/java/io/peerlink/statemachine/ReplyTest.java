@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Replies, and messages that their recipient ends ahead of its cursor. */
+/** Tests replies, and messages that their recipient acknowledges or rejects ahead of its cursor. */
 @ExtendWith(ScenarioExtension.class)
 final class ReplyTest {
     private static final long TTL_MS = 1_000_000;

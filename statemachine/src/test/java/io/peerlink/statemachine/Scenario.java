@@ -192,7 +192,7 @@ final class Scenario implements AutoCloseable {
                 .toList();
     }
 
-    /** Unconfirmed receipts as {@code STATE peer conversation from..upTo}. */
+    /** Returns the unconfirmed receipts as {@code STATE peer conversation from..upTo}. */
     List<String> receipts(String peer) {
         return inbox(peer).stream()
                 .filter(InboxEntry.ReceiptEntry.class::isInstance)
@@ -200,7 +200,7 @@ final class Scenario implements AutoCloseable {
                 .toList();
     }
 
-    /** State of a message for a recipient, as its sender sees it. */
+    /** Returns the state of a message for a recipient, as its sender sees it. */
     RecipientState state(String sender, String conversation, long sequence, String recipient) {
         return view().status(sender, conversation, sequence, false, "", 100).orElseThrow().recipients().stream()
                 .filter(view -> view.peer().equals(recipient))

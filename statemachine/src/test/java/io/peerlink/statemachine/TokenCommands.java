@@ -65,7 +65,7 @@ final class TokenCommands {
                 .build();
     }
 
-    /** A request with an idempotency key, whose content is identified by {@code content}. */
+    /** Returns a request with an idempotency key, whose content is identified by {@code content}. */
     static Command submitOnce(Caller caller, String to, long key, String content, Request request) {
         Command.Builder command = submit(caller, request).toBuilder();
         command.getPeerRequestBuilder()

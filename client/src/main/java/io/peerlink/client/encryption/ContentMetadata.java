@@ -37,14 +37,14 @@ public record ContentMetadata(List<Header> headers, String inReplyTo) {
         return bytes;
     }
 
-    /** The headers in the sender's order. */
+    /** Returns the headers in the sender's order. */
     public Map<String, String> headerMap() {
         Map<String, String> map = new LinkedHashMap<>();
         headers.forEach(header -> map.putIfAbsent(header.getName(), header.getValue()));
         return Collections.unmodifiableMap(map);
     }
 
-    /** The message that this one answers. A malformed id counts as none. */
+    /** Returns the message that this one replies to. A malformed id counts as none. */
     public Optional<MessageId> replyTarget() {
         try {
             return inReplyTo.isEmpty() ? Optional.empty() : Optional.of(MessageId.parse(inReplyTo));

@@ -23,13 +23,13 @@ public final class UserDirectories {
         return new UserDirectories(System.getenv(), System.getProperty("user.home", ""));
     }
 
-    /** The directory for keys, or empty if the user has no home directory. */
+    /** Returns the directory for keys, or empty if the user has no home directory. */
     public Optional<Path> data() {
         return directory("XDG_DATA_HOME", ".local/share");
     }
 
     /**
-     * The directory for keys.
+     * Returns the directory for keys.
      *
      * @throws PeerLinkException BAD_IDENTITY if the user has no home directory
      */
@@ -41,7 +41,7 @@ public final class UserDirectories {
                 false));
     }
 
-    /** The directory for the shell's history, or empty if the user has no home directory. */
+    /** Returns the directory for the shell's history, or empty if the user has no home directory. */
     public Optional<Path> state() {
         return directory("XDG_STATE_HOME", ".local/state");
     }
@@ -55,8 +55,8 @@ public final class UserDirectories {
     }
 
     /**
-     * The JDK takes user.home from passwd. It is "?" for a uid without an entry, and a placeholder such as /nonexistent
-     * for a service account. HOME applies in both cases.
+     * Returns the home directory. The JDK takes user.home from passwd. It is "?" for a uid without an entry, and a placeholder such as
+     * /nonexistent for a service account. HOME applies in both cases.
      */
     private Optional<Path> home() {
         Stream<Path> candidates = Stream.of(Path.of(userHome), Path.of(environment.getOrDefault("HOME", "")));

@@ -354,7 +354,10 @@ public final class Inbox {
         return requests != null && !entry.messages().getInReplyTo().isEmpty() && requests.claims(entry.messages());
     }
 
-    /** A reply can arrive before the outcome of its request. Returns true if handling resumes once the outcomes are known. */
+    /**
+     * Returns true if handling is paused until the outcomes of sent requests are known. A reply can arrive before the outcome of its
+     * request.
+     */
     private boolean awaitsRequests(InboxEntry entry) {
         Replies requests = replies;
         if (requests == null || entry.messages().getInReplyTo().isEmpty() || !entry.beginAwaitingRequests()) {

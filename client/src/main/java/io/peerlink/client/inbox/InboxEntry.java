@@ -85,7 +85,7 @@ final class InboxEntry {
         return opener.open(messages(), offset, Opener.Source.DELIVERY);
     }
 
-    /** The inbox sequence. */
+    /** Returns the inbox sequence. */
     final long sequence() {
         return delivery.getInboxSequence() + offset;
     }

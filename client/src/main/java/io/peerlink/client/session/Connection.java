@@ -146,7 +146,7 @@ final class Connection {
             try {
                 requests.onCompleted();
             } catch (IllegalStateException e) {
-                // As in send: the call has ended.
+                // The call has already ended; see send.
                 requests.cancel("ended", e);
             }
         }

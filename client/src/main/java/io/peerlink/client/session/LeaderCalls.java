@@ -64,7 +64,7 @@ public final class LeaderCalls {
         return call(rpc, request, () -> {});
     }
 
-    /** Like {@link #call(Rpc, Supplier)}. {@code arriving} runs a few times per second while the response has arrived in part. */
+    /** Like {@link #call(Rpc, Supplier)}. {@code arriving} runs a few times per second while a response is partly received. */
     public <Q, R> CompletableFuture<R> call(Rpc<Q, R> rpc, Supplier<Q> request, Runnable arriving) {
         return start(new Call<>(rpc.method(), request, arriving, false));
     }

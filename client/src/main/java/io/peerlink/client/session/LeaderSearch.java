@@ -101,7 +101,7 @@ final class LeaderSearch implements Connection.Events {
     private volatile @Nullable PeerLinkException jwtRejection;
     private boolean headStart;
     private boolean redirected;
-    /** Whether a configured address has ever led to this cluster. It stays set across searches. */
+    /** True if a configured address has ever led to this cluster. It stays set across searches. */
     private boolean configuredHasWorked;
 
     private boolean respondedThisRound;

@@ -259,7 +259,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         return Duration.ofNanos(slowNanos.get());
     }
 
-    /** The routers' reason for rejecting the supplier's JWT, unless they have accepted one since. Any thread. */
+    /** Returns the routers' reason for rejecting the supplier's JWT, unless they have accepted one since. Any thread. */
     public Optional<PeerLinkException> jwtRejection() {
         return search.jwtRejection();
     }

@@ -111,7 +111,7 @@ public record Checkpoint(Path directory, LogPosition position) {
     /** The expected name, size and checksum of a checkpoint file. */
     public record Content(String name, long sizeBytes, int crc32c) {}
 
-    /** All files of the checkpoint, the manifest included, in the order of {@link #files}. */
+    /** Returns all files of the checkpoint, the manifest included, in the order of {@link #files}. */
     public List<Content> contents() {
         return files().stream()
                 .map(CheckpointFiles::describe)
@@ -119,7 +119,7 @@ public record Checkpoint(Path directory, LogPosition position) {
                 .toList();
     }
 
-    /** The table files as the manifest describes them. Unlike {@link #contents}, this does not read them. */
+    /** Returns the table files as the manifest describes them. Unlike {@link #contents}, this does not read them. */
     public List<Content> tables() {
         return manifest().getFilesList().stream()
                 .filter(file -> CheckpointFiles.isTable(Path.of(file.getName())))

@@ -16,7 +16,7 @@ public final class ConversationLists {
 
     private ConversationLists() {}
 
-    /** The key of a conversation in a peer's list. Higher positions sort first. */
+    /** Returns the key of a conversation in a peer's list. Higher positions sort first. */
     public static byte[] key(String peer, long position, String conversation) {
         return KeyCodec.append(KeyCodec.numbered(peer, Long.MAX_VALUE - position), conversation);
     }

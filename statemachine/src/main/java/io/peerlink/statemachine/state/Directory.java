@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 public final class Directory {
     private Directory() {}
 
-    /** The start of the index keys of all terms with this prefix. */
+    /** Returns the prefix of the index keys of all terms with this prefix. */
     public static byte[] termPrefix(String prefix) {
         return KeyCodec.name("n" + prefix);
     }
 
-    /** The start of the index keys of this tag. */
+    /** Returns the prefix of the index keys of this tag. */
     public static byte[] tagPrefix(String tag) {
         return KeyCodec.prefix("t" + tag);
     }

@@ -60,7 +60,7 @@ public final class Groups {
         join(group, creator, 0, role);
     }
 
-    /** The group, or null if there never was one of this name. */
+    /** Returns the group, or null if no group has ever had this name. */
     public @Nullable GroupRecord find(String group) {
         return transaction.get(Tables.GROUPS, KeyCodec.name(group));
     }

@@ -22,7 +22,7 @@ public final class Inboxes {
         this.transaction = transaction;
     }
 
-    /** The peer's inbox, or null if there is no such peer. */
+    /** Returns the peer's inbox, or null if there is no such peer. */
     public @Nullable OpenInbox find(String peer) {
         OpenInbox inbox = open.get(peer);
         if (inbox == null) {
@@ -36,7 +36,7 @@ public final class Inboxes {
         return inbox;
     }
 
-    /** The inbox of a peer that must exist. */
+    /** Returns the inbox of a peer that must exist. */
     public OpenInbox of(String peer) {
         OpenInbox inbox = find(peer);
         if (inbox == null) {

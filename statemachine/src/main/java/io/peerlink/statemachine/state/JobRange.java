@@ -27,7 +27,7 @@ public record JobRange(long first, JobRun run) {
         return run.getState();
     }
 
-    /** The newest attempt; the default instance if there has been none. */
+    /** Returns the newest attempt, or the default instance if there has been none. */
     public AttemptRecord lastAttempt() {
         return run.getHistoryCount() == 0
                 ? AttemptRecord.getDefaultInstance()
@@ -74,7 +74,7 @@ public record JobRange(long first, JobRun run) {
                 .isPresent();
     }
 
-    /** The worker whose attempt ended these jobs, or else the queue's name. */
+    /** Returns the worker whose attempt ended these jobs, or else the queue's name. */
     public String recipient(String queue) {
         boolean byWorker = switch (state()) {
             case JOB_CONFIRMED, JOB_DEAD, JOB_FAILED -> run.getHistoryCount() > 0;
@@ -83,7 +83,7 @@ public record JobRange(long first, JobRun run) {
         return byWorker ? lastAttempt().getWorker() : queue;
     }
 
-    /** A part of this row, with its proportion of the bytes. The parts of a row add up to the whole. */
+    /** Returns a part of this row, with its proportion of the bytes. The parts of a row add up to the whole. */
     JobRange part(long from, long to) {
         long bytes = bytesOf(to - first + 1) - bytesOf(from - first);
         return new JobRange(
@@ -95,7 +95,7 @@ public record JobRange(long first, JobRun run) {
         return run.getBytes() * jobs / run.getCount();
     }
 
-    /** The first row that has a job in {@code first..last}, or null. */
+    /** Returns the first row that has a job in {@code first..last}, or null. */
     public static @Nullable JobRange find(Rows rows, String queue, long first, long last) {
         if (first > last) {
             return null;
@@ -109,14 +109,14 @@ public record JobRange(long first, JobRun run) {
         return row == null ? null : new JobRange(row.lastNumber(), row.value());
     }
 
-    /** The first row in an indexed state that starts in {@code first..last}, or null. */
+    /** Returns the first row in an indexed state that starts in {@code first..last}, or null. */
     public static @Nullable JobRange findIndexed(Rows rows, String queue, JobState state, long first, long last) {
         var entry = rows.ceiling(
                 Tables.JOB_INDEX, indexKey(queue, state, first), KeyCodec.after(indexKey(queue, state, last)));
         return entry == null ? null : find(rows, queue, entry.lastNumber(), entry.lastNumber());
     }
 
-    /** The first row of dead letters that has a job in {@code first..last}, or null. */
+    /** Returns the first row of dead letters that has a job in {@code first..last}, or null. */
     public static @Nullable JobRange findDead(Rows rows, String queue, long first, long last) {
         JobRange holder = first > last ? null : find(rows, queue, first, first);
         return holder != null && holder.state() == JobState.JOB_DEAD

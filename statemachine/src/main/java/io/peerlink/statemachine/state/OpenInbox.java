@@ -27,7 +27,7 @@ public final class OpenInbox {
     private final boolean countsReceipts;
     private long waitingReceipts;
     private boolean expiryScheduled;
-    /** Whether a field of the record other than the head and the cursor has changed. */
+    /** True if a field of the record other than the head and the cursor has changed. */
     private boolean changed;
 
     private final boolean countsGroups;
@@ -75,12 +75,12 @@ public final class OpenInbox {
         return confirmed;
     }
 
-    /** The body bytes of {@link #waitingMessages}. */
+    /** Returns the body bytes of {@link #waitingMessages}. */
     public long waitingBytes() {
         return waitingBytes - waitingGroupBytes;
     }
 
-    /** The unconfirmed messages that count towards the inbox limit, including those that have ended. */
+    /** Returns the unconfirmed messages that count towards the inbox limit, including those that have ended. */
     public long waitingMessages() {
         return head - confirmed - waitingReceipts - waitingGroupMessages;
     }

@@ -35,12 +35,12 @@ public final class OpenQueue {
         return name;
     }
 
-    /** The current settings and counts. */
+    /** Returns the current settings and counts. */
     public QueueRecordOrBuilder record() {
         return record;
     }
 
-    /** The jobs that count towards the queue's limit: unfinished jobs and dead letters. */
+    /** Returns the jobs that count towards the queue's limit: unfinished jobs and dead letters. */
     public long size() {
         return available() + record.getDelayedJobs() + record.getLeasedJobs() + record.getDeadJobs();
     }
@@ -104,7 +104,7 @@ public final class OpenQueue {
         transaction.delete(Tables.JOBS, KeyCodec.numbered(name, row.first()));
     }
 
-    /** The first row of jobs that are available again, or null. */
+    /** Returns the first row of jobs that are available again, or null. */
     public @Nullable JobRange firstRetry() {
         JobRange row = record.getRetryJobs() == 0
                 ? null
@@ -116,8 +116,8 @@ public final class OpenQueue {
     }
 
     /**
-     * The next row that may hold new jobs, or null if there are none. If its jobs have expired ahead of their turn,
-     * the next call returns the row after it.
+     * Returns the next row that may hold new jobs, or null if there are none. If its jobs have expired ahead of their turn, the next call
+     * returns the row after it.
      */
     public @Nullable JobRange nextNew() {
         JobRange row =

@@ -55,7 +55,7 @@ public final class Peers {
         transaction.put(Tables.CURSORS, key, CursorRecord.getDefaultInstance());
     }
 
-    /** The issuer whose JWTs can act as the peer; empty if it has none or is locked. */
+    /** Returns the issuer whose JWTs can act as the peer, or empty if it has none or is locked. */
     public static String activeIssuer(PeerRecord peer) {
         return peer.getUnlock().isEmpty() ? peer.getIssuer() : "";
     }

@@ -44,7 +44,7 @@ public final class Queues {
         return queue;
     }
 
-    /** A queue that must exist. */
+    /** Returns the queue, which must exist. */
     public OpenQueue of(String name) {
         OpenQueue queue = find(name);
         if (queue == null) {

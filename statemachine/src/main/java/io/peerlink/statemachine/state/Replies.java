@@ -29,7 +29,7 @@ public final class Replies {
 
     /** A message that {@code requester} sent. */
     public record Request(String requester, String conversation, long sequence) {
-        /** The start of the keys of all replies to it. */
+        /** Returns the key prefix of all replies to a message. */
         public byte[] prefix() {
             return KeyCodec.numbered(requester, conversation, sequence);
         }

@@ -149,7 +149,7 @@ public final class SessionLedger {
         span = OutcomeSpans.start(first, clockMs, result).setCount(checksums.size());
     }
 
-    /** The recorded outcome of a request in {@code lowestUnsettled..lastSequence}. */
+    /** Returns the recorded outcome of a request in {@code lowestUnsettled..lastSequence}. */
     public Recalled recall(long sequence) {
         seal();
         if (sequence >= newestFirst()) {

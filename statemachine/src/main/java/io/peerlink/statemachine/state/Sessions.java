@@ -20,7 +20,7 @@ public final class Sessions {
         this.taskQueue = taskQueue;
     }
 
-    /** The incarnation's ledger, or null if it is not known. */
+    /** Returns the incarnation's ledger, or null if it is not known. */
     public @Nullable SessionLedger find(String peer, long incarnation) {
         Map<Long, SessionLedger> ledgers = open.computeIfAbsent(peer, any -> new TreeMap<>());
         SessionLedger ledger = ledgers.get(incarnation);

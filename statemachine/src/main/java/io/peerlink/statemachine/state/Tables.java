@@ -80,7 +80,7 @@ public final class Tables {
 
     private Tables() {}
 
-    /** The only key of {@link #APPLIED}. */
+    /** Returns the only key of {@link #APPLIED}. */
     public static byte[] appliedKey() {
         return APPLIED_KEY.clone();
     }

@@ -67,7 +67,7 @@ public final class Tokens {
                         .setSalt(registration.getSalt()));
     }
 
-    /** The outcome of a registration with this idempotency key after {@code sinceMs}; null if its token is gone. */
+    /** Returns the outcome of a registration with this idempotency key after {@code sinceMs}, or null if its token is gone. */
     public Outcome.@Nullable TokenCreated registeredWith(String peer, ByteString idempotencyKey, long sinceMs) {
         if (idempotencyKey.isEmpty()) {
             return null;
@@ -110,7 +110,7 @@ public final class Tokens {
         changed = true;
     }
 
-    /** Whether this entry created or deleted a token, or changed an issuer's access. */
+    /** Returns true if this entry created or deleted a token, or changed an issuer's access. */
     public boolean hasChanged() {
         return changed;
     }

@@ -108,7 +108,7 @@ public final class UndeliveredRanges {
                         .build());
     }
 
-    /** Why this message failed; null if it did not. */
+    /** Returns why this message failed, or null if it did not. */
     public static @Nullable FailureRecord failure(Rows rows, String conversation, String peer, long sequence) {
         EndingRecord row = rows.get(Tables.ENDINGS, KeyCodec.numbered(conversation, peer, sequence));
         return row != null && row.hasFailure() ? row.getFailure() : null;

@@ -69,7 +69,7 @@ final class DeletedRowCompaction {
         return tombstones > 0 && tombstones * ROWS_PER_TOMBSTONE >= rows;
     }
 
-    /** The last key of the step that begins at {@code first}; null if the step reaches the end of the family. */
+    /** Returns the last key of the step that begins at {@code first}, or null if the step reaches the end of the family. */
     private byte @Nullable [] endOfStep(ColumnFamilyMetaData files, byte @Nullable [] first) {
         // Files of level 0 overlap, so they cannot be split by key.
         List<SstFileMetaData> deepest = files.levels().stream()

@@ -42,14 +42,14 @@ public final class KeyCodec {
         return append(prefix(first, second), number);
     }
 
-    /** {@code prefix} followed by the number. */
+    /** Returns {@code prefix} followed by the number. */
     public static byte[] append(byte[] prefix, long number) {
         byte[] key = Arrays.copyOf(prefix, prefix.length + Long.BYTES);
         putNumber(key, prefix.length, number);
         return key;
     }
 
-    /** {@code prefix} followed by the name. */
+    /** Returns {@code prefix} followed by the name. */
     public static byte[] append(byte[] prefix, String name) {
         byte[] bytes = name(name);
         byte[] key = Arrays.copyOf(prefix, prefix.length + bytes.length);
@@ -57,7 +57,7 @@ public final class KeyCodec {
         return key;
     }
 
-    /** The smallest key above every key that starts with {@code prefix}; the prefix must not be all 0xFF. */
+    /** Returns the smallest key above every key that starts with {@code prefix}; the prefix must not be all 0xFF. */
     public static byte[] endOf(byte[] prefix) {
         for (int i = prefix.length - 1; i >= 0; i--) {
             if (prefix[i] != (byte) 0xFF) {
@@ -69,7 +69,7 @@ public final class KeyCodec {
         throw new IllegalArgumentException("no end above a prefix of 0xFF");
     }
 
-    /** The smallest key above {@code key}. */
+    /** Returns the smallest key above {@code key}. */
     public static byte[] after(byte[] key) {
         return Arrays.copyOf(key, key.length + 1);
     }

@@ -20,7 +20,7 @@ public final class Row<V extends MessageLite> {
         return value;
     }
 
-    /** The number at the end of the key. */
+    /** Returns the number at the end of the key. */
     public long lastNumber() {
         return KeyCodec.lastNumber(key);
     }

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 public interface Rows {
     <V extends MessageLite> @Nullable V get(Table<V> table, byte[] key);
 
-    /** The row with the greatest key in {@code lowest..key}, both included. */
+    /** Returns the row with the greatest key in {@code lowest..key}, both included. */
     <V extends MessageLite> @Nullable Row<V> floor(Table<V> table, byte[] lowest, byte[] key);
 
-    /** The key that {@link #floor} would find. */
+    /** Returns the key that {@link #floor} would find. */
     default byte @Nullable [] floorKey(Table<?> table, byte[] lowest, byte[] key) {
         Row<?> row = floor(table, lowest, key);
         return row == null ? null : row.key();
@@ -33,7 +33,7 @@ public interface Rows {
         scan(table, KeyCodec.append(prefix, first), KeyCodec.endOf(prefix), visitor);
     }
 
-    /** The row with the smallest key in {@code from..end}, the end excluded. */
+    /** Returns the row with the smallest key in {@code from..end}, the end excluded. */
     default <V extends MessageLite> @Nullable Row<V> ceiling(Table<V> table, byte[] from, byte[] end) {
         FirstRow<V> first = new FirstRow<>();
         scan(table, from, end, first);

@@ -35,7 +35,7 @@ final class AccessReader {
         return List.copyOf(names);
     }
 
-    /** The peer's groups or its queues, by name. */
+    /** Returns the peer's groups or its queues, sorted by name. */
     static List<String> memberships(Rows rows, String peer, NameKind kind, String after, int max) {
         List<String> names = new ArrayList<>();
         byte[] prefix = KeyCodec.prefix(peer);

@@ -42,7 +42,7 @@ final class ReplyReader {
                 .min(Comparator.comparingLong(ChatView.Reply::inboxSequence));
     }
 
-    /** The peers whose replies count. Any peer can claim to answer any message. */
+    /** Returns the peers whose replies count. Any peer can claim to answer any message. */
     private List<String> repliers() {
         String conversation = request.conversation();
         if (Conversations.isDirect(conversation)) {

@@ -86,7 +86,7 @@ final class InboxAdmission {
                 : null;
     }
 
-    /** A limit of 0 is never reached. */
+    /** Returns true if the amount has reached the limit. A limit of 0 is never reached. */
     static boolean reaches(long amount, long limit) {
         return limit != 0 && Long.compareUnsigned(amount, limit) >= 0;
     }

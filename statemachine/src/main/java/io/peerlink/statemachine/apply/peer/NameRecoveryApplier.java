@@ -18,7 +18,10 @@ public final class NameRecoveryApplier {
         this.state = state;
     }
 
-    /** A name that held a message stays taken, because a new owner could pose as its sender or read its history. */
+    /**
+     * Frees the name of a deleted group or queue. A name that held a message stays taken, because a new owner could pose as its sender or
+     * read its history.
+     */
     public Outcome free(FreeName command) {
         String name = command.getName();
         if (!state.entry().supports(Formats.APPLICATIONS)) {

@@ -50,7 +50,7 @@ public final class TokenApplier {
         return new Outcome.TokenCreated(state.tokens().add(peer, grant, expiresAtMs));
     }
 
-    /** The credential whose scopes and expiry bound a new token; null for a key. */
+    /** Returns the credential whose scopes and expiry bound a new token; null for a key. */
     private @Nullable TokenView parent(Caller caller) {
         if (caller.hasJwt()) {
             JwtGrant jwt = caller.getJwt();

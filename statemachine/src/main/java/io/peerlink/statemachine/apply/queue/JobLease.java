@@ -277,7 +277,7 @@ final class JobLease {
         return rows.stream().filter(row -> row.isHeldBy(worker, id)).toList();
     }
 
-    /** The rows of the jobs that the lease took, except those that were trimmed. */
+    /** Returns the rows of the leased jobs, except those that were trimmed. */
     private List<JobRange> rows(LeaseRecord lease) {
         List<JobRange> rows = new ArrayList<>();
         for (SequenceRange range : lease.getJobsList()) {
