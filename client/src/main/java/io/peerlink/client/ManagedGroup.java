@@ -78,7 +78,7 @@ public final class ManagedGroup {
                                 .setHandOver(true)));
     }
 
-    /** Deletes the group; owners only. Messages already sent are still delivered. The name can never be reused. */
+    /** Deletes the group; owners only. Messages already sent are still delivered. The name stays reserved. */
     public CompletableFuture<GroupChange> delete() {
         return change("", ChangeGroup.newBuilder().setDelete(ChangeGroup.Delete.getDefaultInstance()));
     }

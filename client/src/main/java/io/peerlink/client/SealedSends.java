@@ -76,7 +76,7 @@ final class SealedSends {
     }
 
     private CompletableFuture<Void> publish(PublishKeys request) {
-        PendingRequest.Doing<Void> publishing = new PendingRequest.Doing<>(
+        PendingRequest.Change<Void> publishing = new PendingRequest.Change<>(
                 Request.newBuilder().setPublishKeys(request).build(), session.requestDeadline(), (peer, at) -> null);
         // Bypass the send window, so that publishing the key never blocks a thread.
         outbox.addAfter(publishing, 0);

@@ -341,8 +341,8 @@ final class SessionClient implements PeerLinkClient {
     }
 
     private CompletableFuture<GroupChange> change(Request.Builder request) {
-        PendingRequest.Doing<GroupChange> changing =
-                new PendingRequest.Doing<>(request.build(), parts.session().requestDeadline(), GroupChange::new);
+        PendingRequest.Change<GroupChange> changing =
+                new PendingRequest.Change<>(request.build(), parts.session().requestDeadline(), GroupChange::new);
         if (changing.bytes() > CHANGE_BYTES_MAX) {
             return CompletableFuture.failedFuture(PendingRequest.badName());
         }

@@ -64,7 +64,7 @@ class SendingTest extends ClientFixture {
 
     @Test
     void unknownNameErrorIncludesTheGroup() {
-        PendingRequest.Doing<String> join = new PendingRequest.Doing<>(
+        PendingRequest.Change<String> join = new PendingRequest.Change<>(
                 Request.newBuilder()
                         .setJoinGroup(JoinGroup.newBuilder().setGroup("none"))
                         .build(),

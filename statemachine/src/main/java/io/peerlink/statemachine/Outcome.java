@@ -48,7 +48,7 @@ public sealed interface Outcome {
         public static final int ENTRIES_MAX = 10_000;
 
         /** A command may always confirm this many entries, even if other commands have exhausted the log entry's scan budget. */
-        public static final int ENTRIES_SURE = 200;
+        public static final int ENTRIES_GUARANTEED = 200;
     }
 
     /** @param workLeft true if the tick reached its row limit before it finished all due tasks */

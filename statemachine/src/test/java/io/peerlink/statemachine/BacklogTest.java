@@ -47,7 +47,7 @@ final class BacklogTest {
     void reportsStoreUsage() {
         scenario.execute("alice", send("bob", "1", TTL_MS));
 
-        assertThat(scenario.machine.storeUse().rows()).isPositive();
-        assertThat(scenario.machine.storeUse().memtableBytes()).isPositive();
+        assertThat(scenario.machine.storeUsage().rows()).isPositive();
+        assertThat(scenario.machine.storeUsage().memtableBytes()).isPositive();
     }
 }

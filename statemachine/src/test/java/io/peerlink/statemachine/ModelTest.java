@@ -50,7 +50,7 @@ final class ModelTest {
         StateDigest digest;
         Checkpoint checkpoint = null;
         RocksStore store = RocksStore.open(Files.createDirectories(home.resolve("live")));
-        try (StateMachine machine = StateMachine.over(store)) {
+        try (StateMachine machine = StateMachine.wrap(store)) {
             StateView tables = new SnapshotStateView(store, new RunningHash());
             ModelComparison comparison = new ModelComparison(model, machine.view());
             for (int i = 0; i < BATCHES; i++) {

@@ -92,7 +92,7 @@ final class Demo {
         narrator.say("Waiting for bob: "
                 + client.pending(Optional.of("bob")).join().count() + " messages, kept by the routers.");
         narrator.say("Bob is back:");
-        bob.comeBack();
+        bob.reconnect();
         showNext("bob", bobsScreen);
         showNext("bob", bobsScreen);
         DemoPeer.await(
@@ -126,10 +126,10 @@ final class Demo {
         SendReceipt sent = send(alice, "bob", "Tell me when you get this.");
         narrator.say("Alice leaves too. Then bob comes back and reads:");
         alice.leave();
-        bob.comeBack();
+        bob.reconnect();
         showNext("bob", bobsScreen);
         narrator.say("Alice returns; the receipt has waited for her:");
-        alice.comeBack();
+        alice.reconnect();
         DemoPeer.await("the receipt", () -> alice.hasReceipt(Receipt.Kind.DELIVERED, "bob", sent.id()));
         narrator.sees("alice", "Delivered to bob");
     }

@@ -62,7 +62,7 @@ final class DemoPeer implements AutoCloseable {
     }
 
     /** Reconnects with the same key. */
-    void comeBack() {
+    void reconnect() {
         client = attach();
     }
 

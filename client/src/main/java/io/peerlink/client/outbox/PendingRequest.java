@@ -261,13 +261,13 @@ public abstract sealed class PendingRequest {
     }
 
     /** A request whose outcome is {@code Done}, such as a group change or a read mark. */
-    public static final class Doing<T> extends PendingRequest {
+    public static final class Change<T> extends PendingRequest {
         private final CompletableFuture<T> future = new CompletableFuture<>();
         private final Request request;
         private final BiFunction<String, Instant, T> outcome;
 
         /** @param outcome builds the result from the subject and time in {@code Done} */
-        public Doing(Request request, long deadlineNanos, BiFunction<String, Instant, T> outcome) {
+        public Change(Request request, long deadlineNanos, BiFunction<String, Instant, T> outcome) {
             super(deadlineNanos);
             this.request = request;
             this.outcome = outcome;

@@ -67,7 +67,7 @@ final class LiveStream implements Connection.Events {
         void onSignal(Signal signal);
 
         /** Requests another call of {@link #drain}: immediately if {@code nanos} is 0, and otherwise after that delay to flush acks. */
-        void comeBack(long nanos);
+        void scheduleDrain(long nanos);
     }
 
     private final Connection connection;
@@ -164,7 +164,7 @@ final class LiveStream implements Connection.Events {
         flushConfirmations(nanoTime.getAsLong(), false);
         for (int i = 0; connection.isReady(); i++) {
             if (i == FRAMES_PER_TURN) {
-                owner.comeBack(0);
+                owner.scheduleDrain(0);
                 return;
             }
             Optional<Requests> frame = outbox.nextFrame(unsettledMax);
@@ -193,7 +193,7 @@ final class LiveStream implements Connection.Events {
             long wait = acker.waitNanos(now);
             if (!force && wait > 0) {
                 inbox.ackScheduled(true);
-                owner.comeBack(wait);
+                owner.scheduleDrain(wait);
                 return;
             }
             if (!force && !connection.isReady()) {
@@ -348,7 +348,7 @@ final class LiveStream implements Connection.Events {
 
     @Override
     public void onReady(Connection from) {
-        owner.comeBack(0);
+        owner.scheduleDrain(0);
     }
 
     @Override

@@ -197,7 +197,8 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
 
     /** Submits a request that has no result. It never blocks, and completes on a callback thread. Any thread. */
     public CompletableFuture<Void> submit(Request request) {
-        PendingRequest.Doing<Void> pending = new PendingRequest.Doing<>(request, requestDeadline(), (peer, at) -> null);
+        PendingRequest.Change<Void> pending =
+                new PendingRequest.Change<>(request, requestDeadline(), (peer, at) -> null);
         // Bypass the send window, so that the deliveries lane never blocks here.
         outbox.addAfter(pending, 0);
         wake();
@@ -206,7 +207,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
 
     @Override
     public CompletableFuture<ReadMark> markRead(String conversation, long upToSequence, long inboxSequence) {
-        PendingRequest.Doing<ReadMark> marking = new PendingRequest.Doing<>(
+        PendingRequest.Change<ReadMark> marking = new PendingRequest.Change<>(
                 Request.newBuilder()
                         .setMarkRead(MarkRead.newBuilder()
                                 .setConversation(conversation)
@@ -308,7 +309,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     }
 
     @Override
-    public void comeBack(long nanos) {
+    public void scheduleDrain(long nanos) {
         if (nanos == 0) {
             wake();
         } else if (!flushScheduled) {

@@ -54,7 +54,7 @@ class OutboxTest {
     void sendsWithEqualAttributesShareARequest() {
         add("bob", "a");
         add("bob", "b");
-        outbox.add(new PendingRequest.Doing<>(Request.getDefaultInstance(), FAR, GroupChange::new));
+        outbox.add(new PendingRequest.Change<>(Request.getDefaultInstance(), FAR, GroupChange::new));
         add("bob", "c");
         add("carol", "d");
 
@@ -191,8 +191,8 @@ class OutboxTest {
 
     @Test
     void heldReadMarkDoesNotBlockOtherRequests() {
-        PendingRequest.Doing<ReadMark> mark =
-                new PendingRequest.Doing<>(Request.getDefaultInstance(), FAR, ReadMark::new);
+        PendingRequest.Change<ReadMark> mark =
+                new PendingRequest.Change<>(Request.getDefaultInstance(), FAR, ReadMark::new);
         outbox.addAfter(mark, 7);
         add(1);
         assertThat(outbox.nextFrame(10).orElseThrow().getRequestsCount()).isEqualTo(1);

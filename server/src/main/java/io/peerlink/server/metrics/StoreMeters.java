@@ -42,7 +42,7 @@ final class StoreMeters {
         Gauge.builder(
                         name,
                         raft,
-                        node -> node.storeUse().map(value::applyAsDouble).orElse(Double.NaN))
+                        node -> node.storeUsage().map(value::applyAsDouble).orElse(Double.NaN))
                 .description(description)
                 .register(registry);
     }

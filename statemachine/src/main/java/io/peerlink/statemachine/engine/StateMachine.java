@@ -57,7 +57,7 @@ public final class StateMachine implements AutoCloseable {
         }
         RocksStore store = RocksStore.open(liveDirectory);
         try {
-            return over(store);
+            return wrap(store);
         } catch (RuntimeException e) {
             store.close();
             throw e;
@@ -65,7 +65,7 @@ public final class StateMachine implements AutoCloseable {
     }
 
     /** Creates a state machine on an open database, and takes ownership of the database. */
-    public static StateMachine over(RocksStore store) {
+    public static StateMachine wrap(RocksStore store) {
         checkFormat(store);
         return new StateMachine(store);
     }
@@ -120,7 +120,7 @@ public final class StateMachine implements AutoCloseable {
     }
 
     /** Returns the database's disk and memory usage. Thread-safe. */
-    public StoreUsage storeUse() {
+    public StoreUsage storeUsage() {
         return store.use();
     }
 

@@ -53,7 +53,8 @@ final class PrinterFuzzTest {
             lines.clear();
             new Printer(format, true, new Theme(Ansi.OFF), lines::add).print(table);
             assertThat(lines).hasSize(format == OutputFormat.TABLE ? 3 : 2);
-            assertThat(lines).allSatisfy(line -> assertThat(line.codePoints()).noneMatch(PrinterFuzzTest::isTerminalControl));
+            assertThat(lines)
+                    .allSatisfy(line -> assertThat(line.codePoints()).noneMatch(PrinterFuzzTest::isTerminalControl));
         }
         JsonObject row = JsonParser.parseString(json(table)).getAsJsonObject();
         assertThat(row.get("text").getAsString()).isEqualTo(text);

@@ -100,10 +100,10 @@ final class RouterFrameFuzzTest {
             futures.add(sending.future());
             outbox.add(sending);
         }
-        PendingRequest.Doing<GroupChange> doing =
-                new PendingRequest.Doing<>(Request.getDefaultInstance(), deadline, GroupChange::new);
-        futures.add(doing.future());
-        outbox.add(doing);
+        PendingRequest.Change<GroupChange> change =
+                new PendingRequest.Change<>(Request.getDefaultInstance(), deadline, GroupChange::new);
+        futures.add(change.future());
+        outbox.add(change);
         assertThat(outbox.nextFrame(100)).isPresent();
         return outbox;
     }
@@ -211,6 +211,6 @@ final class RouterFrameFuzzTest {
         }
 
         @Override
-        public void comeBack(long nanos) {}
+        public void scheduleDrain(long nanos) {}
     }
 }

@@ -25,7 +25,8 @@ public final class SdkExample {
                         .build()
                         .connect()) {
             alice.subscribeToReceipts(); // alice only sends; her messages stay in her inbox
-            SendReceipt sent = alice.send(OutgoingMessage.text("bob", "Hello Bob!")); // durable on a majority of routers
+            SendReceipt sent =
+                    alice.send(OutgoingMessage.text("bob", "Hello Bob!")); // durable on a majority of routers
             bob.subscribe(message -> System.out.println(message.from() + " : " + message.text())); // confirms on return
 
             alice.track(sent.id()).delivered("bob").join();

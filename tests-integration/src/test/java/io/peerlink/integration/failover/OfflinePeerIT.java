@@ -60,7 +60,7 @@ final class OfflinePeerIT {
                             .join()
                             .count())
                     .isEqualTo(sent.size());
-            recipient.comeBack();
+            recipient.reconnect();
             await().atMost(PATIENCE).until(() -> recipient.messages().size() >= sent.size());
             assertThat(recipient.messages()).isEqualTo(sent);
             sent.forEach(id -> await().atMost(PATIENCE)
@@ -76,12 +76,12 @@ final class OfflinePeerIT {
             recipient.leave();
             MessageId sent = sender.sent("away-recipient");
             sender.leave();
-            recipient.comeBack();
+            recipient.reconnect();
             await().atMost(PATIENCE).until(() -> recipient.messages().contains(sent));
             recipient.client().markRead(sent).join();
             assertThat(recipient.client().drain(PATIENCE)).isTrue();
             failOver();
-            sender.comeBack();
+            sender.reconnect();
             await().atMost(PATIENCE).until(() -> sender.hasReceipt(Receipt.Kind.DELIVERED, recipient.name(), sent));
             await().atMost(PATIENCE).until(() -> sender.hasReceipt(Receipt.Kind.READ, recipient.name(), sent));
             assertThat(sender.client().status(sent).join().recipients())
@@ -108,7 +108,7 @@ final class OfflinePeerIT {
             MessageId second = founder.sent("member-team");
             failOverAgain();
             leaves.client().joinGroup("member-team").join();
-            stays.comeBack();
+            stays.reconnect();
             MessageId third = founder.sent("member-team");
             await().atMost(PATIENCE).until(() -> stays.messages().contains(third));
             await().atMost(PATIENCE).until(() -> leaves.messages().contains(third));
@@ -141,7 +141,7 @@ final class OfflinePeerIT {
             assertThat(friend.client().pending(Optional.of("key-owner")).join().count())
                     .as("still waiting for the owner")
                     .isEqualTo(1);
-            owner.comeBack();
+            owner.reconnect();
             await().atMost(PATIENCE).until(() -> friend.hasReceipt(Receipt.Kind.DELIVERED, "key-owner", waiting));
             assertThat(owner.messages()).containsExactly(waiting);
         }

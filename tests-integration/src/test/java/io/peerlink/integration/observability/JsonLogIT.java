@@ -62,7 +62,7 @@ final class JsonLogIT {
                             .join())
                     .isTrue();
             bob.leave();
-            bob.comeBack();
+            bob.reconnect();
         }
         CLUSTER.restartGracefully(router);
 

@@ -154,7 +154,7 @@ final class ObservabilityIT {
             reader.leave();
             IntStream.range(0, 3).forEach(i -> writer.sent(reader.name()));
             awaitBacklog(3, 1);
-            reader.comeBack();
+            reader.reconnect();
             awaitBacklog(0, 0);
         }
     }

@@ -113,7 +113,8 @@ final class LimitsIT {
     void sendRateLimitRefusesWithoutEndingTheStream() {
         try (RawSession hasty = attached(Identity.generate("limit-hasty"))) {
             attached(Identity.generate("limit-sink")).close();
-            // The first frame is accepted although it holds five seconds' worth of sends. The second finds the token bucket in debt.
+            // The first frame is accepted although it holds five seconds' worth of sends. The second finds the token
+            // bucket in debt.
             send(hasty, 1, 1_000);
             send(hasty, 1_001, 10);
             List<OutcomeRun> runs = hasty.outcomes(1_010);

@@ -120,7 +120,8 @@ final class ConnectionFloodIT {
     @Test
     void connectionsThatAreMadeTooFastAreClosedAtOnce() throws Exception {
         double before = rejectedCount();
-        // Use small batches. A router that has not yet noticed the closed connections would otherwise count them against its limit.
+        // Use small batches. A router that has not yet noticed the closed connections would otherwise count them
+        // against its limit.
         await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
             for (int i = 0; i < UNAUTHENTICATED_MAX / 2; i++) {
                 connect(HASTY).close();

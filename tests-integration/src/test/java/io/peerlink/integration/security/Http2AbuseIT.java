@@ -209,7 +209,8 @@ final class Http2AbuseIT {
                     connection.send(DATA, 0, 2 * call + 1, dataOfACall);
                 }
                 if (i == 0) {
-                    // Otherwise another event loop may process the second connection first. After two round trips, the router has counted
+                    // Otherwise another event loop may process the second connection first. After two round trips, the
+                    // router has counted
                     // the earlier bytes.
                     awaitRoundTrip(connection);
                     awaitRoundTrip(connection);

@@ -1,10 +1,9 @@
 package io.peerlink.integration.security;
 
-import io.peerlink.integration.support.Tools;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.peerlink.integration.support.Distribution;
+import io.peerlink.integration.support.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

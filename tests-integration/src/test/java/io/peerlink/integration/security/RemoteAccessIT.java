@@ -1,11 +1,9 @@
 package io.peerlink.integration.security;
 
-import io.peerlink.integration.support.Tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ChannelCredentials;
@@ -36,6 +34,7 @@ import io.peerlink.integration.support.RawCall;
 import io.peerlink.integration.support.RawSession;
 import io.peerlink.integration.support.ServerCertificate;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.Tools;
 import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.protocol.v1.Attach;
 import io.peerlink.protocol.v1.Attached;

@@ -69,7 +69,7 @@ public final class Databases implements AutoCloseable {
             shelf.uses = 1;
         }
         clear(shelf.store);
-        return over(shelf.store);
+        return wrap(shelf.store);
     }
 
     /** Returns a new state machine over the same store, as after a restart. Only the store's caches carry over. */
@@ -78,11 +78,11 @@ public final class Databases implements AutoCloseable {
         if (store == null) {
             throw new IllegalArgumentException("not from here");
         }
-        return over(store);
+        return wrap(store);
     }
 
-    private StateMachine over(RocksStore store) {
-        StateMachine machine = StateMachine.over(store);
+    private StateMachine wrap(RocksStore store) {
+        StateMachine machine = StateMachine.wrap(store);
         stores.put(machine, store);
         return machine;
     }
@@ -99,7 +99,7 @@ public final class Databases implements AutoCloseable {
         checkpoint.restoreTo(live);
         RocksStore store = RocksStore.open(live);
         restored.add(store);
-        return over(store);
+        return wrap(store);
     }
 
     /** Restores a checkpoint without one of its tables, for a planted bug. */
@@ -113,7 +113,7 @@ public final class Databases implements AutoCloseable {
         }
         clear(store, List.of(missing), applied == null ? AppliedRecord.getDefaultInstance() : applied);
         restored.add(store);
-        return over(store);
+        return wrap(store);
     }
 
     private static void clear(RocksStore store) {

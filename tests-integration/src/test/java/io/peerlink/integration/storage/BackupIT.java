@@ -183,7 +183,8 @@ final class BackupIT {
         }
     }
 
-    private static void assertPeersContinue(Identity alice, Identity bob, List<String> servers, MessageId before, Path cursor) {
+    private static void assertPeersContinue(
+            Identity alice, Identity bob, List<String> servers, MessageId before, Path cursor) {
         try (PeerLinkClient sender = attach(alice, servers)) {
             assertThat(sender.status(before).join().recipients())
                     .singleElement()

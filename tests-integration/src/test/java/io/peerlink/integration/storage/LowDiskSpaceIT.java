@@ -61,7 +61,7 @@ final class LowDiskSpaceIT {
             await("sends are refused")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> refusal(alice).equals(Optional.of(ErrorCode.STORAGE_LOW)));
-            bob.comeBack();
+            bob.reconnect();
             await("what waits is still delivered and confirmed")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> alice.hasReceipt(Receipt.Kind.DELIVERED, "room-bob", waiting));

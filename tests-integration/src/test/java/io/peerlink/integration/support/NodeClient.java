@@ -2,7 +2,6 @@ package io.peerlink.integration.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
@@ -62,9 +61,7 @@ public final class NodeClient {
         Tools.require(node, "the Node client is not tested, because node is not installed");
         boolean libraries = succeeds(
                 command(directory, "npm", "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"), INSTALL_SECONDS);
-        Tools.require(
-                libraries,
-                "the Node client is not tested, because npm is missing or its registry not reachable");
+        Tools.require(libraries, "the Node client is not tested, because npm is missing or its registry not reachable");
         return directory;
     }
 

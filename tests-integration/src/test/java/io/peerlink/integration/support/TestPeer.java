@@ -168,7 +168,7 @@ public final class TestPeer implements AutoCloseable {
     }
 
     /** Reconnects with the same key. */
-    public void comeBack() {
+    public void reconnect() {
         client = attach();
     }
 

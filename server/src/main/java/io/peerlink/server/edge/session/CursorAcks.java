@@ -127,7 +127,7 @@ final class CursorAcks {
         if (next == 0) {
             return null;
         }
-        boolean isLong = next - confirmed > CursorAdvanced.ENTRIES_SURE;
+        boolean isLong = next - confirmed > CursorAdvanced.ENTRIES_GUARANTEED;
         longAcks += isLong ? 1 : 0;
         return new Ack(next, isLong);
     }

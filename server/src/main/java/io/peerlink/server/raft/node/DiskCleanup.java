@@ -89,7 +89,7 @@ final class DiskCleanup {
         }
         lastRunNanos = now;
         checkpointAtLastRun = checkpoint;
-        stateMachine.storeUse().ifPresent(use -> floor.setTableBytes(use.tableBytes()));
+        stateMachine.storeUsage().ifPresent(use -> floor.setTableBytes(use.tableBytes()));
         long free = dataDirectory.getUsableSpace();
         boolean shortOfSpace = free < floor.bytes() + SHORT_MARGIN_BYTES;
         List<Segment> segments = log.closedSegments();

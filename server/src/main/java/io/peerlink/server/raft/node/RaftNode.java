@@ -258,8 +258,8 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     }
 
     /** Returns the resource usage of the tables, or empty while they are closed. */
-    public Optional<StoreUsage> storeUse() {
-        return stateMachine.storeUse();
+    public Optional<StoreUsage> storeUsage() {
+        return stateMachine.storeUsage();
     }
 
     /** Returns the free disk space below which new messages are refused; it grows with the tables. */

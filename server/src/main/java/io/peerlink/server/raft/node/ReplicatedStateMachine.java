@@ -295,10 +295,10 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     }
 
     /** Returns the resource usage of the tables, or empty while they are closed. */
-    Optional<StoreUsage> storeUse() {
+    Optional<StoreUsage> storeUsage() {
         lock.readLock().lock();
         try {
-            return Optional.ofNullable(state).map(StateMachine::storeUse);
+            return Optional.ofNullable(state).map(StateMachine::storeUsage);
         } finally {
             lock.readLock().unlock();
         }

@@ -97,6 +97,6 @@ public final class AdvanceCursorApplier {
     private long entriesMax() {
         return Math.min(
                 Outcome.CursorAdvanced.ENTRIES_MAX,
-                Math.max(Outcome.CursorAdvanced.ENTRIES_SURE, state.scanBudgetLeft()));
+                Math.max(Outcome.CursorAdvanced.ENTRIES_GUARANTEED, state.scanBudgetLeft()));
     }
 }

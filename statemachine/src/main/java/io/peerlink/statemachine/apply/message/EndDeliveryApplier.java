@@ -79,7 +79,7 @@ public final class EndDeliveryApplier {
      */
     private void passEnded(OpenInbox inbox) {
         AtomicLong upTo =
-                new AtomicLong(Math.min(inbox.head(), inbox.confirmed() + Outcome.CursorAdvanced.ENTRIES_SURE));
+                new AtomicLong(Math.min(inbox.head(), inbox.confirmed() + Outcome.CursorAdvanced.ENTRIES_GUARANTEED));
         state.inboxes().seal(inbox);
         InboxRows.walk(state.transaction(), inbox.peer(), inbox.confirmed() + 1, upTo.get(), (at, span) -> {
             boolean ended = span.hasMessages()

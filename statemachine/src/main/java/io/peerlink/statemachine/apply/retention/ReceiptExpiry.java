@@ -19,7 +19,7 @@ import java.time.Duration;
  */
 public final class ReceiptExpiry {
     /** The maximum number of inbox entries that one task confirms. A cursor command always advances at least this far. */
-    private static final int ENTRIES_MAX = Outcome.CursorAdvanced.ENTRIES_SURE;
+    private static final int ENTRIES_MAX = Outcome.CursorAdvanced.ENTRIES_GUARANTEED;
 
     private static final long BLOCKED_RETRY_MS_MAX = Duration.ofHours(1).toMillis();
 

@@ -35,7 +35,8 @@ final class Coverage {
             happened(Operation.PRESENTED);
         } else if (event.kind() == Kind.OK) {
             switch (event.op()) {
-                case SEND -> happened(Names.isGroup(event.conversation()) ? Operation.GROUP_SEND : Operation.DIRECT_SEND);
+                case SEND ->
+                    happened(Names.isGroup(event.conversation()) ? Operation.GROUP_SEND : Operation.DIRECT_SEND);
                 case JOIN -> happened(Operation.JOIN);
                 case LEAVE -> happened(Operation.LEAVE);
                 case READ -> happened(Operation.READ);

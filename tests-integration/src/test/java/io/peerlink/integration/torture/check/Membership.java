@@ -20,7 +20,8 @@ final class Membership extends Invariant {
         }
         Memberships memberships = before.memberships();
         long asked = before.askedAt(event);
-        // The refused join itself counts as possible until the ledger sees the refusal, so search for another join before it.
+        // The refused join itself counts as possible until the ledger sees the refusal, so search for another join
+        // before it.
         if (event.code() == Codes.of(ErrorCode.ALREADY_A_MEMBER)
                 && !memberships.mayHaveBeenMember(event.conversation(), event.peer(), asked, asked)) {
             violated(() -> Names.peer(event.peer()) + " is in no group that it left: " + event);

@@ -26,7 +26,8 @@ final class NoAckedLoss extends Invariant {
             if (message.place == 0) {
                 continue;
             }
-            // Before quiescence, a message may still be in flight. The liveness invariant reports a run that does not settle.
+            // Before quiescence, a message may still be in flight. The liveness invariant reports a run that does not
+            // settle.
             if (settled) {
                 checkPresented(ledger, message);
             }

@@ -49,7 +49,8 @@ final class Life implements AutoCloseable {
     }
 
     /** The state that a peer keeps across its sessions. */
-    record PeerState(Identity identity, Chronicle chronicle, DurableCursor cursor, SlowDown slowDown, RouterRoles roles) {}
+    record PeerState(
+            Identity identity, Chronicle chronicle, DurableCursor cursor, SlowDown slowDown, RouterRoles roles) {}
 
     Life(PeerState peerState, ClientSettings settings, int number) {
         this.witness = new Witness(peerState.chronicle(), settings.runId(), number);
@@ -64,7 +65,8 @@ final class Life implements AutoCloseable {
                     platform,
                     settings,
                     address -> number % 2 == 0 || peerState.roles().isFollowerIfAny(address),
-                    address -> peerState.chronicle()
+                    address -> peerState
+                            .chronicle()
                             .route(Protocol.WEBSOCKET, peerState.roles().isFollower(address)));
         }
         client = PeerLinkClient.builder()

@@ -40,7 +40,8 @@ public final class ControlledProcess {
         this.number = number;
         this.command = new ArrayList<>(prefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // Reuse the command line's class archive, which works for any class path with the same prefix. It saves 0.6 to 1 s of CPU time.
+        // Reuse the command line's class archive, which works for any class path with the same prefix. It saves 0.6 to
+        // 1 s of CPU time.
         String jars = Checkout.root().resolve("bin/target/dist/lib").toString();
         command.addAll(
                 List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));

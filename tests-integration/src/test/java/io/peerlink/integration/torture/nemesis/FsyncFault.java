@@ -117,7 +117,8 @@ final class FsyncFault implements Fault {
             tracer.onExit().join();
         }
         if (victim != null && effect == Effect.FAILED) {
-            // Restart the router. Data whose sync failed may still be in the page cache, so the process cannot safely continue.
+            // Restart the router. Data whose sync failed may still be in the page cache, so the process cannot safely
+            // continue.
             victim.kill();
             victim.start();
         }

@@ -43,7 +43,8 @@ final class Link {
         router.configureBlocking(false);
         caller.setOption(StandardSocketOptions.TCP_NODELAY, true);
         router.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        // Bind another address than the routers use, so that an ephemeral port cannot take the port of a restarting router.
+        // Bind another address than the routers use, so that an ephemeral port cannot take the port of a restarting
+        // router.
         router.bind(new InetSocketAddress(Relay.OUTGOING_HOST, 0));
         up = new Lane(caller, router, Troubles.Direction.UP, troubles);
         down = new Lane(router, caller, Troubles.Direction.DOWN, troubles);
