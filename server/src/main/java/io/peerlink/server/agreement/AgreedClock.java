@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * discard falsetickers (RFC 5905, 11.2). Each reading is corrected by half of its round-trip time (Cristian, 1989). A jump is accepted once
  * other routers confirm it, for example after all machines were suspended. Until then, time advances with the monotonic clock.
  *
- * <p>Any thread may read the time. A timer calls {@link #look}.
+ * <p>Any thread may read the time. A timer calls {@link #poll}.
  */
 public final class AgreedClock implements InstantSource {
     /** The allowed clock skew. A reading is off by at most one second, which is half of the call timeout. */

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A certificate, its private key, and the CA that verifies the other side. The key manager and the trust manager are stable objects whose
- * contents are reloaded from the files, and new connections use the new contents. Only one thread may call {@link #look}. The other methods
+ * contents are reloaded from the files, and new connections use the new contents. Only one thread may call {@link #reload}. The other methods
  * are thread-safe.
  */
 public final class Credentials {
