@@ -6,7 +6,9 @@ import io.peerlink.cli.bench.load.ConversationsBenchCommand;
 import io.peerlink.cli.bench.load.DeliverCommand;
 import io.peerlink.cli.bench.load.FanoutCommand;
 import io.peerlink.cli.bench.load.LatencyCommand;
+import io.peerlink.cli.bench.load.MeshCommand;
 import io.peerlink.cli.bench.load.QueueBenchCommand;
+import io.peerlink.cli.bench.load.ScatterCommand;
 import io.peerlink.cli.bench.load.SendLoadCommand;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,8 @@ import picocli.CommandLine.Spec;
             LatencyCommand.class,
             DeliverCommand.class,
             FanoutCommand.class,
+            MeshCommand.class,
+            ScatterCommand.class,
             QueueBenchCommand.class,
             ConversationsBenchCommand.class,
             FailoverCommand.class,
@@ -37,6 +41,7 @@ public final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 Objects.requireNonNull(spec).commandLine(),
-                "bench needs a command: send, latency, deliver, fanout, queue, conversations, failover or recovery");
+                "bench needs a command: send, latency, deliver, fanout, mesh, scatter, queue, conversations, failover"
+                        + " or recovery");
     }
 }

@@ -90,6 +90,22 @@ final class BenchIT {
     }
 
     @Test
+    void meshPeersReceiveEveryMessageAndItsReceipt() {
+        JsonObject figures = bench(false, "mesh", "--peers", "5", "--in-flight", "20");
+
+        assertThat(number(figures, "delivered")).isEqualTo(number(figures, "acknowledged"));
+        assertThat(number(figures, "receipts")).isPositive();
+    }
+
+    @Test
+    void scatterStoresEveryMessageAtAFixedRate() {
+        JsonObject figures = bench(false, "scatter", "--recipients", "7", "--rate", "100");
+
+        assertThat(number(figures, "lost")).isZero();
+        assertThat(number(figures, "acknowledged")).isLessThan(1_000);
+    }
+
+    @Test
     void timesPagesOfTheConversationList() {
         try (ShellProcess bench =
                 start("bench conversations --count 12 --page-size 5 --duration 200ms --warmup 0s --json --servers "

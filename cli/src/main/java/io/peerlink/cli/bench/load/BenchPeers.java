@@ -7,10 +7,17 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Connects the peers of one benchmark run. Their names have a random prefix, so that runs do not affect each other. */
 final class BenchPeers {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int CONNECTING_THREADS = 32;
 
     private final List<String> servers;
     private final RouterTrust trust;
@@ -23,6 +30,30 @@ final class BenchPeers {
 
     String name(String suffix) {
         return prefix + suffix;
+    }
+
+    /** Returns the names of the peers that {@link #connectEach} connects. */
+    List<String> names(int count) {
+        return IntStream.range(0, count).mapToObj(i -> name("p" + i)).toList();
+    }
+
+    /** Connects {@code count} peers on several threads. {@code action} receives each client, and must close it eventually. */
+    void connectEach(int count, Consumer<PeerLinkClient> action) {
+        ExecutorService threads = Executors.newFixedThreadPool(CONNECTING_THREADS);
+        AtomicInteger next = new AtomicInteger();
+        Runnable connecting = () -> {
+            for (int i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
+                action.accept(connect("p" + i));
+            }
+        };
+        try {
+            IntStream.range(0, CONNECTING_THREADS)
+                    .mapToObj(i -> CompletableFuture.runAsync(connecting, threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     PeerLinkClient connect(String suffix) {

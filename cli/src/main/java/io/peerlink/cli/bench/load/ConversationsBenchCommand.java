@@ -6,12 +6,7 @@ import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkClient;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,8 +19,6 @@ import picocli.CommandLine.Option;
             "message to a reader. The reader then requests the first page and a page from the middle in turn."
         })
 public final class ConversationsBenchCommand extends MeasurementCommand {
-    private static final int SENDERS_AT_ONCE = 32;
-
     @Option(names = "--count", paramLabel = "N", description = "number of conversations (default: 1000)")
     private int count = 1_000;
 
@@ -42,7 +35,11 @@ public final class ConversationsBenchCommand extends MeasurementCommand {
     Measurement measure(BenchPeers peers, Consumer<String> progress) {
         try (PeerLinkClient reader = peers.connect("reader")) {
             progress.accept("creating " + count + " conversations");
-            populate(peers, reader.name());
+            peers.connectEach(count, sender -> {
+                try (sender) {
+                    sender.send(OutgoingMessage.text(reader.name(), "hello from " + sender.name()));
+                }
+            });
             Chat chat = reader.chat();
             String middle = "";
             String cursor = "";
@@ -72,26 +69,6 @@ public final class ConversationsBenchCommand extends MeasurementCommand {
                     .count("listed", listed)
                     .count("page_size", pageSize)
                     .count("errors", errors);
-        }
-    }
-
-    private void populate(BenchPeers peers, String reader) {
-        ExecutorService threads = Executors.newFixedThreadPool(SENDERS_AT_ONCE);
-        AtomicInteger next = new AtomicInteger();
-        Runnable send = () -> {
-            for (int i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
-                try (PeerLinkClient sender = peers.connect("p" + i)) {
-                    sender.send(OutgoingMessage.text(reader, "hello from peer " + i));
-                }
-            }
-        };
-        try {
-            IntStream.range(0, SENDERS_AT_ONCE)
-                    .mapToObj(i -> CompletableFuture.runAsync(send, threads))
-                    .toList()
-                    .forEach(CompletableFuture::join);
-        } finally {
-            threads.shutdownNow();
         }
     }
 

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /**
  * The header of a benchmark body: its number and its scheduled send time.
  *
- * @param number consecutive for each sender, starting at 0
+ * @param number increases with each message of a sender
  * @param dueNanos a {@link System#nanoTime} value, which is comparable because sender and receiver share a process
  */
 record LoadBody(long number, long dueNanos) {

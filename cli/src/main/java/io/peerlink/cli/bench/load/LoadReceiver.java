@@ -26,6 +26,14 @@ final class LoadReceiver implements AutoCloseable {
         client.subscribe(this::onMessage);
     }
 
+    /** Subscribes, and runs {@code received} after each message is counted. */
+    void subscribe(Runnable received) {
+        client.subscribe(message -> {
+            onMessage(message);
+            received.run();
+        });
+    }
+
     private void onMessage(IncomingMessage message) {
         LoadBody body = LoadBody.of(message.body());
         deliveries.add(body.dueNanos());
