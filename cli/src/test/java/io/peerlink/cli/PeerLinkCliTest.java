@@ -71,7 +71,7 @@ final class PeerLinkCliTest {
                 .startsWith("{\"type\":\"error\",\"code\":\"NOT_REGISTERED\",\"message\":\"no key for ")
                 .endsWith("\"}\n");
         assertThat(errorsOf("send", "--ttl", "soon", "bob", "hi", "-o", "json"))
-                .as("told behind what is wrong")
+                .as("the output format follows the invalid option")
                 .startsWith("{\"type\":\"error\",\"code\":\"USAGE\"");
         assertThat(errorsOf("send", "-o", "json", "--no-such-option"))
                 .startsWith("{\"type\":\"error\",\"code\":\"USAGE\",")

@@ -45,7 +45,9 @@ class SharingTest extends ClientFixture {
         List<PeerLinkClient> all = connectSome("breaks", 3 * threads);
         router.breakStreams();
         all.forEach(client -> assertThat(client.sendAsync(text("x"))).succeedsWithin(Duration.ofSeconds(20)));
-        assertThat(router.connections).as("new ones, which they share again").hasSizeBetween(2, 3 * threads);
+        assertThat(router.connections)
+                .as("the clients share their new connections too")
+                .hasSizeBetween(2, 3 * threads);
     }
 
     @Test

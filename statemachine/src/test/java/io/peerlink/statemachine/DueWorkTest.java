@@ -69,7 +69,7 @@ final class DueWorkTest {
 
         assertThat(expiredRecipients(machine)).containsExactly("b", "c", "d");
         assertThat(machine.view().inboxState("a").orElseThrow().head())
-                .as("two for b")
+                .as("two of the receipts concern b")
                 .isEqualTo(4);
     }
 

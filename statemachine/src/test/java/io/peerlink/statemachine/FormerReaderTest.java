@@ -96,7 +96,7 @@ final class FormerReaderTest {
 
         done("r0.0", joinGroup("team"));
         done("bob", leaveGroup("team"));
-        assertThat(scenario.rows()).as("one made room").containsEntry(ColumnFamily.FORMER_READERS, 10_000);
+        assertThat(scenario.rows()).as("one row was evicted").containsEntry(ColumnFamily.FORMER_READERS, 10_000);
         done("alice", delete("team"));
         assertThat(scenario.rows()).containsEntry(ColumnFamily.FORMER_READERS, 0);
     }

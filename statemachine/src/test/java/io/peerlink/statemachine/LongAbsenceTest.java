@@ -80,7 +80,7 @@ final class LongAbsenceTest {
                 .containsExactly("LEFT bob team 1..10000", "LEFT bob team 10001..20000", "LEFT bob team 20001..25000");
         assertThat(scenario.state("alice", "team", 25_000, "bob")).isEqualTo(RecipientState.LEFT);
         assertThat(scenario.state("alice", "team", 25_001, "bob"))
-                .as("of the new membership")
+                .as("sent during the new membership")
                 .isEqualTo(RecipientState.SENT);
     }
 

@@ -40,7 +40,7 @@ final class TrimmingTest {
         assertThat(rows.get(ColumnFamily.DELIVERED_MARKS)).isLessThanOrEqualTo(3);
         assertThat(rows.get(ColumnFamily.READ_MARKS)).isLessThanOrEqualTo(3);
         assertThat(rows).containsEntry(ColumnFamily.ENDINGS, 0);
-        assertThat(rows).as("carol came and went").containsEntry(ColumnFamily.TENURES, 0);
+        assertThat(rows).as("carol joined and left").containsEntry(ColumnFamily.TENURES, 0);
         // Three incarnations, and one task that expires receipts.
         assertThat(rows).containsEntry(ColumnFamily.DUE, 4);
     }

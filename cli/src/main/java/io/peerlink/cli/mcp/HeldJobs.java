@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class HeldJobs {
     private static final int QUEUES_MAX = 16;
 
-    /** How long a call that does not wait allows for the round trip to the leader. */
+    /** The timeout for the round trip to the leader in a non-waiting call. */
     private static final Duration WAIT_MIN = Duration.ofSeconds(1);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);

@@ -12,7 +12,7 @@ import java.util.Optional;
 record ReceiveTools(PeerLinkClient client, Mailbox mailbox, MessageViews views) {
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long a call that does not wait allows the routers to deliver a backlog. */
+    /** The timeout for the delivery of a backlog in a non-waiting call. */
     private static final Duration BACKLOG_TIMEOUT = Duration.ofSeconds(2);
 
     List<Tool> tools() {

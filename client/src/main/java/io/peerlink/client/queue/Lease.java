@@ -33,7 +33,7 @@ final class Lease {
     /**
      * The result of one job.
      *
-     * @param action the result without a range of jobs
+     * @param action the result to send, with its first sequence and count not yet set
      * @param settled completes when the routers have answered
      */
     record Result(long sequence, JobResult action, CompletableFuture<Void> settled) {}

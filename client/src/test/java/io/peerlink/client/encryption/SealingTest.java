@@ -111,7 +111,7 @@ final class SealingTest {
         assertThat(sealed.toStringUtf8()).doesNotContain("plain");
         assertThat(opened.again()).isFalse();
         Opened again = bob.open(fromAlice(7, sealed), Source.DELIVERY);
-        assertThat(again.encryption()).as("delivered again where it was").isEqualTo(Encryption.VERIFIED);
+        assertThat(again.encryption()).as("a redelivery at the same sequence").isEqualTo(Encryption.VERIFIED);
         assertThat(again.again()).isTrue();
         assertThat(bob.open(fromAlice(7, sealed), Source.HISTORY).again()).isFalse();
         assertThat(carol.open(fromAlice(7, sealed), Source.HISTORY).encryption())
@@ -190,7 +190,7 @@ final class SealingTest {
         assertThat(replayed.text()).isEmpty();
         assertThat(bob.delivered(fromAlice(3, sealed))).isEqualTo(Encryption.REPLAYED);
         assertThat(bob.delivered(fromAlice(5, alice.seal(bob, "pay 10"))))
-                .as("the same words again are another message")
+                .as("the same text sealed again is a new message")
                 .isEqualTo(Encryption.VERIFIED);
     }
 

@@ -50,7 +50,7 @@ final class SeenMessagesTest {
         assertThat(seen().see(number(1), 12, Source.HISTORY)).isEqualTo(Sight.ELSEWHERE);
         assertThat(seen().see(number(1), 6, Source.HISTORY)).isEqualTo(Sight.NEW);
         assertThat(seen().see(number(1), 6, Source.DELIVERY))
-                .as("shown in a history is not delivered")
+                .as("reading the history does not count as a delivery")
                 .isEqualTo(Sight.NEW);
         assertThat(seen().see(number(1), 6, Source.DELIVERY)).isEqualTo(Sight.AGAIN);
         assertThat(seen().see(number(1), 2, Source.HISTORY)).isEqualTo(Sight.ELSEWHERE);

@@ -31,7 +31,7 @@ class SharedChannelsTest {
 
         all.get(7).shutdownNow();
         take(1);
-        assertThat(wires).as("one of the first had room again").hasSize(2);
+        assertThat(wires).as("an existing connection has a free slot again").hasSize(2);
     }
 
     @Test
@@ -58,7 +58,7 @@ class SharedChannelsTest {
         assertThat(wires).hasSize(4);
 
         shared.take(new SharedChannels.PoolKey(KEY.address(), KEY.loop(), RouterTrust.plainText()), this::connect);
-        assertThat(wires).as("trust that is equal").hasSize(4);
+        assertThat(wires).as("equal trust settings share a connection").hasSize(4);
     }
 
     @Test

@@ -14,13 +14,13 @@ import io.peerlink.statemachine.store.Rows;
  * @param name the conversation or the peer; empty for a grouped row
  * @param number the first sequence of the message run, or the incarnation; for a grouped row, the entry's index
  * @param upTo the end of the remaining work of a task that runs in parts; 0 if it has not started. For an expiry: the latest expiry time to
- *     process now, 0 for {@code timeMs} alone, or {@link #EVER}
+ *     process now, 0 for {@code timeMs} alone, or {@link #UNBOUNDED}
  * @param peer the reader; or the peer that left group {@code name}, in which case both numbers refer to its inbox; or, for a task that
  *     visits a whole conversation, the position of the last {@link Participants.Participant} visited; or empty
  */
 public record ScheduledTask(Type type, long timeMs, String name, long number, long upTo, String peer) {
     /** The {@code upTo} value of an expiry task that schedules the next expiry of the same run. */
-    public static final long EVER = Long.MAX_VALUE;
+    public static final long UNBOUNDED = Long.MAX_VALUE;
 
     private static final int TIME_AT = 1;
     private static final int NAME_AT = TIME_AT + Long.BYTES;

@@ -96,7 +96,7 @@ public final class TaskQueue {
     void putExpiries(String conversation, long first, SortedSet<Long> timesMs) {
         if (timesMs.size() > 1) {
             put(new ScheduledTask(
-                    ScheduledTask.Type.EXPIRY, timesMs.first(), conversation, first, ScheduledTask.EVER, ""));
+                    ScheduledTask.Type.EXPIRY, timesMs.first(), conversation, first, ScheduledTask.UNBOUNDED, ""));
         } else {
             timesMs.forEach(timeMs -> put(new ScheduledTask(ScheduledTask.Type.EXPIRY, timeMs, conversation, first)));
         }

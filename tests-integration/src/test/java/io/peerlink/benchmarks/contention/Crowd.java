@@ -174,7 +174,8 @@ public final class Crowd implements Callable<Integer> {
         long after;
         long peak;
         try (StalledPeers stalledPeers = StalledPeers.gather(bench.servers(), route, stalled)) {
-            // Measure here, because the backlog is already in the tables and caches whether or not the peers read it.
+            // Take the memory baseline here. The backlog is already in the tables and caches, whether or not the peers
+            // read it.
             before = memory.residentKib();
             try (Idlers idlers = Idlers.attach(bench.servers(), trust(bench.authority()), idle)) {
                 stalledPeers.stall();
@@ -241,7 +242,10 @@ public final class Crowd implements Callable<Integer> {
                 .start());
     }
 
-    /** Prints the results. {@code kib} holds the leader's memory before the crowd, with it, and at its peak during the measurement. */
+    /**
+     * Prints the results. {@code kib} holds three readings of the leader's memory: before the crowd connected, after that, and the peak
+     * during the measurement.
+     */
     private void report(JsonObject alone, JsonObject beside, List<Long> kib) {
         JsonObject figures = new JsonObject();
         Map.of("idle", idle, "stalled", stalled, "flood", flood, "rate", rate).forEach(figures::addProperty);

@@ -20,7 +20,7 @@ interface Pattern {
     /** The bytes that a frame may hold in addition to one body of the maximum size. */
     int MORE_BYTES = 2 << 20;
 
-    /** Requests are numbered from {@code sequence}; frames from 0. */
+    /** Returns the next frame. {@code sequence} is the sequence of its first request, and {@code number} counts the frames from 0. */
     ClientFrame frame(long sequence, long number);
 
     /** Repeats the same requests in every frame, and never advances {@code lowest_unsettled}. */
@@ -79,7 +79,7 @@ interface Pattern {
         };
     }
 
-    /** Joins this group, marks it and the conversation with itself as read, and leaves again. */
+    /** Joins the group, marks the group and the attacker's own conversation as read, and leaves the group. */
     static Pattern marks(String attacker, String group) {
         List<Request> requests = new ArrayList<>();
         for (int i = 0; i < REQUESTS / 4; i++) {

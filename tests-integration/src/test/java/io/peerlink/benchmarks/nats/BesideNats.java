@@ -163,7 +163,7 @@ public final class BesideNats implements Callable<Integer> {
         }
     }
 
-    /** Many small entries and few large ones take different paths. */
+    /** Runs two loads, because many small log entries and few large ones exercise different code. */
     private void warmUp(Contender contender) throws IOException, InterruptedException {
         if (before >= 2) {
             run(contender, Row.DELIVERED.load(), 0, before / 2);

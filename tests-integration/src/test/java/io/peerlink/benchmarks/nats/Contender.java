@@ -10,12 +10,12 @@ interface Contender extends AutoCloseable {
     /** Sends one message and returns when it is acknowledged. It retries through a start or a failover. */
     void send() throws InterruptedException;
 
-    /** Whether this version has the workload. */
+    /** Returns true if this version supports the workload. */
     default boolean supports(Load load) throws IOException, InterruptedException {
         return true;
     }
 
-    /** A load generator that prints its figures as JSON on its last line, under the names of {@code peerlink bench}. */
+    /** Returns a load generator that prints its results as JSON on its last line, with the field names of {@code peerlink bench}. */
     ProcessBuilder generator(Load load, int warmUpSeconds, int seconds);
 
     /** The process of the server that commits the messages of {@link #send}. */

@@ -145,7 +145,7 @@ final class NatsCluster implements Contender {
         }
     }
 
-    /** The client ports start at 0, and the cluster ports at {@link #SERVERS}. */
+    /** Returns three URLs. In {@code ports}, the client ports start at index 0, and the cluster ports at {@link #SERVERS}. */
     private List<String> urls(int firstPort) {
         return ports.subList(firstPort, firstPort + SERVERS).stream()
                 .map(port -> "nats://" + HOST + ':' + port)

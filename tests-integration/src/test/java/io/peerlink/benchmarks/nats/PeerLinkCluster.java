@@ -36,7 +36,7 @@ final class PeerLinkCluster implements Contender {
     @Override
     public void send() throws InterruptedException {
         if (client == null) {
-            // The SDK backs off for seconds from a closed port. The NATS probe polls, so this one does too.
+            // The SDK backs off for seconds from a closed port. Poll the port instead, as the NATS probe does.
             Polling.until(
                     "a router's port",
                     PATIENCE,

@@ -32,7 +32,7 @@ final class Results {
         return figures.keySet();
     }
 
-    /** Empty if the contender cannot run the row. */
+    /** Returns the median of all rounds, or empty if the contender cannot run the row. */
     OptionalDouble median(Row row, String contender) {
         List<Double> sorted = of(row, contender).stream().sorted().toList();
         int count = sorted.size();
@@ -75,7 +75,7 @@ final class Results {
         return median.isPresent() ? row.format(median.getAsDouble()) : "none";
     }
 
-    /** Bold if the first contender is the worse one. */
+    /** Formats the ratio, in bold if the first contender is worse. */
     private static String ratio(Row row, OptionalDouble own, OptionalDouble theirs) {
         if (own.isEmpty() || theirs.isEmpty()) {
             return "";

@@ -33,7 +33,7 @@ enum Row {
         this.load = load;
     }
 
-    /** Every row but {@link #START} and {@link #FAILOVER} has one. */
+    /** Returns the row's workload. {@link #START} and {@link #FAILOVER} have none. */
     Load load() {
         return Objects.requireNonNull(load, title);
     }

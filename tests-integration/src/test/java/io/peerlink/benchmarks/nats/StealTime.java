@@ -12,13 +12,13 @@ final class StealTime {
     private long ticks = read();
     private long nanos = System.nanoTime();
 
-    /** Per cent of one core since the last call. Always 0 without Linux. */
+    /** Returns the steal time since the last call, as a percentage of one core. It is always 0 on other systems than Linux. */
     long percent() {
         long ticksBefore = ticks;
         long nanosBefore = nanos;
         ticks = read();
         nanos = System.nanoTime();
-        // A tick is a hundredth of a second.
+        // /proc/stat counts in ticks of 10 ms.
         return Math.round((ticks - ticksBefore) * 1e9 / Math.max(1, nanos - nanosBefore));
     }
 

@@ -158,7 +158,7 @@ final class BenchIT {
         assertThat(number(figures, "delivered")).isEqualTo(number(figures, "acknowledged"));
         assertThat(number(figures, "rate")).isEqualTo(number(figures, "acknowledged_rate"));
         assertThat(figures.has("routers_cpu_ms"))
-                .as("the routers are not its own")
+                .as("the benchmark did not start these routers")
                 .isFalse();
     }
 
@@ -235,7 +235,7 @@ final class BenchIT {
         try (ShellProcess bench = start("bench send --duration 5m --no-progress")) {
             String home = awaitHome(bench);
             bench.kill();
-            await("its routers are gone")
+            await("the benchmark's routers have exited")
                     .atMost(Duration.ofSeconds(30))
                     .until(() -> ProcessHandle.allProcesses().map(BenchIT::home).noneMatch(home::equals));
         }
@@ -258,7 +258,7 @@ final class BenchIT {
             assertThat(figures.getAsJsonArray("gaps_ms")).hasSize(1);
             assertThat(figures.get("tls").getAsBoolean()).isTrue();
             assertThat(number(figures, "max_us"))
-                    .as("what was due in the gap waited")
+                    .as("the latency includes the failover gap")
                     .isGreaterThan(number(figures, "max_gap_ms") * 900);
             assertThat(number(figures, "delivered")).isEqualTo(number(figures, "acknowledged"));
         }

@@ -114,7 +114,7 @@ final class ClusterScriptIT {
         Ended registered =
                 run("bin/peerlink", List.of("--servers", "127.0.0.1:" + (base + 1), "--id", "tess", "register"));
         assertThat(registered.status())
-                .as("it finds the authority by itself: " + registered.output())
+                .as("the command finds the CA automatically: " + registered.output())
                 .isEqualTo(OK);
         assertThat(run("leader").output()).matches("[123]\n");
         Ended moved = run(

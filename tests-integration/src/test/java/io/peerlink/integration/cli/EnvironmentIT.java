@@ -136,7 +136,7 @@ final class EnvironmentIT {
 
     private CommandResult peerlink(Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
-        // The free ports of a cluster that is never started.
+        // Use the free ports of a cluster that is never started, so that no router responds.
         List<String> servers = LocalCluster.prepare(Distribution.home(), scratch.resolve("stopped"), 1, "")
                 .servers();
         ProcessBuilder command = ShellProcess.prepare(servers, scratch, arguments);

@@ -116,7 +116,7 @@ final class SupervisorIT {
                 .containsExactly("peerlink-server: the router exited with status 71; restarting in 1 s");
     }
 
-    /** A JVM without the option would refuse to start. */
+    /** A JVM that lacks the option would refuse to start if the script passed it. */
     @ParameterizedTest
     @CsvSource({
         "Debian,17,false",

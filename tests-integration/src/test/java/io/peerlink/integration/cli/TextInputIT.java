@@ -149,7 +149,7 @@ final class TextInputIT {
 
     private List<HistoryMessage> history() {
         try (PeerLinkClient client = connect()) {
-            // The marker creates the conversation even if the test sent nothing.
+            // Send a marker message, so that the conversation exists even if the test sent nothing.
             long marker = client.send(OutgoingMessage.text(name, "marker")).id().sequence();
             return client.history(name + "~" + name, marker, 10).join().messages();
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How long-running commands start without a cluster, and how they stop their programs. */
 @Tag("parallel")
 final class WorkerLifecycleIT {
-    /** Ignores SIGTERM, and so does its child. The child writes its process id to the file {@code $0}. */
+    /** A script that ignores SIGTERM, as does its child. The child writes its process id to the file {@code $0}. */
     private static final String HANGS =
             "trap '' TERM; sh -c 'echo $$ > \"$0.tmp\"; mv \"$0.tmp\" \"$0\"; exec sleep 300' \"$0\"; echo stale";
 

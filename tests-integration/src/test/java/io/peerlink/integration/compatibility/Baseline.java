@@ -20,7 +20,7 @@ public final class Baseline {
 
     private Baseline() {}
 
-    /** The file of every release that has it, oldest first. Fails if none has. */
+    /** Returns this baseline file from each release that has it, oldest first. Fails if no release has it. */
     static List<Path> all(String file) throws IOException {
         try (Stream<Path> releases = Files.list(DIRECTORY)) {
             List<Path> found = releases.map(release -> release.resolve(file))

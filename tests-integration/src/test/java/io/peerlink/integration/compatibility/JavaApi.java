@@ -101,7 +101,7 @@ final class JavaApi {
         return members;
     }
 
-    /** Adds the supertypes, fields and protected methods that {@code type} gets from {@code declaring} and above. */
+    /** Adds the supertypes, fields and protected methods that {@code type} inherits from {@code declaring} and its supertypes. */
     private static void addInherited(Class<?> type, Class<?> declaring, boolean extensible, List<String> members) {
         Stream.of(declaring.getDeclaredFields()).filter(JavaApi::isApi).forEach(field -> members.add(signature(field)));
         Stream.of(declaring.getDeclaredMethods())
@@ -168,7 +168,7 @@ final class JavaApi {
                 + (checked.isEmpty() ? "" : " throws " + checked);
     }
 
-    /** @param restrictions whether abstract and final make a difference to applications here */
+    /** @param restrictions whether to include the modifiers abstract and final, which restrict how applications use the member */
     private static String modifiers(int modifiers, boolean restrictions) {
         return (restrictions && Modifier.isAbstract(modifiers) ? "abstract " : "")
                 + (restrictions && Modifier.isFinal(modifiers) ? "final " : "")
@@ -188,7 +188,7 @@ final class JavaApi {
         return types.map(Type::getTypeName).collect(Collectors.joining(separator));
     }
 
-    /** Drops the package from the names that need no import, and from protobuf's. */
+    /** Removes the package from type names that need no import, and from protobuf types. */
     private static String shorten(String member, Class<?> type) {
         return member.replaceAll(
                 "\\b(java\\.lang|com\\.google\\.protobuf|" + type.getPackageName() + ")\\.(?=[A-Z])", "");

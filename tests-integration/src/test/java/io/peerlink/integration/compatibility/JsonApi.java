@@ -64,7 +64,7 @@ final class JsonApi {
     private static void add(Signatures api, String type, String path, JsonElement value) {
         if (value instanceof JsonObject object) {
             object.asMap().forEach((key, member) -> {
-                // A field can be named "description".
+                // Skip documentation keys, except under "properties", where "description" can be the name of a field.
                 if (!PROSE.contains(key) || path.endsWith("properties")) {
                     add(api, type, path.isEmpty() ? key : path + "." + key, member);
                 } else if (path.matches("responses\\.\\w+")) {

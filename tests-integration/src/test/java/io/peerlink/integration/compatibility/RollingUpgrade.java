@@ -150,7 +150,7 @@ final class RollingUpgrade {
         router.stop();
         LocalRouter leader = cluster.awaitLeader(WAIT);
         long stoppedAt = log(leader).committed();
-        await("the leader purges what " + router.id() + " lacks")
+        await("the leader purges the entries that " + router.id() + " lacks")
                 .atMost(WAIT)
                 .until(() -> CheckpointIT.firstLogIndex(leader) > stoppedAt);
         install(version);

@@ -16,10 +16,10 @@ import java.nio.file.Path;
  * with a dead letter, a leased job and a waiting job.
  */
 final class StoredApiData {
-    /** The tokens and the cursor that the clients kept, as a JSON object. */
+    /** The file with the clients' tokens and cursor, as a JSON object. */
     static final String FILE = StoredDataFixture.CLIENTS + "/api.json";
 
-    /** Its key differs in each run. Routers know an issuer by its name. */
+    /** The issuer's key differs in each run. That is harmless, because routers identify an issuer by its name. */
     static final TestIssuer ISSUER = new TestIssuer("shop");
 
     private final HttpClient http =
@@ -53,7 +53,7 @@ final class StoredApiData {
         call("POST /queues/builds/leases", worker, "");
     }
 
-    /** Adds a lease that only the log holds, and saves what the clients kept. */
+    /** Adds a lease after the checkpoint, so that only the log contains it. Then saves the clients' tokens and cursor. */
     void writeAfterCheckpoint(Path directory) throws IOException {
         call("POST /queues/builds/leases", kept.get("worker").getAsString(), "");
         Files.writeString(directory.resolve(FILE), kept.toString());

@@ -171,7 +171,7 @@ final class StoredDataIT {
         return received;
     }
 
-    /** Sends bob one more message, and returns all that his handler gets up to that message. */
+    /** Sends bob one more message, and returns every message that his handler receives up to that one. */
     private List<String> bobReceives(LocalCluster cluster) {
         List<String> received = new CopyOnWriteArrayList<>();
         try (PeerLinkClient alice = connect(cluster, "alice");

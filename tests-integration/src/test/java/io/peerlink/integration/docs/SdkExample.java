@@ -24,7 +24,7 @@ public final class SdkExample {
                         .identity(bobKey)
                         .build()
                         .connect()) {
-            alice.subscribeToReceipts(); // alice only sends; her messages stay in her inbox
+            alice.subscribeToReceipts(); // receipts only; messages sent to alice stay in her inbox
             SendReceipt sent =
                     alice.send(OutgoingMessage.text("bob", "Hello Bob!")); // durable on a majority of routers
             bob.subscribe(message -> System.out.println(message.from() + " : " + message.text())); // confirms on return

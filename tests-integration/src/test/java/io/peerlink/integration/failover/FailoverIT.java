@@ -71,7 +71,7 @@ final class FailoverIT {
             CLUSTER.resume(frozen);
             load.awaitMore(50);
             load.finish();
-            await("the thawed router follows")
+            await("the resumed router becomes a follower")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> CLUSTER.info(frozen).role() == RouterInfo.Role.FOLLOWER);
             assertThat(CLUSTER.leader().id()).isNotEqualTo(frozen.id());

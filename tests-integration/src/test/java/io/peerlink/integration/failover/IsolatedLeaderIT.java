@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 final class IsolatedLeaderIT {
     private static final int PAGE = 10;
-    /** Longer than clients delay their confirmations. */
+    /** Longer than the delay of a client's confirmations. */
     private static final Duration QUIET = Duration.ofMillis(500);
 
     /** Ticks are rare, so that the idle cluster commits almost nothing. */
@@ -39,7 +39,8 @@ final class IsolatedLeaderIT {
                     .toList();
             awaitQuiet(leader);
             CLUSTER.pause(followers.get(0));
-            // The remaining follower confirms the leadership. Nothing is committed between this query and the next.
+            // The remaining follower confirms the leadership for this query. Nothing is committed between this query
+            // and the next.
             history(alice, known).join();
             CLUSTER.pause(followers.get(1));
 
@@ -47,7 +48,9 @@ final class IsolatedLeaderIT {
             await("the leader steps down")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> CLUSTER.info(leader).role() != RouterInfo.Role.LEADER);
-            assertThat(unproven).as("a query that nobody can prove").isNotDone();
+            assertThat(unproven)
+                    .as("a query whose leadership check cannot succeed")
+                    .isNotDone();
             await("clients look for another leader")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> alice.losses() > 0 && bob.losses() > 0);

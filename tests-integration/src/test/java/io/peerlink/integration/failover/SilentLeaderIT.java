@@ -30,6 +30,8 @@ final class SilentLeaderIT {
             seen = Files.readString(successor.log()).contains("has been silent for over");
             CLUSTER.resume(silent);
         }
-        assertThat(seen).as("a follower looked before Ratis did").isTrue();
+        assertThat(seen)
+                .as("a follower started the election before Ratis' own timer")
+                .isTrue();
     }
 }

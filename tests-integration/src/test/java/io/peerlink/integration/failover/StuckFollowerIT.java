@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("parallel")
 @Tag("long")
 final class StuckFollowerIT {
-    /** Ends before the next tick, so only Ratis' heartbeats can repair the follower. */
+    /** The wait ends before the next tick, so only Ratis' heartbeats can repair the follower. */
     private static final Duration BEFORE_THE_NEXT_TICK = Duration.ofSeconds(20);
 
     @RegisterExtension

@@ -44,7 +44,7 @@ final class TransferTargetIT {
         });
     }
 
-    /** Any fixed order of followers would choose the restarted one in one of three rounds. */
+    /** Runs several rounds, because a fixed order of followers would choose the restarted follower in only one of three. */
     private static void assertGoesToTheSteadiest(int rounds, Handover handover) {
         LocalRouter leader = CLUSTER.leader();
         LocalRouter away = CLUSTER.follower();

@@ -147,11 +147,11 @@ final class MembershipIT {
         CLUSTER.forget(lost);
         LocalRouter newcomer = join(CLUSTER.prepareSuccessor(lost, "n4"));
         long committed = CLUSTER.info(CLUSTER.leader()).log().committed();
-        await("the leader, which goes on writing to the lost router's address")
+        await("the leader keeps replicating to the lost router's address")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(CLUSTER.leader()).log().committed() > committed + 2);
         assertThat(CLUSTER.info(newcomer).log().applied())
-                .as("what a router takes that nobody added")
+                .as("entries applied by a router that was never added")
                 .isZero();
         assertThat(ids(admin().replace(lost.id(), address(newcomer))))
                 .contains("n4")
@@ -174,7 +174,7 @@ final class MembershipIT {
             assertThat(ids(admin().add(address(newcomer)))).as("asked again").hasSize(4);
             try (RawSession session = RawSession.open(CLUSTER.leader().clientAddress())) {
                 assertThat(session.attach(Identity.generate("told")).getRouterAddressesList())
-                        .as("by a leader whose file does not name it")
+                        .as("the leader lists a router that is not in its configuration file")
                         .contains(newcomer.clientAddress())
                         .hasSize(4);
             }

@@ -232,7 +232,7 @@ final class ObservabilityIT {
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> leaderCell(top, "APPLIED") > applied);
             assertThat(top.screen())
-                    .as("one table, in place of the one before")
+                    .as("each refresh replaces the table")
                     .filteredOn(line -> line.startsWith("ROUTER"))
                     .hasSize(1);
             top.press('q');

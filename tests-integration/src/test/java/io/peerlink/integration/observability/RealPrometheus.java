@@ -154,22 +154,22 @@ final class RealPrometheus {
             assertThat(stateOf("PeerLinkRouterDown")).isEqualTo("inactive");
             assertThat(stateOf("PeerLinkStandsStill")).isEqualTo("inactive");
             assertThat(stateOf("PeerLinkCertificateEnds"))
-                    .as("certificates of a day")
+                    .as("the certificates expire within a day")
                     .isNotEqualTo("inactive");
             load.finish();
         }
         LocalRouter dead = CLUSTER.follower();
         CLUSTER.kill(dead);
-        await("the alert of a dead router wakes")
+        await("the alert for a dead router fires")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> !stateOf("PeerLinkRouterDown").equals("inactive"));
         assertThat(stateOf("PeerLinkNobodyLeads")).isEqualTo("inactive");
         CLUSTER.routers().forEach(CLUSTER::kill);
-        await("the alert that nobody leads wakes, though nobody tells so and another cluster is led")
+        await("the no-leader alert fires, although only another cluster reports a leader")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> !stateOf("PeerLinkNobodyLeads").equals("inactive"));
         staging.stop(0);
-        await("the alert of the other cluster's dead router")
+        await("the alert for the other cluster's dead router")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> !query("ALERTS{alertname=\"PeerLinkRouterDown\",job=\"" + OTHER_JOB + "\"}")
                         .isEmpty());

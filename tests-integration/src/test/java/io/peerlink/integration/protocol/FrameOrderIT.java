@@ -64,7 +64,7 @@ final class FrameOrderIT {
             for (long far : new long[] {2, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MIN_VALUE, -1}) {
                 session.assertRefused(requests(far, Frames.send("honest-sink", "x")), ErrorCode.SEQUENCE_GAP);
             }
-            // The sequences 2^64 - 1, 0 and 1 wrap around, and only the third is the expected one.
+            // The frame's sequences wrap around: 2^64 - 1, 0 and 1. The router expects 1, so only the third succeeds.
             Request request = Frames.send("honest-sink", "round");
             List<OutcomeRun> runs = session.send(requests(-1, 1, List.of(request, request, request)))
                     .outcomes(3);
@@ -146,7 +146,10 @@ final class FrameOrderIT {
         }
     }
 
-    /** Subscribes and reads this many messages. They may arrive in several frames, because the last was sent only just before. */
+    /**
+     * Subscribes and reads this many messages. They may arrive in several frames, because the last message was sent just before the
+     * subscription.
+     */
     private static List<String> received(RawSession session, int count) {
         session.send(Frames.subscribe(10));
         List<String> bodies = new ArrayList<>();
@@ -236,7 +239,7 @@ final class FrameOrderIT {
             }
             session.cut();
         }
-        await("nobody but the honest is left")
+        await("only the well-behaved sessions remain")
                 .atMost(TestCluster.PATIENCE)
                 .untilAsserted(() ->
                         assertThat(CLUSTER.info(CLUSTER.leader()).sessions()).isEqualTo(HONEST_SESSIONS));

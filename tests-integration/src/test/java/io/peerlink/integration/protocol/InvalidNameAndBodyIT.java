@@ -177,7 +177,7 @@ final class InvalidNameAndBodyIT {
                 }
             }
             assertThat(messages).isEqualTo(3 * rounds);
-            assertThat(places).as("a place of its own each").hasSize(3 * rounds);
+            assertThat(places).as("each message has its own sequence").hasSize(3 * rounds);
         }
     }
 

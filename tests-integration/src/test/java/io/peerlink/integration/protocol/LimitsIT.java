@@ -62,7 +62,7 @@ final class LimitsIT {
                 .hasEntrySatisfying(
                         "peerlink_streams_ended_total{code=\"TOO_MANY_SESSIONS\"}",
                         ended -> assertThat(ended).isPositive());
-        await("ended ones make room").atMost(TestCluster.PATIENCE).until(() -> {
+        await("ended sessions free their slots").atMost(TestCluster.PATIENCE).until(() -> {
             try (RawSession again = RawSession.open(CLUSTER.leader().clientAddress())) {
                 again.send(Frames.frame(Frames.attach(busy, again.challenge(busy.name()))));
                 return again.next().hasAttached();
@@ -142,20 +142,21 @@ final class LimitsIT {
 
     @Test
     void excessUnauthenticatedConnectionsAreClosedImmediately() throws Exception {
-        List<Socket> strangers = new ArrayList<>();
+        List<Socket> unauthenticated = new ArrayList<>();
         try {
             for (int i = 0; i < UNATTACHED + 10; i++) {
-                strangers.add(connect());
+                unauthenticated.add(connect());
             }
-            await("those beyond the limit are cut off")
+            await("connections beyond the limit are closed")
                     .atMost(TestCluster.PATIENCE)
-                    .until(() -> strangers.stream().filter(LimitsIT::isClosed).count() >= 10);
+                    .until(() ->
+                            unauthenticated.stream().filter(LimitsIT::isClosed).count() >= 10);
             RAW_CLIENTS.assertHonestPairHearsEachOther();
             assertThat(Scrape.of(CLUSTER.routers().get(0)).sum("peerlink_connections_refused_total"))
                     .isGreaterThanOrEqualTo(10);
         } finally {
-            for (Socket stranger : strangers) {
-                stranger.close();
+            for (Socket connection : unauthenticated) {
+                connection.close();
             }
         }
         await("and there is room again").atMost(TestCluster.PATIENCE).until(() -> {

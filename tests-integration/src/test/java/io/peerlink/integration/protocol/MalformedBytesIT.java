@@ -103,7 +103,10 @@ final class MalformedBytesIT {
         return CLUSTER.digest(CLUSTER.leader());
     }
 
-    /** Retries the trial, because the router's own entries and the pair's late confirmations also change the digest. */
+    /**
+     * Asserts that the trial leaves the state digest unchanged. It retries, because the router's own entries and the pair's late
+     * confirmations also change the digest.
+     */
     private static void leavesNoTrace(Runnable trial) {
         await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(50)).until(() -> {
             Optional<RouterInfo.StateDigest> before = digest();
@@ -131,7 +134,7 @@ final class MalformedBytesIT {
         assertThat(stream.end()).as(what).isEqualTo(Status.Code.OK);
     }
 
-    /** This stream has an attached session, which must end too. */
+    /** The router must also end the session that is attached to the stream. */
     @Test
     void malformedFrameEndsAnAttachedSession() {
         try (RawFrames stream = RawFrames.open(leader())) {
@@ -140,7 +143,7 @@ final class MalformedBytesIT {
                     stream.send(Frames.hello(who.name()).toByteArray()).next().getChallenge();
             stream.send(Frames.frame(Frames.attach(who, challenge)).toByteArray());
             assertThat(stream.next().hasAttached()).isTrue();
-            await("no session but this one and the honest ones")
+            await("only this session and the well-behaved ones remain")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> CLUSTER.info(CLUSTER.leader()).sessions() == HONEST_SESSIONS + 1);
             assertViolation("in a session", stream.send(new byte[] {0x0f}));
@@ -198,7 +201,7 @@ final class MalformedBytesIT {
             try (RawFrames stream = RawFrames.open(leader())) {
                 stream.send(joined(hello, ping(7)));
                 assertThat(stream.next().getPong().getNonce())
-                        .as("of two kinds")
+                        .as("the last frame kind wins")
                         .isEqualTo(7);
                 stream.send(joined(flood, ping(8)));
                 assertThat(stream.next().getPong().getNonce())
@@ -212,7 +215,7 @@ final class MalformedBytesIT {
                                 Ping.newBuilder().setNonce(1).build().toByteArray(),
                                 Ping.newBuilder().setNonce(2).build().toByteArray()))));
                 assertThat(stream.next().getPong().getNonce())
-                        .as("of two nonces")
+                        .as("the last nonce wins")
                         .isEqualTo(2);
                 assertThat(stream.send(joined(ping(9), hello)).next().hasChallenge())
                         .isTrue();
@@ -327,7 +330,7 @@ final class MalformedBytesIT {
             Metadata last = new Metadata();
             last.put(TOKEN, token);
             last.put(TOKEN, "guess");
-            assertThat(query(session, last)).as("of two the last one counts").isEqualTo(Status.Code.UNAUTHENTICATED);
+            assertThat(query(session, last)).as("the last of two values wins").isEqualTo(Status.Code.UNAUTHENTICATED);
             Metadata both = new Metadata();
             both.put(TOKEN, token + "," + token);
             assertThat(query(session, both)).isEqualTo(Status.Code.UNAUTHENTICATED);

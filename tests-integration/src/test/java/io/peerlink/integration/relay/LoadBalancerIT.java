@@ -291,7 +291,9 @@ final class LoadBalancerIT {
         assertThat(peerlink("cluster", "status"))
                 .contains("n1", "n2", "n3", "LEADER")
                 .doesNotContain("DOWN");
-        // Round robin may hit each wanted router by chance, so a fixed address shows that the others are relayed.
+        // With round robin, each call could reach its target router by chance. Use one fixed address to prove that
+        // calls to the others are
+        // relayed.
         double relayedBefore = total("peerlink_relay_calls_total");
         peerlink("cluster", "status", "--servers", CLUSTER.follower().clientAddress());
         assertThat(total("peerlink_relay_calls_total")).isGreaterThanOrEqualTo(relayedBefore + 2);
@@ -303,7 +305,7 @@ final class LoadBalancerIT {
         assertThat(peerlink("cluster", "checkpoint").lines().filter(line -> line.contains("OK")))
                 .hasSize(3);
 
-        // Round robin takes these through every router.
+        // Round robin sends these calls through every router.
         ClusterAdmin admin = new ClusterAdmin(
                 List.of(proxy().address(PASS_THROUGH)), PATIENCE, CLUSTER.trust(), Optional.of(OPERATOR));
         for (int i = 0; i < 6; i++) {

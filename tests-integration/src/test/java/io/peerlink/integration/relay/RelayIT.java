@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RelayIT {
     private static final Duration PATIENCE = TestCluster.PATIENCE;
 
-    /** Two election timeouts of the test cluster, the grace for writes, and slack for a busy machine. */
+    /** Covers two election timeouts of the test cluster, the grace period for writes, and a margin for a busy machine. */
     private static final Duration PROMPTLY = Duration.ofSeconds(10);
 
     private static final Identity OPERATOR = Identity.generate("ann");

@@ -33,7 +33,7 @@ final class FrozenLeaderIT extends SdkFixture {
 
         CLUSTER.pause(leader);
         try {
-            // Less than the wait of the worker's poll at the frozen leader.
+            // This timeout is shorter than the worker's long poll at the paused leader.
             assertThat(client.request(OutgoingMessage.text("frozen", "2"), Duration.ofSeconds(15))
                             .text())
                     .isEqualTo("done 2");

@@ -43,7 +43,7 @@ final class HeadersIT extends SdkFixture {
     void eachMessageOfABurstKeepsItsOwnLargeHeaders() {
         PeerLinkClient alice = connect("burst-alice");
         PeerLinkClient bob = connect("burst-bob");
-        // Token calls wait for the cluster format that headers need too.
+        // Creating a token waits until the cluster has raised its format. Headers need the same format.
         alice.tokens().create(Set.of(), Optional.empty(), "").join();
         List<String> values =
                 IntStream.range(0, 1_500).mapToObj(i -> i + "x".repeat(4_000)).toList();

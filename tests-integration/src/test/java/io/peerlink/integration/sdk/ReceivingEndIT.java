@@ -238,7 +238,7 @@ final class ReceivingEndIT extends SdkFixture {
         Subscription subscription = receiver.subscribe(handler);
         MessageId last = sendLarge(sender, receiver, 100);
 
-        // 8 MiB are 32 of these messages; the one in the handler counts as waiting, too.
+        // The 8 MiB limit equals 32 of these messages. The message in the handler also counts as waiting.
         await().during(Duration.ofSeconds(1)).until(() -> subscription.waiting() >= 32 && subscription.waiting() <= 34);
 
         handler.resume();

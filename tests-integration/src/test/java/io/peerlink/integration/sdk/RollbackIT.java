@@ -46,7 +46,7 @@ final class RollbackIT extends SdkFixture {
         PeerLinkClient onlySends = connect(refusalTo(senderRefused, builder(Identity.generate("only-sends"))));
         CompletableFuture<ErrorCode> receiverRefused = new CompletableFuture<>();
         PeerLinkClient running = connect(refusalTo(receiverRefused, builder(Identity.generate("running"))));
-        // The new head passes the stored cursor of one, and stays below that of the other.
+        // The new inbox head is above the first program's stored cursor, and below the second program's.
         Restarting passed = new Restarting("passed", directory);
         Restarting notPassed = new Restarting("not-passed", directory);
         LocalRouter router = CLUSTER.leader();

@@ -54,7 +54,10 @@ final class SlowGrpcLinkIT extends SdkFixture {
         return OutgoingMessage.bytes(to, new byte[bytes], "application/octet-stream");
     }
 
-    /** A client that lost its stream could have escaped to the router's advertised address. */
+    /**
+     * Asserts that the client never reconnected. After a reconnect, it could have bypassed the slow link through the router's advertised
+     * address.
+     */
     private void assertKeptItsStream() {
         assertThat(events).noneMatch(ConnectionEvent.Lost.class::isInstance);
     }

@@ -165,19 +165,19 @@ final class AuthorizationIT {
     @Test
     void administrationNeedsAnOperatorKeyAndIsAudited() throws IOException {
         for (Optional<Identity> nobody : List.of(Optional.<Identity>empty(), Optional.of(Identity.generate("ann")))) {
-            ClusterAdmin stranger = admin(nobody);
-            assertRefused(stranger::invites, ErrorCode.OPERATOR_NEEDED);
-            assertRefused(() -> stranger.createInvite(Optional.empty(), HOUR), ErrorCode.OPERATOR_NEEDED);
-            assertRefused(() -> stranger.lockPeer("bob", HOUR), ErrorCode.OPERATOR_NEEDED);
-            assertRefused(() -> stranger.transferLeadership(Optional.empty()), ErrorCode.OPERATOR_NEEDED);
-            assertRefused(() -> stranger.remove("n1"), ErrorCode.OPERATOR_NEEDED);
+            ClusterAdmin anonymous = admin(nobody);
+            assertRefused(anonymous::invites, ErrorCode.OPERATOR_NEEDED);
+            assertRefused(() -> anonymous.createInvite(Optional.empty(), HOUR), ErrorCode.OPERATOR_NEEDED);
+            assertRefused(() -> anonymous.lockPeer("bob", HOUR), ErrorCode.OPERATOR_NEEDED);
+            assertRefused(() -> anonymous.transferLeadership(Optional.empty()), ErrorCode.OPERATOR_NEEDED);
+            assertRefused(() -> anonymous.remove("n1"), ErrorCode.OPERATOR_NEEDED);
             String leader = CLUSTER.leader().clientAddress();
-            assertRefused(() -> stranger.checkpoint(leader), ErrorCode.OPERATOR_NEEDED);
-            assertRefused(() -> stranger.backup(CLUSTER.directory().resolve("stolen")), ErrorCode.OPERATOR_NEEDED);
+            assertRefused(() -> anonymous.checkpoint(leader), ErrorCode.OPERATOR_NEEDED);
+            assertRefused(() -> anonymous.backup(CLUSTER.directory().resolve("stolen")), ErrorCode.OPERATOR_NEEDED);
             assertRefused(() -> clusterClient(nobody).routerWithDigest(leader), ErrorCode.OPERATOR_NEEDED);
             assertRefused(() -> clusterClient(nobody).router(leader), ErrorCode.OPERATOR_NEEDED);
             assertThat(clusterClient(nobody).leadership(leader).ready())
-                    .as("who leads is for everybody")
+                    .as("anyone may query the leader's identity")
                     .isTrue();
         }
 
@@ -199,7 +199,7 @@ final class AuthorizationIT {
                 .contains("\"operator\":\"stranger\",\"call\":\"LockPeer\",\"what\":\"from=/127.0.0.1:")
                 .doesNotContain("loopback");
         assertThat(Files.readString(leader.log()))
-                .as("a stranger writes nothing into the log")
+                .as("an unauthenticated caller adds no log entry")
                 .doesNotContain("backup failed");
     }
 
@@ -212,7 +212,7 @@ final class AuthorizationIT {
 
         Files.writeString(OPERATORS, "operators = [ half a list");
         for (LocalRouter router : CLUSTER.routers()) {
-            await("what is bad is not taken")
+            await("the router rejects the invalid file")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> Files.readString(router.log()).contains("keeping the previous operators"));
             admin(Optional.of(BEA)).checkpoint(router.clientAddress());

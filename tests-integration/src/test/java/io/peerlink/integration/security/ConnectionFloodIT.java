@@ -46,7 +46,7 @@ final class ConnectionFloodIT {
     private static final String HASTY = "127.0.0.2";
     private static final String STALLING = "127.0.0.3";
     private static final String NOISY = "127.0.0.4";
-    /** Ten seconds' worth of the connection rate. */
+    /** The burst of the connection rate limit, which is ten seconds' worth. */
     private static final int CONNECTIONS_AT_ONCE = 200;
 
     private static final int UNAUTHENTICATED_MAX = 100;

@@ -96,7 +96,7 @@ final class EncryptionIT {
         ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), PATIENCE, CLUSTER.trust());
         CLUSTER.routers().forEach(router -> admin.checkpoint(router.clientAddress()));
         assertThat(filesWith("everybody-may-read-this"))
-                .as("the search finds what is there")
+                .as("the search finds an unencrypted body")
                 .hasSizeGreaterThan(2);
         assertThat(filesWith("unspeakable")).isEmpty();
     }
@@ -229,7 +229,7 @@ final class EncryptionIT {
 
         try (Stream<Path> keys = Files.list(data.resolve("turn-b/peerlink/keys"))) {
             assertThat(keys.filter(key -> key.toString().endsWith(".hpke.json")))
-                    .as("one of each identity key")
+                    .as("one for each identity key")
                     .hasSize(2);
         }
         assertThat(exitCodeOf("turn-a", "--id", "tea", "send", "teo", "--encrypt", "x"))
@@ -244,7 +244,7 @@ final class EncryptionIT {
         for (String text : List.of("before", "after")) {
             try (ShellProcess listen = peerlink("turn-b", "--id", "teo", "listen", "--count", "1")) {
                 assertThat(listen.end()).isEqualTo(OK);
-                assertThat(listen.output()).as("not taken for a repeat").containsExactly("tea [sealed] : " + text);
+                assertThat(listen.output()).as("not treated as a replay").containsExactly("tea [sealed] : " + text);
             }
         }
     }

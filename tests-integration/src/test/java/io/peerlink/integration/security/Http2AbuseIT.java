@@ -169,7 +169,7 @@ final class Http2AbuseIT {
         assertThatAFloodIsCutOff(
                 WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(1).array());
         assertThatAFloodIsCutOff(77, 0, 0, new byte[1]);
-        // The first reset ends the call, and gRPC does not count the others.
+        // Only the first reset ends the call. gRPC does not count the later resets against its own limit.
         assertThatAFloodIsCutOff(RST_STREAM, 0, 1, new byte[] {0, 0, 0, 8});
         assertThat(closed("control_frames")).isGreaterThanOrEqualTo(8);
     }
@@ -186,7 +186,7 @@ final class Http2AbuseIT {
         assertOldestUnauthenticatedIsClosed(CALLS * 8 * 1024, startOfARequest(3_000));
     }
 
-    /** Each request is complete, so the router holds only the call itself. */
+    /** Each request is complete, so the router holds no request bytes, only the call's own state. */
     @Test
     void stalledCallsEvictTheOldestUnauthenticatedConnection() throws IOException {
         assertOldestUnauthenticatedIsClosed((CALLS - 1) * 4 * 1024, message(Frames.hello("nobody")));
@@ -363,7 +363,7 @@ final class Http2AbuseIT {
         try (RawHttp2 silent = RawHttp2.silent(CLUSTER.leader().clientAddress());
                 RawHttp2 settled = open();
                 RawHttp2 slow = open()) {
-            // A call begins when its headers have ended.
+            // The router starts a call only when its headers are complete.
             slow.send(HEADERS, 0, 1, RawHttp2.callHeaders(SESSION));
             silent.assertClosed();
             slow.send(CONTINUATION, 0, 1, RawHttp2.padding(100));

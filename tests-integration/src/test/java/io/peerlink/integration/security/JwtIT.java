@@ -89,7 +89,7 @@ final class JwtIT {
     @AfterEach
     void disconnectAndCheckTheLog() throws IOException {
         connections.forEach(RawSession::close);
-        // Every JWT starts with the encoding of {".
+        // Every JWT starts with eyJ, which is the Base64 encoding of its first JSON characters.
         for (LocalRouter router : CLUSTER.routers()) {
             assertThat(Files.readString(router.log())).doesNotContain("eyJ");
         }

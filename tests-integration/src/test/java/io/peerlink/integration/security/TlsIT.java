@@ -132,7 +132,7 @@ final class TlsIT {
             ServerCertificate.at(leader.raftAddress());
         }
         assertThat(Files.readAllLines(leader.log()).size() - lines)
-                .as("lines for forty who have no certificate")
+                .as("log lines for forty connections without a certificate")
                 .isLessThan(20);
     }
 

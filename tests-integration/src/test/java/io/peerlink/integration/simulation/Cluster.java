@@ -38,7 +38,7 @@ final class Cluster {
     private final @Nullable Bug bug;
     private final List<Seat> seats = new ArrayList<>();
 
-    /** A router's configuration and replica, which outlive its restarts. */
+    /** A router's configuration and replica, which persist across its restarts. */
     private static final class Seat {
         private final ServerConfig config;
         private final Replica replica;
@@ -193,7 +193,7 @@ final class Cluster {
     /** Starts a new term, with the same or another leader. */
     void changeLeader() {
         if (2 * up().size() > seats.size()) {
-            // With this planted bug, even the replica with the shortest log can win.
+            // With this planted bug, even the replica with the shortest log can win the election.
             elect(
                     bug == Bug.ACKNOWLEDGED_BEFORE_MAJORITY
                             ? Collections.min(replicas(), Comparator.comparingInt(Replica::appliedEntries))

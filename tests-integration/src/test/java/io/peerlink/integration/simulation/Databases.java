@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class Databases implements AutoCloseable {
     private static final Path MEMORY = Path.of("/dev/shm");
-    /** Limits reuse, because tombstones accumulate until a flush and slow down every scan. */
+    /** A database is reused only this many times, because tombstones accumulate until a flush and slow down every scan. */
     private static final int USES_MAX = 10;
 
     private final Path directory;

@@ -101,7 +101,7 @@ final class Network {
             if (silently) {
                 connection.silence(KEEP_ALIVE_NANOS);
             }
-            connection.breakUp();
+            connection.sever();
         }
     }
 
@@ -109,7 +109,7 @@ final class Network {
     void reset(int share) {
         for (VirtualConnection connection : List.copyOf(connections)) {
             if (scheduler.oneIn(share)) {
-                connection.breakUp();
+                connection.sever();
             }
         }
     }
@@ -120,7 +120,7 @@ final class Network {
             if (scheduler.oneIn(share)) {
                 connection.silence(nanos);
                 if (scheduler.oneIn(2)) {
-                    connection.breakUp();
+                    connection.sever();
                 }
             }
         }

@@ -26,7 +26,7 @@ final class Pipe {
         /** Returns the receiving process. A dead process receives nothing. */
         VirtualProcess receiver();
 
-        /** The sender may send again. */
+        /** Called when the sender may send again. */
         void readyAgain();
     }
 

@@ -44,7 +44,7 @@ final class Replica implements CommandLog, LinearizableReads {
 
     private record PendingRead(int entries, CompletableFuture<Void> done) {}
 
-    /** The listener until the router is assembled. */
+    /** A placeholder listener that is used until the router is assembled. */
     private static final class NoListener implements RaftListener {
         @Override
         public void onApplied(List<io.peerlink.statemachine.Effect> effects) {}
@@ -144,7 +144,7 @@ final class Replica implements CommandLog, LinearizableReads {
         leadsTerm = 0;
         readyTerm = 0;
         Optional<String> other = otherLeaderAddress();
-        // Ratis notifies the router and fails the requests on different threads.
+        // Ratis notifies the router and fails the requests on different threads, so either can happen first.
         process.after(scheduler().upTo(LAG_NANOS), listener::onNotLeader);
         for (Proposal proposal : List.copyOf(inFlight)) {
             process.after(

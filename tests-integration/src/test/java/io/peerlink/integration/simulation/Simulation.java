@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * faults, the simulation heals all faults, waits for quiescence and checks the invariants.
  */
 final class Simulation {
-    /** Stamped into every body. */
+    /** The run id that every message body contains. */
     static final long RUN_ID = 7;
 
     private static final long MILLI = 1_000_000;

@@ -66,16 +66,16 @@ final class VirtualCall<Q, R> {
     }
 
     private interface ToClient<R> {
-        void tell(ClientCall.Listener<R> listener);
+        void deliverTo(ClientCall.Listener<R> listener);
     }
 
     private interface ToServer<Q> {
-        void tell(ServerCall.Listener<Q> listener);
+        void deliverTo(ServerCall.Listener<Q> listener);
     }
 
     private void sendToClient(ToClient<R> event) {
         if (!clientOver && clientListener != null) {
-            event.tell(clientListener);
+            event.deliverTo(clientListener);
         }
     }
 
@@ -85,7 +85,7 @@ final class VirtualCall<Q, R> {
 
     private void sendToServer(ToServer<Q> event) {
         if (!serverOver && !serverCancelled && serverListener != null) {
-            event.tell(serverListener);
+            event.deliverTo(serverListener);
         }
     }
 

@@ -68,14 +68,14 @@ final class VirtualConnection {
     }
 
     /** Breaks the connection. Frames in flight are lost, and each end notices after its own delay. */
-    void breakUp() {
+    void sever() {
         if (!over) {
             over = true;
             calls.forEach(call -> call.lose(silentUntil));
         }
     }
 
-    /** The client closes it. */
+    /** Closes the connection from the client side. */
     void close() {
         calls.forEach(call -> call.cancel(Status.UNAVAILABLE.withDescription("the channel was shut down")));
     }

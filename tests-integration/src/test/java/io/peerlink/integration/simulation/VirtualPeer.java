@@ -94,7 +94,7 @@ final class VirtualPeer implements CursorStore {
         return number;
     }
 
-    /** Whether it has a client, attached or not. */
+    /** Returns true if the peer has a client, whether or not it is attached. */
     boolean isHere() {
         return client != null && !parting;
     }
@@ -109,7 +109,7 @@ final class VirtualPeer implements CursorStore {
                 && client().state() == ConnectionState.ATTACHED;
     }
 
-    /** Begins the next life. */
+    /** Starts a new process with a new client for this peer. */
     void arrive() {
         life++;
         parting = false;

@@ -44,7 +44,7 @@ final class VirtualProcess {
         return new VirtualThread(this, name + " " + role, false, VirtualThread.STALL_NANOS, false);
     }
 
-    /** Like {@link #pool}, without scheduling stalls, so that its tasks record an event before any consequence of it. */
+    /** Like {@link #pool}, but without scheduling stalls. Its tasks therefore record an event before any consequence of that event. */
     VirtualThread promptPool(String role) {
         return new VirtualThread(this, name + " " + role, false, 0, false);
     }

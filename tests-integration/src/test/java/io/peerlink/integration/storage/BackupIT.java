@@ -198,7 +198,7 @@ final class BackupIT {
             assertThat(after.sequence()).isEqualTo(before.sequence() + 2);
             try (PeerLinkClient recipient = attach(bob, servers, cursor)) {
                 recipient.subscribe(messages::add);
-                await("what has the numbers of lost messages is new all the same")
+                await("new messages that reuse lost sequences are delivered")
                         .atMost(TestCluster.PATIENCE)
                         .until(() -> receipts.stream().anyMatch(receipt -> receipt.spans(after)));
             }
@@ -230,7 +230,9 @@ final class BackupIT {
             }
             CLUSTER.resume(deposed);
             Long answered = asked.exceptionally(refusal -> Long.MAX_VALUE).get(30, TimeUnit.SECONDS);
-            assertThat(answered).as("what the deposed leader gives, if it does").isGreaterThanOrEqualTo(acknowledged);
+            assertThat(answered)
+                    .as("the position of any backup from the deposed leader")
+                    .isGreaterThanOrEqualTo(acknowledged);
             assertThat(new ClusterAdmin(CLUSTER.servers(), TIMEOUT)
                             .backup(scratch.resolve("soon"))
                             .index())

@@ -37,7 +37,7 @@ public final class CheckpointIT {
     private static final long CHECKPOINT_ENTRIES = 100;
     private static final int SEVERAL = 4;
     private static final int LARGE_BYTES = 250_000;
-    /** Ratis purges whole segments of 2 MB. This many bodies fill more than one. */
+    /** Ratis purges whole segments of 2 MB. This many bodies fill more than one segment. */
     private static final int BODIES_FOR_SEGMENTS = 20;
 
     private static final int BODIES_OF_A_ROUND = 160;
@@ -100,7 +100,7 @@ public final class CheckpointIT {
         LocalRouter lost = CLUSTER.follower();
         CLUSTER.kill(lost);
         CLUSTER.forget(lost);
-        await("the log of the leader is cut")
+        await("the leader's log is purged")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> firstLogIndex(CLUSTER.leader()) > 0);
         long start = System.nanoTime();
@@ -111,7 +111,7 @@ public final class CheckpointIT {
                 .until(() -> CLUSTER.find(newcomer).isPresent());
         new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE)
                 .replace(lost.id(), new RouterAddress(newcomer.id(), newcomer.clientAddress(), newcomer.raftAddress()));
-        await("the new router is in step")
+        await("the new router has caught up")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> CLUSTER.info(newcomer).log().applied()
                         >= CLUSTER.info(CLUSTER.leader()).log().committed());

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A router whose own tables fill the disk stops accepting messages while a compaction still fits above {@code disk-free-min}. */
+/**
+ * A router whose tables fill the disk stops accepting messages early enough that a compaction cannot take the free space below {@code
+ * disk-free-min}.
+ */
 @Tag("long")
 final class CompactionSpaceIT extends SdkFixture {
     private static final long MIB = 1 << 20;

@@ -281,7 +281,7 @@ final class CorruptDataIT {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
         assertThat(output.lines())
-                .as("no log between the findings")
+                .as("no log lines among the findings")
                 .allMatch(line -> line.matches("(ok|warn|fail) .+"));
         return output;
     }

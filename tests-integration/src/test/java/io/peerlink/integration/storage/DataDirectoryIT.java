@@ -74,7 +74,10 @@ final class DataDirectoryIT {
         }
     }
 
-    /** The build tolerates a JVM that creates no archives, so a failed training run would otherwise show only as slow starts. */
+    /**
+     * The build succeeds even if the JVM creates no class archives. Without this test, a failed training run would show only as slow
+     * starts.
+     */
     @Test
     void classesComeFromTheArchivesThatTheBuildMade() throws Exception {
         Path loaded = scratch.resolve("loaded");
@@ -98,7 +101,7 @@ final class DataDirectoryIT {
         assertComesFromAnArchive("io.peerlink.cli.PeerLinkCli", loaded);
         for (String archive : List.of("peerlink-server.jsa", "peerlink.jsa")) {
             assertThat(Files.getPosixFilePermissions(Distribution.home().resolve("lib/" + archive)))
-                    .as("%s is for whoever runs a router, not only for who built it", archive)
+                    .as("%s is readable by every user", archive)
                     .contains(PosixFilePermission.OTHERS_READ);
         }
     }
@@ -106,14 +109,14 @@ final class DataDirectoryIT {
     private static void assertComesFromAnArchive(String className, Path loaded) throws IOException {
         try (Stream<String> lines = Files.lines(loaded)) {
             assertThat(lines.filter(line -> line.contains(className + " source: ")))
-                    .as("where %s comes from; bin/target/optimize.log tells why there is no archive", className)
+                    .as("the source of %s; if there is no archive, see bin/target/optimize.log", className)
                     .singleElement()
                     .asString()
                     .endsWith("shared objects file (top)");
         }
     }
 
-    /** Otherwise each killed router would leave 17 MB of unpacked native libraries there. */
+    /** Unpacking the native libraries into the temporary directory would leak 17 MB for each killed router. */
     @Test
     void aRouterThatIsKilledLeavesNothingInTheTemporaryDirectory() throws IOException {
         Path temporary = Files.createDirectory(scratch.resolve("temporary"));
@@ -139,11 +142,14 @@ final class DataDirectoryIT {
         assertThat(real.resolve("router.properties")).exists();
         assertThat(link).isSymbolicLink();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(real.resolve("raft"))))
-                .as("messages are in it")
+                .as("it contains the messages")
                 .isEqualTo("rwx------");
     }
 
-    /** Otherwise, repointing the link to a new version would make running routers load classes of both versions. */
+    /**
+     * The start script resolves the link. Otherwise, pointing the link to a new version would make a running router load classes of both
+     * versions.
+     */
     @Test
     void routerStartedThroughASymlinkRunsFromItsTarget() throws IOException {
         Path link = Files.createSymbolicLink(scratch.resolve("peerlink"), Distribution.home());
@@ -167,7 +173,7 @@ final class DataDirectoryIT {
             first.awaitLeader(TestCluster.PATIENCE);
             LocalRouter late = second.routers().get(0);
             late.start();
-            await("it gives up").atMost(TestCluster.PATIENCE).until(() -> !late.isRunning());
+            await("the router exits").atMost(TestCluster.PATIENCE).until(() -> !late.isRunning());
             assertThat(late.exitStatus()).isEqualTo(FAILED);
             assertThat(Files.readString(late.log()))
                     .contains("error: the router cannot start")

@@ -79,7 +79,7 @@ final class LargeBacklogIT {
         }
     }
 
-    /** Which message sequences are DELIVERED; thread-safe. */
+    /** The sequences of the messages that are DELIVERED. Thread-safe. */
     private static final class Delivered {
         private final BitSet sequences = new BitSet();
 

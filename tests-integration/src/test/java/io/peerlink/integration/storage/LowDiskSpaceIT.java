@@ -62,11 +62,11 @@ final class LowDiskSpaceIT {
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> refusal(alice).equals(Optional.of(ErrorCode.STORAGE_LOW)));
             bob.reconnect();
-            await("what waits is still delivered and confirmed")
+            await("waiting messages are still delivered and confirmed")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> alice.hasReceipt(Receipt.Kind.DELIVERED, "room-bob", waiting));
             Files.delete(ballast);
-            await("sends are taken again")
+            await("sends are accepted again")
                     .atMost(TestCluster.PATIENCE)
                     .until(() -> refusal(alice).isEmpty());
             assertThat(CLUSTER.leader().isRunning()).isTrue();
@@ -81,7 +81,9 @@ final class LowDiskSpaceIT {
         new Random(1).nextBytes(chunk);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             while (usable() > FLOOR - BELOW) {
-                assertThat(channel.size()).as("bytes that did not fill it").isLessThan(8 * (FREE - FLOOR));
+                assertThat(channel.size())
+                        .as("bytes written without reaching the floor")
+                        .isLessThan(8 * (FREE - FLOOR));
                 channel.write(ByteBuffer.wrap(chunk));
                 // A file system may not account for the data before the sync.
                 channel.force(false);

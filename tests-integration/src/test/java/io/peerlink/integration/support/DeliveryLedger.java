@@ -23,7 +23,7 @@ public final class DeliveryLedger {
     /** An acknowledged message. */
     record Acknowledged(String sender, String to, int number) {}
 
-    /** A message at one receiver. */
+    /** The delivery of one message to one receiver. */
     record Presentation(String receiver, MessageId id) {}
 
     /** One delivery. {@code place} orders it among all deliveries and receipts. */
@@ -210,13 +210,11 @@ public final class DeliveryLedger {
         assertThat(missing()).as("acknowledged and lost").isEmpty();
         assertThat(doubled()).as("presented twice").isEmpty();
         assertThat(unaccounted())
-                .as("presented to somebody who should not get it")
+                .as("delivered to a peer that is not a recipient")
                 .isEmpty();
         assertThat(outOfOrder()).as("out of the sender's order").isEmpty();
         assertThat(againstAgreedOrder()).as("out of the conversation's order").isEmpty();
-        assertThat(withoutReceipt())
-                .as("delivered, and the sender does not know")
-                .isEmpty();
+        assertThat(withoutReceipt()).as("delivered without a receipt").isEmpty();
         assertThat(untruthfulReceipts()).as("DELIVERED before it was presented").isEmpty();
     }
 }

@@ -83,7 +83,7 @@ final class DeliveryLedgerTest {
         presented(0);
         presented(1);
         receipt(0, 0);
-        assertViolation("the sender does not know");
+        assertViolation("delivered without a receipt");
     }
 
     @Test
@@ -100,7 +100,7 @@ final class DeliveryLedgerTest {
         presented(0);
         receipt(0, 0);
         ledger.presented("c", id(0), new Acknowledged("a", "b", 0));
-        assertViolation("somebody who should not get it");
+        assertViolation("not a recipient");
     }
 
     @Test

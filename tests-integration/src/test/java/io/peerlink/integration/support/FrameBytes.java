@@ -72,7 +72,7 @@ public final class FrameBytes {
                 })));
     }
 
-    /** A Hello whose name has these bytes. */
+    /** Returns a Hello frame whose name consists of these bytes. */
     public static byte[] helloAs(ByteString name) {
         byte[] hello = written(out -> {
             out.writeUInt32(Hello.PROTOCOL_VERSION_FIELD_NUMBER, 1);

@@ -37,7 +37,7 @@ public final class HonestPair implements AutoCloseable {
         }));
     }
 
-    /** Like {@link #assertTalk}, without the status queries, for routers that have no connections to spare. */
+    /** Like {@link #assertTalk}, but without the status queries. Use it when a router is at its connection limit. */
     void assertHearEachOther() {
         TestPeer alice = peers.get(0);
         TestPeer bob = peers.get(1);

@@ -40,7 +40,7 @@ public final class Nginx implements AutoCloseable {
                 prefix.resolve("nginx.log"), List.of(port), "nginx", "-p", prefix + "/", "-c", main.toString());
     }
 
-    /** As host:port. */
+    /** Returns the listening address as host:port. */
     public String address() {
         return "127.0.0.1:" + port;
     }

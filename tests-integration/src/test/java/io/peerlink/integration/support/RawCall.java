@@ -42,8 +42,8 @@ public final class RawCall {
         ChannelCredentials ofClients = keyed(shown, "router");
         ChannelCredentials router = keyed(shown, "raft");
         for (String method : RATIS_METHODS) {
-            for (ChannelCredentials stranger : List.of(InsecureChannelCredentials.create(), nobody, ofClients)) {
-                assertThat(status(Grpc.newChannelBuilder(raft, stranger).build(), method))
+            for (ChannelCredentials untrusted : List.of(InsecureChannelCredentials.create(), nobody, ofClients)) {
+                assertThat(status(Grpc.newChannelBuilder(raft, untrusted).build(), method))
                         .as(method)
                         .isEqualTo(Status.Code.UNAVAILABLE);
             }

@@ -127,7 +127,7 @@ public final class RawHttp2 implements AutoCloseable {
         return block.toByteArray();
     }
 
-    /** A field that enters the receiver's table (RFC 7541, section 6.2.1). */
+    /** Encodes a header field that the receiver adds to its dynamic table (RFC 7541, section 6.2.1). */
     public static byte[] indexed(String name, String value) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         field(block, 0x40, name, value);

@@ -101,20 +101,20 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
         }
     }
 
-    /** The next frame must be an error; returns it. */
+    /** Asserts that the next frame is an error, and returns it. */
     public Error error() {
         RouterFrame frame = next();
         assertThat(frame.hasError()).as("an error, not " + frame).isTrue();
         return frame.getError();
     }
 
-    /** The next frame must be this error, and the stream ends after it. */
+    /** Asserts that the next frame is this error, and that the stream then ends. */
     public void assertEndsWith(ErrorCode code) {
         assertThat(error().getCode()).isEqualTo(code);
         awaitEnd();
     }
 
-    /** The stream still works: a Ping gets its Pong, with nothing before it. */
+    /** Asserts that the stream still works: the next frame after a Ping is its Pong. */
     public void assertAlive() {
         send(Frames.ping(4711));
         assertThat(next().getPong().getNonce()).isEqualTo(4711);

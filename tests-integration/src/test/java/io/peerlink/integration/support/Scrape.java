@@ -51,7 +51,7 @@ public record Scrape(Map<String, Double> series) {
         }
     }
 
-    /** The sum over all labels; 0 if there is none of that name. */
+    /** Returns the metric's sum over all labels, or 0 if the metric is absent. */
     public double sum(String name) {
         return series.entrySet().stream()
                 .filter(each -> nameOf(each.getKey()).equals(name))

@@ -82,7 +82,7 @@ public final class TerminalProcess implements AutoCloseable {
     /** Waits for the process to exit. */
     public int exitCode() throws InterruptedException {
         assertThat(process.waitFor(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-                .as("it ends; on the screen stands %s", screen())
+                .as("the process exits; the screen shows %s", screen())
                 .isTrue();
         return process.exitValue();
     }

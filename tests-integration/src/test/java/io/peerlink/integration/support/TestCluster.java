@@ -243,7 +243,7 @@ public final class TestCluster
         return cluster().awaitLeader(PATIENCE);
     }
 
-    /** A leader other than this one; waits for it. */
+    /** Waits for a leader other than this router, and returns it. */
     public LocalRouter leaderOtherThan(LocalRouter former) {
         return await().atMost(PATIENCE)
                 .pollInterval(POLL)
@@ -260,7 +260,7 @@ public final class TestCluster
                 .orElseThrow();
     }
 
-    /** SIGKILL; returns when the process is gone. */
+    /** Sends SIGKILL, and returns when the process has exited. */
     public void kill(LocalRouter router) {
         router.kill();
     }
@@ -304,13 +304,13 @@ public final class TestCluster
         start(router);
     }
 
-    /** SIGSTOP: its connections stay open and silent. */
+    /** Sends SIGSTOP. The router's connections stay open, but it does not respond. */
     public void pause(LocalRouter router) {
         signal(router, "STOP");
         paused.add(router.id());
     }
 
-    /** SIGCONT. */
+    /** Sends SIGCONT. */
     public void resume(LocalRouter router) {
         signal(router, "CONT");
         paused.remove(router.id());

@@ -106,7 +106,7 @@ public final class TestPeer implements AutoCloseable {
         return client;
     }
 
-    /** Sends the next number to a peer or group. */
+    /** Sends the next numbered message to a peer or group. */
     public CompletableFuture<SendReceipt> send(String to) {
         int number = nextNumbers.merge(to, 1, Integer::sum) - 1;
         CompletableFuture<SendReceipt> sent = client.sendAsync(OutgoingMessage.text(to, String.valueOf(number)));
@@ -122,7 +122,7 @@ public final class TestPeer implements AutoCloseable {
         }
     }
 
-    /** Sends the next number and waits for its outcome. */
+    /** Sends the next numbered message and waits for its outcome. */
     public MessageId sent(String to) {
         return send(to).join().id();
     }
@@ -149,7 +149,7 @@ public final class TestPeer implements AutoCloseable {
         return List.copyOf(events);
     }
 
-    /** How often the client lost its leader. */
+    /** Returns how often the client lost its connection to the leader. */
     public long losses() {
         return events.stream()
                 .filter(event -> event instanceof ConnectionEvent.Lost)

@@ -27,7 +27,7 @@ public final class ThrottledLink implements AutoCloseable {
     private final Throttle up;
     private final Optional<Throttle> down;
 
-    /** A link that is limited towards the target, and stalls once. */
+    /** Creates a link that limits the bandwidth towards the target, and stalls once after {@code stallAtBytes}. */
     public ThrottledLink(String target, long bytesPerSecond, long stallAtBytes, Duration stall) throws IOException {
         this(target, BUFFER_BYTES, new Throttle(bytesPerSecond, stallAtBytes, stall), Optional.empty());
     }

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests the harness: each invariant must detect a planted bug that violates it. {@link TortureIT} shows that there are no false positives.
- * Bugs that need a privileged fault, or that duplicate another one, run only with {@code tests-integration/torture --plant NAME}.
+ * A bug that needs a privileged fault, or that tests the same invariant as another bug, runs only with {@code tests-integration/torture
+ * --plant NAME}.
  */
 @Tag("torture")
 @Tag("long")
@@ -30,7 +31,7 @@ final class PlantIT {
                 .map(Plant::name);
     }
 
-    /** Runs two at a time, because each spends much of its time waiting. */
+    /** Runs two plants at a time, because each spends much of its time waiting. */
     @ParameterizedTest
     @MethodSource("plants")
     @Execution(ExecutionMode.CONCURRENT)
@@ -44,7 +45,7 @@ final class PlantIT {
         trial.deleteFiles();
     }
 
-    /** A short run may violate nothing, or only another invariant. A longer run then follows. */
+    /** Retries with a longer run if a short run violates no invariant, or only a different one. */
     private static Trial runUntilDetected(Plant plant) {
         List<Duration> tries = plant.tries();
         Trial trial = Trial.of(RunPlan.planted(Checkout.root(), plant, tries.get(0), SEED));

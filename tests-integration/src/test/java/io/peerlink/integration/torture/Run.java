@@ -137,8 +137,8 @@ final class Run implements AutoCloseable {
     }
 
     /**
-     * Ends the run early if an invariant is already violated. A planted bug must violate its own invariant. Runs with one are short, so
-     * they are checked before every fault.
+     * Ends the run early if an invariant is already violated. With a planted bug, only the bug's own invariant counts. Runs with a planted
+     * bug are short, so they are checked before every fault.
      */
     private void checkSoFar() {
         if (plan.plant().isEmpty() && System.nanoTime() - checkedAt < CHECK_INTERVAL.toNanos()) {
@@ -195,7 +195,7 @@ final class Run implements AutoCloseable {
         }
     }
 
-    /** The checker reports the jobs that have not ended or have no receipt when the time is up. */
+    /** Waits until every job has ended and has a receipt. If the wait times out, the checker reports the remaining jobs. */
     private void drainQueue(JobProducer producer) {
         if (!Waiting.isMetWithin(DRAIN_LIMIT, producer::isDrained)) {
             System.out.println("the queue did not drain within " + DRAIN_LIMIT.toSeconds() + " s");

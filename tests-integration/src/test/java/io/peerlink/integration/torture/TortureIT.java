@@ -62,7 +62,10 @@ final class TortureIT {
         run(Duration.ofSeconds(25), 2, faults).deleteFiles();
     }
 
-    /** Every client waits for entries that a majority has stored without the leader knowing. The mix rarely causes this. */
+    /**
+     * Every client waits for entries that a majority has stored, but whose acknowledgements never reached the leader. The random mix of
+     * faults rarely causes this.
+     */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void leaderRecoversFromLostAppendResponses() {

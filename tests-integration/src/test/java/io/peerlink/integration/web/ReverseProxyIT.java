@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReverseProxyIT {
     private static final int WEB_PORT = ProxyProcess.freePort();
     private static final String TRUSTED = "connections.trusted-proxies = [\"127.0.0.1\"]";
-    /** The tests name each request's client in this header, so that they need no further source addresses. */
+    /** The tests put each request's client address in this header, so that they need no additional source addresses. */
     private static final String CLIENT = "X-Test-Client";
 
     private static final String FORWARD = "proxy_set_header X-Forwarded-For $http_x_test_client;";
@@ -105,7 +105,8 @@ final class ReverseProxyIT {
                 .mapToObj(i -> web.get("/v1/me", CLIENT, "192.0.2.1"))
                 .toList();
         assertThat(flood).extracting(WebResponse::status).containsOnly(401, 429).contains(429);
-        // nginx opens a connection for each request. Those of an authenticated client count against no rate.
+        // nginx opens a connection for each request. An authenticated client's connections do not count against the
+        // connection rate.
         for (int i = 0; i < 100; i++) {
             ann.get("/v1/me", CLIENT, "192.0.2.2").expect(200);
         }

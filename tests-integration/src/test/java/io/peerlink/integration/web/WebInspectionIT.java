@@ -36,7 +36,7 @@ final class WebInspectionIT {
     private final WebClient operator = web.as(
             OperatorToken.create(OLIVE, "peerlink-local", Duration.ofHours(1)).secret());
 
-    /** Every read of the operator passes here, so no test can see a body or a header unnoticed. */
+    /** All operator reads go through this method, which asserts that the response contains no message body or header. */
     private WebResponse inspect(String path) {
         WebResponse response = operator.get("/v1/cluster/" + path).expect(200);
         assertThat(response.body()).doesNotContain("confidential");
@@ -56,7 +56,7 @@ final class WebInspectionIT {
         return lines.toString();
     }
 
-    /** Creates a queue of the same owner and worker whose jobs are all dead letters. */
+    /** Creates another queue with the same owner and worker, and turns all its jobs into dead letters. */
     private WebClient queueWithDeadLetters(String queue, int jobs) {
         WebClient owner = web.register(queue + "-owner");
         owner.post("/v1/queues", "{'name':'" + queue + "','private':true}").expect(201);

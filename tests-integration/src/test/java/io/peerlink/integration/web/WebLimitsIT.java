@@ -156,7 +156,7 @@ final class WebLimitsIT {
     void requestsAreRateLimited() {
         WebClient eve = web.register("eve");
 
-        // Each costs as much as 20 sends.
+        // Each of these requests counts as 20 sends against the rate limit.
         WebResponse refused = IntStream.range(0, 500)
                 .mapToObj(i -> eve.delete("/v1/blocked/eve"))
                 .filter(response -> response.status() == 429)

@@ -103,7 +103,7 @@ final class CredentialsTest {
         credentials.reload();
         assertThat(serial(credentials)).isEqualTo(first);
         assertThat(serial(Credentials.read(files, "10.0.0.1")))
-                .as("at the start there is no other")
+                .as("at startup there is no old certificate to keep")
                 .isNotEqualTo(first);
     }
 

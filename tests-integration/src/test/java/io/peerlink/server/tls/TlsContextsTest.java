@@ -25,7 +25,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses a port like the edge's, where handlers run on the event loops and handshakes do not. */
+/** Uses a port that is configured like the router's client port: handlers run on the event loops, and handshakes run elsewhere. */
 final class TlsContextsTest {
     @TempDir
     private Path directory;

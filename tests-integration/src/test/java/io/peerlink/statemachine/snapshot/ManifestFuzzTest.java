@@ -29,7 +29,7 @@ final class ManifestFuzzTest {
         CheckpointFiles.delete(directory);
     }
 
-    /** The first byte selects whether to fix the checksum, which mutations would never get right. */
+    /** The first byte selects whether to recompute the checksum, because random mutations would never produce a valid one. */
     @FuzzTest
     void isRefusedOrStaysInItsDirectory(byte[] input) throws IOException {
         byte[] content = input;

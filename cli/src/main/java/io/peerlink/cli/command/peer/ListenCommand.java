@@ -150,7 +150,7 @@ public final class ListenCommand implements Callable<Integer> {
         return waiting ? PeerTask.run(command, settings, action) : PeerTask.serve(command, settings, stop, action);
     }
 
-    /** Returns true if it has finished with the message. A {@link CliException} ends the command, and any other causes a retry. */
+    /** Returns true if it has finished with the message. A {@link CliException} ends the command, and any other exception causes a retry. */
     private interface Handler {
         boolean handle(IncomingMessage message) throws Exception;
     }

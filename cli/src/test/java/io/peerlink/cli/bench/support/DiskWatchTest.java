@@ -23,7 +23,7 @@ final class DiskWatchTest {
             assertThat(watch.longestMs(start)).isEqualTo(300);
             assertThat(watch.longestMs(start + 350 * MS)).isEqualTo(50);
             assertThat(watch.longestMs(start + 450 * MS))
-                    .as("too short to be one")
+                    .as("too short to count as a stall")
                     .isZero();
         }
         try (var left = Files.list(directory)) {

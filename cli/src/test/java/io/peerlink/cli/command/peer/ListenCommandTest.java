@@ -31,7 +31,7 @@ final class ListenCommandTest {
         assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(failure.hint()).contains("redelivered");
         assertThat(catchThrowable(() -> ListenCommand.requireConfirmed(task(true, ConnectionState.REFUSED))))
-                .as("nothing waits for who was refused")
+                .as("a refused client fails without waiting")
                 .isNotNull();
         assertThatCode(() -> ListenCommand.requireConfirmed(task(true, ConnectionState.ATTACHED)))
                 .doesNotThrowAnyException();

@@ -60,7 +60,10 @@ public record LogRetention(long keepEntries, long keepBytes, long catchUpEntries
         return purge;
     }
 
-    /** Returns true if a follower needs the segment. Beyond the caps nothing is retained, because part of the needed log is useless. */
+    /**
+     * Returns true if a follower needs the segment. If the follower lags by more than the limits, no segment is retained, because it cannot
+     * catch up from a partial log.
+     */
     private boolean isRetained(Segment segment, List<Segment> segments, Indexes indexes) {
         return segment.last() >= indexes.needed()
                 && indexes.last() - indexes.needed() <= catchUpEntries

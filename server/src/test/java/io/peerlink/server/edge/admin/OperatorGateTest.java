@@ -323,7 +323,7 @@ final class OperatorGateTest {
         assertThat(gate.admitForRelay(call)).isTrue();
         assertThatThrownBy(() -> gate.admitForRelay(call)).hasMessageContaining("already used");
         assertThat(gate("").admitForRelay(call))
-                .as("a router without operators vouches for nothing")
+                .as("a router without operators does not authorize relayed calls")
                 .isFalse();
     }
 

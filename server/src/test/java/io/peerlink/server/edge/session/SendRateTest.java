@@ -117,7 +117,9 @@ final class SendRateTest extends EdgeFixture {
                         .build()));
         assertThat(requestsInLog()).allMatch(Request::hasRefused);
 
-        assertThat(client.requested).as("257 of 100 a second").hasValue(0);
+        assertThat(client.requested)
+                .as("257 sends exceed the limit of 100 per second")
+                .hasValue(0);
     }
 
     @Test

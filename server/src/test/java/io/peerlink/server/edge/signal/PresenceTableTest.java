@@ -17,7 +17,9 @@ final class PresenceTableTest {
 
         table.disconnect("ann", 60_000);
         assertThat(table.expire(64_999)).isEmpty();
-        assertThat(table.connect("ann")).as("a reconnect is no change").isFalse();
+        assertThat(table.connect("ann"))
+                .as("a reconnect does not change presence")
+                .isFalse();
         table.disconnect("ann", 70_000);
 
         assertThat(table.expire(75_000)).containsExactly("ann");

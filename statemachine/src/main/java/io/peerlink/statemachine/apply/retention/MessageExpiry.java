@@ -42,7 +42,7 @@ public final class MessageExpiry {
             return;
         }
         long upToMs = Math.max(due.timeMs(), Math.min(due.upTo(), state.clockMs()));
-        if (due.upTo() == ScheduledTask.EVER) {
+        if (due.upTo() == ScheduledTask.UNBOUNDED) {
             run.expiryAfter(upToMs)
                     .ifPresent(next -> state.taskQueue()
                             .put(new ScheduledTask(
@@ -50,7 +50,7 @@ public final class MessageExpiry {
                                     next,
                                     due.name(),
                                     due.number(),
-                                    ScheduledTask.EVER,
+                                    ScheduledTask.UNBOUNDED,
                                     "")));
         }
         ExpiringMessages messages = new ExpiringMessages(due, run, upToMs);

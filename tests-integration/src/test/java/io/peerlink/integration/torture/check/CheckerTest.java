@@ -355,7 +355,7 @@ final class CheckerTest {
         assertThat(verdict().violations()).isEmpty();
     }
 
-    /** Adds a refused read mark by the peer that received the first message in its first life. */
+    /** Adds a refused read mark by the peer that received the first message in its first session. */
     private void refusedMark(int life) {
         add(Event.of(Kind.INVOKE, Op.READ, 2, 2, life).in(CONVERSATION).place(1).number(9));
         add(Event.of(Kind.FAIL, Op.READ, 2, 2, life)

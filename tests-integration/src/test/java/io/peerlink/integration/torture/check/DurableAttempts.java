@@ -37,12 +37,13 @@ final class DurableAttempts extends Invariant {
         long seen = 0;
         for (Event start : job.starts) {
             if (JobEvents.isPrefetched(start)) {
-                // It may not have counted. I22 checks it if the routers accepted its result.
+                // The routers may not have counted this attempt. If they accepted its result, I22 checks it.
                 continue;
             }
             Result stored = job.storedResult(start);
             long highest = seen;
-            // A worker that is paused just before it writes its record writes it late. That attempt has timed out.
+            // A worker that is paused just before it records an attempt records it late. By then the attempt has timed
+            // out.
             boolean recordedLate = stored == Result.TIMED_OUT
                     && job.starts.stream()
                                     .filter(other -> other.number() == start.number() && !JobEvents.isPrefetched(other))

@@ -5,9 +5,9 @@ import io.peerlink.integration.torture.history.JobEvents;
 import io.peerlink.integration.torture.history.Kind;
 
 /**
- * I23: no job is leased to two workers at once. Handlers may overlap in real time, because a paused worker continues after its
- * lease has ended. The check therefore uses attempt numbers and the cluster clock. Only the number of a prefetched job's
- * attempt can be given out again.
+ * I23: no job is leased to two workers at once. Handlers may overlap in real time, because a paused worker continues after its lease has
+ * ended. The check therefore uses attempt numbers and the cluster clock. The routers may reuse an attempt number only if its job was
+ * prefetched.
  */
 final class ExclusiveLeases extends Invariant {
     ExclusiveLeases() {

@@ -89,7 +89,7 @@ final class JustifiedRefusals extends Invariant {
                 (code == ErrorCode.NOT_A_MEMBER && group)
                         || (code == ErrorCode.STORAGE_LOW && diskFilled)
                         || isUnknownName(code, event, before);
-            // A peer's own first attempt does not justify refusing its retry.
+            // GROUP_EXISTS needs a second creator. The peer's own first attempt does not justify refusing its retry.
             case CREATE -> code == ErrorCode.GROUP_EXISTS && founders(event).size() > 1;
             case JOIN -> code == ErrorCode.ALREADY_A_MEMBER || isUnknownName(code, event, before);
             case LEAVE ->

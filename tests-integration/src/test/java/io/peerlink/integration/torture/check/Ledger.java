@@ -19,7 +19,7 @@ final class Ledger {
     /** The start times of requests other than sends. */
     private final LongIndex<Long> otherRequests = new LongIndex<>();
 
-    /** The time at which each life of a peer received its first message. */
+    /** The time at which each session of a peer received its first message. */
     private final LongIndex<Long> firstShown = new LongIndex<>();
 
     private final LongIndex<Lane> lanes = new LongIndex<>();
@@ -29,7 +29,7 @@ final class Ledger {
     private long events;
     private boolean historyRead;
 
-    /** Packs a request's identity into a key. A run's numbers and lives stay far below the limits of this packing. */
+    /** Packs a request's identity into a key. A run's request and session numbers stay far below the limits of this packing. */
     static long key(int peer, int life, long number) {
         return ((long) peer << 48) ^ ((long) life << 34) ^ number;
     }
@@ -66,7 +66,10 @@ final class Ledger {
         }
     }
 
-    /** Returns true if the marked message was received in an earlier life. It may still be unconfirmed, and then stays unread. */
+    /**
+     * Returns true if the marked message was received in an earlier session. Such a message may still be unconfirmed, and then stays
+     * unread.
+     */
     boolean isOfEarlierLife(Event mark) {
         Long shown = firstShown.get(key(mark.peer(), mark.life(), 0));
         return shown == null || askedAt(mark) < shown;

@@ -20,13 +20,13 @@ final class Membership extends Invariant {
         }
         Memberships memberships = before.memberships();
         long asked = before.askedAt(event);
-        // The refused join itself counts as possible until the ledger sees the refusal, so search for another join
-        // before it.
+        // The ledger has not seen this refusal yet, so it still treats the refused join as possible. Search for an
+        // earlier join instead.
         if (event.code() == Codes.of(ErrorCode.ALREADY_A_MEMBER)
                 && !memberships.mayHaveBeenMember(event.conversation(), event.peer(), asked, asked)) {
             violated(() -> Names.peer(event.peer()) + " is in no group that it left: " + event);
         }
-        // A peer that asks to leave is certainly a member only until that request.
+        // After a peer has asked to leave, its membership is no longer certain.
         long until = event.op() == Op.LEAVE ? asked - 1 : event.nanos();
         if (event.code() == Codes.of(ErrorCode.NOT_A_MEMBER)
                 && memberships.wasMember(event.conversation(), event.peer(), asked, until)) {

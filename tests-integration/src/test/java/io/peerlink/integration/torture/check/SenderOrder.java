@@ -6,7 +6,7 @@ import java.util.List;
 
 /** I5: a sender's messages keep the order of its calls, in each conversation and for each receiver. */
 final class SenderOrder extends Invariant {
-    /** The last request that one receiver got from one life of a sender. */
+    /** The last request that one receiver got from one session of a sender. */
     private static final class Last {
         private long number;
     }

@@ -71,7 +71,7 @@ final class TruthfulReceipts extends Invariant {
 
     private void checkShown(Ledger ledger, Sent message, Lane shown, Heard receipt) {
         long at = shown.presentedAt(message.place);
-        // A range may span messages that were not for this peer. Those need no delivery.
+        // A receipt's range may include messages that were not addressed to this peer. Those need no delivery.
         if ((at == 0 || at > receipt.nanos()) && ledger.memberships().isOwedOrGiven(message, shown)) {
             violated(() -> message + " is told " + receipt.kind() + " by " + Names.peer(shown.receiver)
                     + ", who had not been shown it: " + receipt);

@@ -43,7 +43,7 @@ public final class Chronicle {
         return numbers.incrementAndGet();
     }
 
-    /** An event of this peer. */
+    /** Creates an event for this peer. */
     public Event event(Kind kind, Op op, int life) {
         return Event.of(kind, op, client, peer, life);
     }
@@ -52,7 +52,7 @@ public final class Chronicle {
         history.accept(event);
     }
 
-    /** Records how a router has just served this peer, unless the last such record says the same. */
+    /** Records the protocol and router role that just served this peer, if they differ from the last record. */
     synchronized void route(Protocol protocol, boolean follower) {
         Event route = event(Kind.ROUTE, Op.NONE, 0).code(protocol.code()).extra(follower ? 1 : 0);
         if (!route.equals(lastRoute)) {

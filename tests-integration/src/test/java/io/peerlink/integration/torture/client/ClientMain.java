@@ -20,8 +20,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * A client process. It reads commands from standard input, and answers each with {@code ok WORD NUMBER}. It exits at the end of its input,
- * so it cannot outlive the harness.
+ * A client process. It reads commands from standard input, and answers each with {@code ok <command> <result>}. It exits at the end of its
+ * input, so it cannot outlive the harness.
  */
 @Command(name = "torture-client")
 public final class ClientMain implements Runnable {

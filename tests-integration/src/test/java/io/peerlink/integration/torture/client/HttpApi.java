@@ -32,7 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 final class HttpApi {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    /** Shorter than the router's own retries, so that two attempts with one key are sometimes in progress together. */
+    /** Shorter than the router's own retry period, so that two attempts with one idempotency key sometimes overlap. */
     private static final Duration ATTEMPT_LIMIT = Duration.ofSeconds(4);
 
     private static final Duration ONLY_ATTEMPT_LIMIT = Duration.ofSeconds(30);

@@ -30,7 +30,7 @@ final class HttpInbox {
     private final Supplier<Witness> witness;
     private final Life.SlowDown slowDown;
     private final long presentedBeforeRestart;
-    /** Held from the poll of a page to its confirmation. */
+    /** Held from the poll for a page until that page is confirmed. */
     private final Lock page = new ReentrantLock(true);
 
     private volatile boolean away;
@@ -94,7 +94,7 @@ final class HttpInbox {
                     present(item);
                     last = HttpApi.id(item);
                 } else if (!type.equals("gap")) {
-                    // A gap needs no record: the checker reports whatever it replaced as lost.
+                    // A gap needs no record, because the checker reports the missing messages as lost.
                     witness.get().onReceipt(receipt(type, item));
                 }
             }
@@ -116,11 +116,12 @@ final class HttpInbox {
     }
 
     private void present(JsonObject item) {
-        // Applications treat a cursor as opaque. A history record has room only for the inbox sequence in it.
+        // Applications treat a cursor as opaque. This test parses it, because a history record has room only for its
+        // inbox sequence.
         String[] cursor = item.get("cursor").getAsString().split("-", -1);
         long sequence = Long.parseLong(cursor[CURSOR_SEQUENCE_FIELD], CURSOR_RADIX);
         if (sequence > presentedBeforeRestart) {
-            slowDown.suffer();
+            slowDown.delay();
             witness.get().presented(HttpApi.id(item), item.get("sender").getAsString(), HttpApi.body(item), sequence);
         }
     }

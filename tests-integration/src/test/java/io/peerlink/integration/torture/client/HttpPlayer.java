@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A peer that uses only the HTTP API. It makes one request at a time, while {@link HttpInbox} receives. */
 final class HttpPlayer implements Player {
-    /** After one accepted send in this many, the peer repeats a key. */
+    /** The peer repeats one accepted send in this many, with the same idempotency key. */
     private static final int REPEAT_ONE_IN = 8;
 
     private static final int RECENT_MAX = 32;
@@ -101,7 +101,9 @@ final class HttpPlayer implements Player {
         if (!result.isAccepted()) {
             recordOutcome(send.invoked(), result);
             if (result.ambiguous()) {
-                // An earlier attempt may still arrive after later sends. Order is promised only within a life.
+                // An earlier attempt may still arrive after later sends. Order is guaranteed only within a session, so
+                // record a new
+                // session.
                 life.incrementAndGet();
             }
             return;
@@ -148,7 +150,7 @@ final class HttpPlayer implements Player {
             chronicle.write(Chronicle.changed(invoked, Kind.OK));
             return;
         }
-        // An ambiguous attempt must not hide an internal error from the checker.
+        // Record an internal error even after an ambiguous attempt, so that the checker sees it.
         ErrorCode code = result.refusal().orElseThrow();
         chronicle.write(
                 result.ambiguous() && code != ErrorCode.INTERNAL

@@ -2,7 +2,7 @@ package io.peerlink.integration.torture.client;
 
 import io.peerlink.client.JobStatus.Result;
 
-/** What a job asks its worker to do. The job's body is the type's name. */
+/** The behaviour that a job requests from its worker. The job's body is the name of the type. */
 enum JobType {
     SUCCEEDS,
     FAILS_TWICE,
@@ -12,7 +12,7 @@ enum JobType {
     LONG,
     /** Has a short time to live, and succeeds if a worker gets it in time. */
     URGENT,
-    /** Has a short time to live, and asks for a retry after its end. */
+    /** Has a short time to live, and requests a retry delay that ends after the job has expired. */
     EXPIRES;
 
     /** Returns the type of the producer's nth job. Any 20 consecutive jobs include every type. */

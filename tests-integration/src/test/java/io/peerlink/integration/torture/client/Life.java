@@ -41,7 +41,7 @@ final class Life implements AutoCloseable {
             nanos = TimeUnit.MILLISECONDS.toNanos(millis);
         }
 
-        void suffer() {
+        void delay() {
             if (nanos > 0) {
                 LockSupport.parkNanos(nanos);
             }
@@ -59,7 +59,8 @@ final class Life implements AutoCloseable {
         List<String> servers = new ArrayList<>(settings.servers());
         Platform platform = Platform.system(RouterTrust.plainText(), false);
         if (Protocol.ofPeer(peerState.chronicle().peer()) == Protocol.WEBSOCKET) {
-            // Each session starts at another router. The SDK tends to end up at the leader, so odd sessions avoid it.
+            // Each session starts at a different router. The SDK tends to end up at the leader, so odd-numbered
+            // sessions avoid the leader.
             Collections.rotate(servers, peerState.chronicle().peer() + number);
             platform = WebSocketChannel.platform(
                     platform,
@@ -99,7 +100,7 @@ final class Life implements AutoCloseable {
     }
 
     private void onMessage(IncomingMessage message) {
-        slowDown.suffer();
+        slowDown.delay();
         synchronized (this) {
             if (over) {
                 // The peer's next session may already be receiving this message again.

@@ -69,7 +69,10 @@ final class Performance implements Runnable {
         thread.join();
     }
 
-    /** Records the stored history of its direct conversations with higher-numbered peers, and of the group with its number. */
+    /**
+     * Records the stored history of the conversations assigned to this peer. Peer n covers group n, and its direct conversations with peers
+     * n and above.
+     */
     void noteStored() {
         int number = player.number();
         for (int other = number; other < settings.cast().peers(); other++) {
@@ -95,7 +98,8 @@ final class Performance implements Runnable {
                     act(random.nextInt(1_000));
                 }
             } catch (PeerLinkException e) {
-                // There was no leader for a minute. The harness detects that itself, so keep trying until stopped.
+                // There was no leader for a minute. The harness reports that separately, so keep retrying until
+                // stopped.
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FLEET_MS));
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(settings.paceMs()));
@@ -135,7 +139,7 @@ final class Performance implements Runnable {
         player.sendToGroup(group);
     }
 
-    /** Returns another group than the home group, unless the run has only one. */
+    /** Returns a group other than the home group, unless the run has only one group. */
     private int otherGroup() {
         int groups = settings.cast().groups();
         return groups == 1 ? home() : (home() + 1 + random.nextInt(groups - 1)) % groups;

@@ -34,7 +34,7 @@ final class RouterRoles {
         return roles;
     }
 
-    /** Returns whether this router is a follower, or no router is known to be one. */
+    /** Returns true if this router is a follower, or if no router is known to be a follower. */
     boolean isFollowerIfAny(String server) {
         return followers.isEmpty() || isFollower(server);
     }

@@ -163,7 +163,10 @@ final class SdkPlayer implements Player {
         client().markRead(last).whenComplete(chronicle().outcome(invoked, (mark, ok) -> ok));
     }
 
-    /** Opens a new session, and returns true if it finds the whole inbox confirmed. Otherwise the session receives the rest. */
+    /**
+     * Opens a new session, and returns true if the whole inbox is already confirmed. Otherwise the new session receives the remaining
+     * entries.
+     */
     @Override
     public boolean isQuiet() {
         depart(true);

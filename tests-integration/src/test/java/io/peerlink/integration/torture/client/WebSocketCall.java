@@ -130,7 +130,7 @@ final class WebSocketCall extends ClientCall<ClientFrame, RouterFrame> {
             try {
                 JsonFormat.parser().merge(text.toString(), frame);
             } catch (InvalidProtocolBufferException e) {
-                // A reconnect would hide the router's defect, so the process ends and the run fails.
+                // A reconnect would hide the router's defect, so exit the process, which fails the run.
                 System.err.println("the router sent a malformed frame: " + e + ": " + text);
                 Runtime.getRuntime().halt(1);
             }

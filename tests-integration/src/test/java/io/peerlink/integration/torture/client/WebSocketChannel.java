@@ -52,7 +52,7 @@ final class WebSocketChannel extends ManagedChannel {
                 system.chance());
     }
 
-    /** Empty for a router that a fault added, because the clients do not know its web port. */
+    /** Returns the router's WebSocket URL. It is empty for a router that a fault added, because the clients do not know its web port. */
     private static Optional<URI> endpoint(ClientSettings settings, String address) {
         int router = settings.servers().indexOf(address);
         return router < 0

@@ -85,13 +85,13 @@ public final class Disk implements AutoCloseable {
         return !Command.succeeds("touch", directory.resolve("probe").toString());
     }
 
-    /** Mounts it again: the journal is replayed. */
+    /** Remounts the file system, which replays its journal. */
     public void restorePower() {
         Command.run("umount", directory.toString());
         attach();
     }
 
-    /** Bytes that can still be written. */
+    /** Returns the free space in bytes. */
     public long room() {
         try {
             return Files.getFileStore(directory).getUsableSpace();

@@ -147,7 +147,10 @@ public final class Environment implements AutoCloseable {
                 : new RouterPlacement(network.routerHost(number), network.enterRouter(number), environment);
     }
 
-    /** Returns a placement for one additional router, like an existing one but without a proxy. Only one can be in use at a time. */
+    /**
+     * Returns a placement for one additional router, based on an existing one but without a proxy. Only one such placement can be in use at
+     * a time.
+     */
     public RouterPlacement sparePlace(RouterPlacement like) {
         Map<String, String> environment = new HashMap<>(like.environment());
         environment.remove(BIND_HOST);

@@ -13,11 +13,11 @@ final class Filters {
 
     private static final String LOAD_ETHERTYPE = "40 0 0 12";
     private static final String IPV4 = "2048";
-    /** SKF_AD_RANDOM: a random word. */
+    /** Loads a random word (SKF_AD_RANDOM). */
     private static final String LOAD_RANDOM = "32 0 0 4294963256";
-    /** TC_ACT_UNSPEC: continue processing. */
+    /** Passes the packet to the next filter (TC_ACT_UNSPEC). */
     private static final String PASS = "6 0 0 4294967295";
-    /** TC_ACT_SHOT. */
+    /** Drops the packet (TC_ACT_SHOT). */
     private static final String DROP = "6 0 0 2";
 
     private static final long WORDS = 1L << 32;

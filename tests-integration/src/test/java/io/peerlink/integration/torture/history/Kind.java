@@ -5,8 +5,8 @@ public enum Kind {
     /** End of a file. */
     NOTHING,
     /**
-     * A request is about to be made. {@code number} identifies it within (peer, life). For a send that may expire during the run, {@code
-     * extra} is its TTL in nanoseconds.
+     * A request is about to be made. {@code number} identifies it within the peer's session. For a send that may expire during the run,
+     * {@code extra} is its TTL in nanoseconds.
      */
     INVOKE,
     /** The request was accepted. For a send, {@code place} is its sequence in the conversation. */
@@ -55,13 +55,16 @@ public enum Kind {
     JOB_SENT,
     /** Worker {@code other} started attempt {@code number}; {@code code} is the result that it will report. */
     JOB_STARTED,
-    /** The same attempt has ended; {@code extra} says whether its result counted. */
+    /** An attempt has ended. The fields are those of JOB_STARTED, and {@code extra} says whether the routers accepted its result. */
     JOB_SETTLED,
     /** The producer got a receipt: {@code code} is its kind, and {@code other} the worker that it names. */
     JOB_RECEIPT,
     /** An attempt in a job's final status. It lasted from {@code hash} to {@code extra}, in cluster milliseconds. */
     JOB_ATTEMPT,
-    /** A job's final state {@code code} after {@code number} attempts, reached at {@code hash}; its TTL ends at {@code extra}. */
+    /**
+     * A job's final status: {@code code} is its state, {@code number} its attempts, {@code hash} the time at which it ended, and {@code
+     * extra} the end of its TTL.
+     */
     JOB_STATUS;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only

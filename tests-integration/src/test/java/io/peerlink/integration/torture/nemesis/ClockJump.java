@@ -34,7 +34,7 @@ final class ClockJump implements Fault {
     @Override
     public void inject(Stage stage, Random random) {
         LocalRouter chosen = stage.leader();
-        // Half of the shifts exceed every message's TTL. The others have any size.
+        // Half of the shifts exceed every message's TTL. The other half have a random size.
         long minutes = random.nextBoolean()
                 ? MINUTES_PER_MONTH + random.nextInt(MINUTES_PER_MONTH)
                 : (long) Math.pow(MINUTES_PER_MONTH, random.nextDouble());

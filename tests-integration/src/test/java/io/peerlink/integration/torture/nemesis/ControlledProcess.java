@@ -129,7 +129,7 @@ public final class ControlledProcess {
         }
     }
 
-    /** SIGKILL; returns when it is gone. */
+    /** Sends SIGKILL, and returns when the process has exited. */
     void kill() {
         if (process != null) {
             process.destroyForcibly();

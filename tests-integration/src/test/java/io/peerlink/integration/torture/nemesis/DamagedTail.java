@@ -79,7 +79,7 @@ final class DamagedTail implements Fault {
         if (last == 0) {
             return false;
         }
-        // Non-zero bytes after the last entry are a real torn write.
+        // Non-zero bytes after the last entry mean that the kill already caused a torn write.
         boolean brokenAlready = end < bytes.length && bytes[end] != 0;
         if (!brokenAlready) {
             try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * write halts, and is restarted.
  */
 final class DiskFull implements Fault {
-    /** CANNOT_APPLY, LOG_CLOSED, LOG_NOT_WRITTEN. */
+    /** The exit codes CANNOT_APPLY, LOG_CLOSED and LOG_NOT_WRITTEN. */
     private static final List<Integer> HALTED = List.of(70, 71, 72);
 
     private static final long ROOM = 96L << 20;
@@ -113,7 +113,7 @@ final class DiskFull implements Fault {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot free " + disk.directory(), e);
         }
-        // A write that failed on the full disk may halt the router only now.
+        // A write that failed on the full disk may halt the router even after the space is freed.
         Waiting.until(hit.id() + " follows again", Stage.RECOVERY_LIMIT, () -> follows(stage, hit));
         stage.restoreCluster();
         hit.kill();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Attaches strace to a running router, to delay its fsync calls or make them fail. */
 final class FsyncFault implements Fault {
-    /** LOG_NOT_WRITTEN if the log was hit, CANNOT_APPLY if a checkpoint was. */
+    /** The exit codes LOG_NOT_WRITTEN, for a failed sync of the log, and CANNOT_APPLY, for a failed sync of a checkpoint. */
     private static final List<Integer> HALTED = List.of(72, 70);
 
     private final Effect effect;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** SIGKILL to some routers at once; they are started again later. */
+/** Kills some routers at once with SIGKILL, and restarts them later. */
 final class KillRouters implements Fault {
     private final Victims victims;
     private List<LocalRouter> killed = List.of();

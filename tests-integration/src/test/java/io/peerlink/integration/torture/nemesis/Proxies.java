@@ -13,7 +13,7 @@ import java.util.List;
 public final class Proxies implements AutoCloseable {
     private final List<ControlledProcess> processes = new ArrayList<>();
 
-    /** The kind of connection. */
+    /** The kind of connection that a relay forwards. */
     enum Line {
         /** Clients to routers. */
         CLIENT("client", "web"),
@@ -56,7 +56,7 @@ public final class Proxies implements AutoCloseable {
         processes.forEach(ControlledProcess::awaitReady);
     }
 
-    /** Sends a command to all relays of a line, and returns the sum of the responses. */
+    /** Sends a command to all relays for one kind of connection, and returns the sum of the responses. */
     long order(Line line, String word, long value) {
         return processes.stream()
                 .flatMapToLong(

@@ -131,7 +131,7 @@ final class ProxyFault implements Fault {
         System.out.printf("%s: %d of %s%n", name(), hit, line);
     }
 
-    /** Injects the fault again if the connections happened to reopen in their original order. */
+    /** Verifies the effect. If the connections happened to reopen in their original order, it injects the fault again. */
     @Override
     public boolean verify(Stage stage) {
         boolean shown = effect.count(stage.proxies(), line) > before;

@@ -57,7 +57,9 @@ final class SnapshotUnderKill implements Fault {
         chosen.kill();
         killed = true;
         chosen.start();
-        // A restart and a transfer can each take 20 s on a busy machine. The time limit of verify() is for catching up.
+        // A restart and a checkpoint transfer can each take 20 s on a busy machine. Wait for them here, so that the
+        // time limit of verify()
+        // covers only the catch-up.
         Waiting.until(
                 chosen.id() + " installs a checkpoint",
                 Stage.RECOVERY_LIMIT,
@@ -67,7 +69,10 @@ final class SnapshotUnderKill implements Fault {
                         .isPresent());
     }
 
-    /** Ratis purges whole segments, and each term starts a new one. This method transfers the leadership until no router has the entry. */
+    /**
+     * Makes the routers purge the log entry at this index. Ratis purges whole segments, and each term starts a new segment, so this method
+     * transfers the leadership repeatedly.
+     */
     private static void dropLog(Stage stage, List<LocalRouter> routers, long index) {
         for (int i = 0; i < ROUNDS_MAX; i++) {
             if (routers.stream().allMatch(router -> firstIndex(router) > index + 1)) {
@@ -91,7 +96,9 @@ final class SnapshotUnderKill implements Fault {
                 .orElse(0);
     }
 
-    /** Lists the directories in which Ratis assembles a received checkpoint, and keeps the old ones until it deletes them. */
+    /**
+     * Lists the directories in which Ratis assembles a received checkpoint. Ratis also moves old checkpoints there before it deletes them.
+     */
     private static Set<Path> receiving(LocalRouter router) {
         Set<Path> found = listing(router, "tmp");
         found.removeIf(path -> !path.getFileName().toString().startsWith("snapshot-"));

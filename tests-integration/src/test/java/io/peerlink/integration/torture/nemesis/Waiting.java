@@ -31,14 +31,14 @@ public final class Waiting {
         return holds;
     }
 
-    /** Waits until it comes true. */
+    /** Waits until the condition is true, and throws if it times out. */
     public static void until(String what, Duration limit, BooleanSupplier condition) {
         if (!isMetWithin(limit, condition)) {
             throw new WaitTimeoutException(what, limit);
         }
     }
 
-    /** Sleeps, where elapsed time is the goal itself, such as a fault's duration. */
+    /** Sleeps. Use it only where the elapsed time is itself the goal, such as a fault's duration. */
     static void pass(Duration time) {
         isMetWithin(time, () -> false);
     }

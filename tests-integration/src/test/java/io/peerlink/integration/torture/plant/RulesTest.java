@@ -25,7 +25,7 @@ final class RulesTest {
         for (Path script : scripts()) {
             List<MatchResult> found =
                     PLACE.matcher(Files.readString(script)).results().toList();
-            assertThat(found).as("places in %s", script).isNotEmpty();
+            assertThat(found).as("rule targets in %s", script).isNotEmpty();
             for (MatchResult place : found) {
                 Class<?> named = Class.forName(place.group(1), false, RulesTest.class.getClassLoader());
                 Stream<String> methods =

@@ -25,7 +25,7 @@ final class Link {
     private long survivorBytes;
 
     /**
-     * Creates a link, which connects to the router when it is first moved.
+     * Creates a link, which connects to the router on the first call of {@link #move}.
      *
      * @param number the connection's position in order of arrival
      * @param caller the accepted connection
@@ -109,7 +109,7 @@ final class Link {
         return caller.isOpen() && router.isOpen();
     }
 
-    /** Both directions have passed bytes and may pass more. */
+    /** Returns true if both directions have carried bytes and are still open. */
     boolean isAlive() {
         return isOpen() && up.isAlive() && down.isAlive();
     }

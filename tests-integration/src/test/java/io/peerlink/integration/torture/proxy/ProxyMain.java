@@ -10,8 +10,8 @@ import java.util.Map;
 
 /**
  * A proxy at one router's advertised addresses. It is a separate process, because those may be in another network namespace. It reads
- * {@code RELAY.WORD NUMBER} commands from standard input, answers each with {@code ok RELAY.WORD NUMBER}, and exits at the end of the
- * input.
+ * {@code <relay>.<command> <argument>} lines from standard input, answers each with {@code ok <relay>.<command> <result>}, and exits at the
+ * end of the input.
  */
 public final class ProxyMain {
     private ProxyMain() {}

@@ -112,7 +112,7 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /** Resets all connections; returns when the thread is done. */
+    /** Resets all connections, and waits for the relay's thread to end. */
     @Override
     public void close() {
         closing = true;

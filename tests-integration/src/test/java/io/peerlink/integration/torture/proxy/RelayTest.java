@@ -74,7 +74,7 @@ final class RelayTest {
         return keep(new Socket(InetAddress.getLoopbackAddress(), relay.port()));
     }
 
-    /** A connection that has passed bytes both ways. */
+    /** Returns a connection that has carried bytes in both directions. */
     private Ends used() throws IOException {
         Ends ends = new Ends(call(), keep(router.accept()));
         ends.up(1);
@@ -88,7 +88,7 @@ final class RelayTest {
     }
 
     @Test
-    void passesBytesAndEndsBothWays() throws IOException {
+    void forwardsDataAndEndOfStreamInBothDirections() throws IOException {
         Ends ends = used();
         ends.caller().shutdownOutput();
         assertThat(ends.router().getInputStream().read()).isEqualTo(-1);

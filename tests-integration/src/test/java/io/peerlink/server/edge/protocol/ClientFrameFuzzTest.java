@@ -61,7 +61,7 @@ final class ClientFrameFuzzTest {
                 frames.add(ClientFrame.parseDelimitedFrom(in));
             }
         } catch (InvalidProtocolBufferException e) {
-            // gRPC ends the stream here.
+            // gRPC would end the stream at an unparsable frame.
         }
         return frames;
     }

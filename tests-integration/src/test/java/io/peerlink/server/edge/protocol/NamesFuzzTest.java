@@ -23,7 +23,9 @@ final class NamesFuzzTest {
                 NAME.matcher(text).matches() ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
 
         assertThat(Names.canonical(text)).isEqualTo(expected);
-        assertThat(expected.flatMap(Names::canonical)).as("once is enough").isEqualTo(expected);
+        assertThat(expected.flatMap(Names::canonical))
+                .as("canonicalisation is idempotent")
+                .isEqualTo(expected);
         assertThat(isAcceptedByTheSdk(text)).as("the client library").isEqualTo(expected.isPresent());
         conversation(text);
     }

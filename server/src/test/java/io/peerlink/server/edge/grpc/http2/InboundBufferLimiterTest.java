@@ -117,7 +117,7 @@ final class InboundBufferLimiterTest {
         }
         assertThat(limiter.held()).isZero();
         client.begin(1, 1);
-        assertThat(limiter.held()).as("it still knows where a message begins").isEqualTo(kept(PREFIX));
+        assertThat(limiter.held()).as("message boundaries are still tracked").isEqualTo(kept(PREFIX));
     }
 
     @Test

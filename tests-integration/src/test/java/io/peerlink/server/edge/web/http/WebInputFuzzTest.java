@@ -34,7 +34,7 @@ final class WebInputFuzzTest {
         assertThat(ForwardedFor.client(PROXY, List.of(text), any -> false)).isEqualTo(PROXY);
         assertThat(ForwardedFor.client(PROXY, List.of(text), any -> true).isUnresolved())
                 .isFalse();
-        // Whatever the client puts first, the address that the proxy appended counts.
+        // The address that the proxy appended takes precedence over anything that the client sent.
         assertThat(ForwardedFor.client(PROXY, List.of(text, "192.0.2.7:80"), InetAddress::isLoopbackAddress)
                         .getHostString())
                 .isEqualTo("192.0.2.7");
