@@ -25,8 +25,7 @@ public final class SdkExample {
                         .build()
                         .connect()) {
             alice.subscribeToReceipts(); // receipts only; messages sent to alice stay in her inbox
-            SendReceipt sent =
-                    alice.send(OutgoingMessage.text("bob", "Hello Bob!")); // durable on a majority of routers
+            SendReceipt sent = alice.send(OutgoingMessage.text("bob", "Hello Bob!")); // on a majority of disks
             bob.subscribe(message -> System.out.println(message.from() + " : " + message.text())); // confirms on return
 
             alice.track(sent.id()).delivered("bob").join();
