@@ -310,7 +310,7 @@ final class Commands {
                 .build();
     }
 
-    /** Adds a checksum of the log request, which stands in for that of the client's request. */
+    /** Adds a checksum of the log request. A real leader uses the checksum of the client's request. */
     private static Request checked(Request.Builder request) {
         CRC32C checksum = new CRC32C();
         checksum.update(request.build().toByteArray());

@@ -151,7 +151,7 @@ final class InboundBufferLimiterTest {
             many.add(new Client("many " + i, Optional.of("mallory")).call(1).begin(1, 200_000));
         }
         new Client("idle", Optional.of("mallory")).call(1).begin(1, 0);
-        Client unattached = unattached("stranger").call(1);
+        Client unattached = unattached("anonymous").call(1);
         many.forEach(client -> client.frame(DATA, 0, 1, new byte[90_000]));
         assertThat(evicted).as("within the limit").isEmpty();
 
