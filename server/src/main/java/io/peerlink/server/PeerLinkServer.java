@@ -10,6 +10,7 @@ import io.peerlink.server.config.ExposureWarning;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.dispatch.Sweeper;
 import io.peerlink.server.dispatch.Ticker;
 import io.peerlink.server.edge.admin.ClusterAccess;
 import io.peerlink.server.edge.api.AdapterContext;
@@ -173,6 +174,8 @@ public final class PeerLinkServer implements AutoCloseable {
         FormatRaiser raiser = new FormatRaiser(format, batcher, () -> identityVerifier.supportedFormats(raft.status()));
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
         Ticker ticker = part("tick", new Ticker(batcher, config));
+        Sweeper sweeper =
+                part("sweep", new Sweeper(batcher, raft, config.retention().history()));
         ReplicaAgreement agreement = part("agreement", agreement(config, batcher));
 
         FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);
@@ -204,7 +207,8 @@ public final class PeerLinkServer implements AutoCloseable {
         EdgeServer edge = part("edge", new EdgeServer(adapters, api, relay, tls));
         Readiness readiness = new Readiness(
                 config.routerId(), raft::status, () -> servingTerm(clock).isPresent(), freeSpace);
-        meters.watch(new RouterMeters.Sources(batcher, dispatcher, sessions, readiness, clock, tls, operators));
+        meters.watch(
+                new RouterMeters.Sources(batcher, dispatcher, sweeper, sessions, readiness, clock, tls, operators));
 
         duties.assume(new LeaderDuties.Duties(
                 leadership,
@@ -212,6 +216,7 @@ public final class PeerLinkServer implements AutoCloseable {
                 agreement::onCompared,
                 List.of(
                         ticker::setLeading,
+                        sweeper::setLeading,
                         agreement::setLeading,
                         edge::setServing,
                         raiser::setLeading,

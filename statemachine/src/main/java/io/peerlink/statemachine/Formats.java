@@ -19,7 +19,10 @@ public final class Formats {
     /** Adds work queues, rejected messages, the reply index, conversation lists, inbox shares and profiles. */
     public static final int QUEUES_AND_CHAT = 13;
 
-    /** Adds JWT subject binding, name recovery, idempotency keys in sessions, and lease handling for outages and prefetching workers. */
+    /**
+     * Adds JWT subject binding, name recovery, idempotency keys in sessions, lease handling for outages and prefetching workers, and
+     * trimming by the leader's plan.
+     */
     public static final int APPLICATIONS = 14;
 
     /** The highest log format that this version reads and writes. */

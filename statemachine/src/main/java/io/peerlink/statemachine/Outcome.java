@@ -54,6 +54,9 @@ public sealed interface Outcome {
     /** @param workLeft true if the tick reached its row limit before it finished all due tasks */
     record Ticked(boolean workLeft) implements Outcome {}
 
+    /** @param applied false if the plan was stale or a duplicate, so that nothing changed */
+    record Trimmed(boolean applied) implements Outcome {}
+
     /** The hashes were compared. The result differs per router, so it is reported as an {@link Effect.StateCompared}. */
     record Compared() implements Outcome {}
 

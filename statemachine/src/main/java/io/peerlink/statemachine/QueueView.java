@@ -11,11 +11,8 @@ public interface QueueView {
     /** Returns the queues that the peer is a member of, sorted by name. */
     List<Summary> of(String peer, String afterQueue, int queuesMax);
 
-    /** Returns all queues by name, as of the last tick or later. */
+    /** Returns all queues by name. */
     List<Summary> all(String afterQueue, int queuesMax);
-
-    /** Like {@link #all}, but reflects every applied entry, and may wait for RocksDB to write them. */
-    List<Summary> allCurrent(String afterQueue, int queuesMax);
 
     /** Returns the stored jobs in {@code first..last} in ascending order. */
     List<StateView.MessagesView> jobs(String queue, long first, long last);

@@ -163,13 +163,16 @@ public interface StateView {
     Optional<ByteString> runningHash(long index);
 
     /**
-     * Returns the total backlog of all peers, as of the last tick or later. Reads one row per peer.
+     * Returns the total backlog of all peers. Reads one row per peer.
      *
      * @param peersMax the maximum number of peers to scan
      */
     Backlog backlog(int peersMax);
 
     QueueView queues();
+
+    /** Returns the planner of deletions. */
+    TrimView trims();
 
     ChatView chat();
 

@@ -46,6 +46,7 @@ final class BacklogTest {
     @Test
     void reportsStoreUsage() {
         scenario.execute("alice", send("bob", "1", TTL_MS));
+        scenario.tick();
 
         assertThat(scenario.machine.storeUsage().rows()).isPositive();
         assertThat(scenario.machine.storeUsage().memtableBytes()).isPositive();

@@ -26,6 +26,7 @@ import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SessionRequests;
 import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.log.v1.Tick;
+import io.peerlink.log.v1.Trim;
 import io.peerlink.state.v1.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,10 @@ final class Commands {
                         .setInboxSequence(inboxSequence)
                         .setReceiptsOnly(true))
                 .build();
+    }
+
+    static Command trim(Trim trim) {
+        return Command.newBuilder().setTrim(trim).build();
     }
 
     static Command tick(long historyMs, long incarnationMs, int rowsMax) {

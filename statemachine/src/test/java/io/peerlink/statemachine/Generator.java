@@ -29,6 +29,7 @@ final class Generator {
     // For a third of the seeds, all bodies have the same length. Only then is the byte count of a partly confirmed
     // inbox exact.
     private final boolean sameLength;
+    private int format;
     private long inboxMax;
     private long inboxBytesMax;
     private long timeMs = 1_000;
@@ -40,9 +41,10 @@ final class Generator {
         this.incarnationsMs = seed % 2 == 0 ? 3_000 : SessionLedger.USE_STEP_MS + 1_000;
     }
 
-    Batch batch() {
+    Batch batch(int entryFormat) {
+        format = entryFormat;
         timeMs += random.nextInt(10) == 0 ? -random.nextInt(50) : random.nextInt(200);
-        Batch.Builder batch = Batch.newBuilder().setFormat(Formats.NEWEST).setTimeMs(timeMs);
+        Batch.Builder batch = Batch.newBuilder().setFormat(format).setTimeMs(timeMs);
         int commands = 1 + random.nextInt(6);
         for (int i = 0; i < commands; i++) {
             add(batch);
@@ -156,7 +158,9 @@ final class Generator {
             return Commands.leaveGroup(
                     random.nextInt(8) == 0 ? to : group(group -> group.roles.get(peer) == Role.ROLE_READER));
         } else if (dice < 97) {
-            return Commands.markRead(conversation(peer), random.nextInt(3) == 0 ? random.nextInt(30) : 0);
+            // The model lacks the older formats' rule for marks on undelivered messages.
+            boolean explicit = random.nextInt(3) == 0 && format >= Formats.APPLICATIONS;
+            return Commands.markRead(conversation(peer), explicit ? random.nextInt(30) : 0);
         } else if (dice < 98) {
             return Commands.publishKeys("k" + random.nextInt(1_000), "s" + random.nextInt(1_000));
         } else if (dice < 99) {

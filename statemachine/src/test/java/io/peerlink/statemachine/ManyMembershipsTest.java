@@ -158,6 +158,18 @@ final class ManyMembershipsTest {
         }
 
         @Override
+        public <V extends MessageLite> @Nullable V peek(Table<V> table, byte[] key) {
+            read++;
+            return rows.peek(table, key);
+        }
+
+        @Override
+        public byte @Nullable [] floorKey(Table<?> table, byte[] lowest, byte[] key) {
+            read++;
+            return rows.floorKey(table, lowest, key);
+        }
+
+        @Override
         public <V extends MessageLite> void scan(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor) {
             rows.scan(table, from, end, row -> {
                 read++;

@@ -34,8 +34,12 @@ final class Model {
     final Map<String, Conversation> conversations = new TreeMap<>();
     final ModelAccess access = new ModelAccess(this);
     final ModelReceipts receipts = new ModelReceipts(this);
+    final ModelTrim trims = new ModelTrim(this);
     private final ModelInboxLimits inboxes = new ModelInboxLimits();
     private final ModelGroups changes = new ModelGroups(this);
+    /** The log format of the current entry. */
+    int format;
+
     long clockMs;
     long entries;
     /** A registered peer; inbox entry n is {@code inbox.get(n - 1)}. */
@@ -114,6 +118,7 @@ final class Model {
 
     ApplyResult apply(Batch batch) {
         clockMs = Math.max(clockMs, batch.getTimeMs());
+        format = batch.getFormat();
         entries++;
         Map<String, Integer> heads = new TreeMap<>();
         Map<String, Long> cursors = new TreeMap<>();
@@ -162,6 +167,7 @@ final class Model {
             case FREE_NAME, ASSIGN_PEER, CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST, QUEUE_COMMAND ->
                 throw new AssertionError("the generator makes no " + command.getKindCase());
             case TICK -> new ModelTick(this).apply(command.getTick());
+            case TRIM -> trims.apply(command.getTrim());
             case KIND_NOT_SET -> throw new IllegalArgumentException("empty command");
         };
     }

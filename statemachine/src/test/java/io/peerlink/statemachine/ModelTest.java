@@ -3,19 +3,21 @@ package io.peerlink.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Batch;
+import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.StateView.InboxFilter;
 import io.peerlink.statemachine.StateView.InboxPage;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
-import io.peerlink.statemachine.state.RunningHash;
+import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.RocksStore;
-import io.peerlink.statemachine.view.SnapshotStateView;
+import io.peerlink.statemachine.store.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -45,32 +47,33 @@ final class ModelTest {
         Path home = directory.resolve(Long.toString(seed));
         Model model = new Model();
         Generator generator = new Generator(seed, model);
-        int checkpointAt = new Random(seed).nextInt(BATCHES);
+        Random random = new Random(seed);
+        int checkpointAt = random.nextInt(BATCHES);
+        // A quarter of the seeds begin in the released format, in which ticks trim.
+        int raiseAt = seed % 4 == 1 ? random.nextInt(BATCHES) : 0;
         List<Batch> log = new ArrayList<>();
         StateDigest digest;
         Checkpoint checkpoint = null;
         RocksStore store = RocksStore.open(Files.createDirectories(home.resolve("live")));
         try (StateMachine machine = StateMachine.wrap(store)) {
-            StateView tables = new SnapshotStateView(store, new RunningHash());
             ModelComparison comparison = new ModelComparison(model, machine.view());
+            UnreliableSweeper sweeper = new UnreliableSweeper(seed, model, machine.view());
             for (int i = 0; i < BATCHES; i++) {
-                Batch batch = generator.batch();
-                log.add(batch);
-                List<Outcome> decided = new ArrayList<>();
-                ApplyResult result = machine.apply(position(i), batch, decided::addAll);
-                assertThat(decided).isEqualTo(result.outcomes());
-                ApplyResult expected = model.apply(batch);
-                assertThat(unrolled(result, batch)).as("batch %d", i).isEqualTo(unrolled(expected, batch));
+                Batch batch = sweeper.addTo(generator.batch(i < raiseAt ? Formats.QUEUES_AND_CHAT : Formats.NEWEST));
+                List<Effect> effects = apply(batch, log, machine, model);
                 if (i == checkpointAt) {
-                    checkpoint = machine.checkpoint(home.resolve("checkpoints"), position(i));
+                    checkpoint = machine.checkpoint(
+                            home.resolve("checkpoints"), machine.view().applied());
                 }
-                // The state machine's own view reads the last entry's changes from memory. For odd seeds, compare less
-                // often, because reading the tables flushes the write buffer.
+                // For odd seeds, rows stay in the write buffer for several entries.
                 if (seed % 2 == 0 || i % BATCHES_BETWEEN_FLUSHES == 0) {
-                    assertThat(pages(machine.view(), result.effects())).isEqualTo(pages(tables, result.effects()));
+                    assertSameFromTables(machine.view(), store, effects);
                 }
                 if (i % BATCHES_BETWEEN_COMPARISONS == 0 || i == BATCHES - 1) {
                     comparison.compareAll();
+                    if (i >= raiseAt) {
+                        sweeper.completePass(trim -> apply(trim, log, machine, model));
+                    }
                 }
             }
             digest = machine.view().digest();
@@ -79,9 +82,35 @@ final class ModelTest {
         assertThat(checkpoint).isNotNull();
         if (checkpoint != null) {
             checkpoint.verify();
-            assertThat(replay(home.resolve("restored"), checkpoint, log, checkpointAt + 1))
+            assertThat(replay(
+                            home.resolve("restored"),
+                            checkpoint,
+                            log,
+                            (int) checkpoint.position().index() + 1))
                     .isEqualTo(digest);
         }
+    }
+
+    private static List<Effect> apply(Batch batch, List<Batch> log, StateMachine machine, Model model) {
+        int index = log.size();
+        log.add(batch);
+        List<Outcome> decided = new ArrayList<>();
+        ApplyResult result = machine.apply(position(index), batch, decided::addAll);
+        assertThat(decided).isEqualTo(result.outcomes());
+        assertThat(unrolled(result, batch)).as("entry %d", index).isEqualTo(unrolled(model.apply(batch), batch));
+        return result.effects();
+    }
+
+    /** Asserts that inbox pages are the same from the write buffer and from RocksDB. */
+    private static void assertSameFromTables(StateView view, RocksStore store, List<Effect> effects) {
+        List<InboxPage> buffered = pages(view, effects);
+        store.flush();
+        // Writing one more buffer evicts the entry from the recent changes. The row keeps its value.
+        Transaction transaction = store.begin();
+        AppliedRecord applied = Objects.requireNonNull(transaction.get(Tables.APPLIED, Tables.appliedKey()));
+        transaction.commit(Tables.APPLIED, Tables.appliedKey(), checksums -> applied);
+        store.flush();
+        assertThat(pages(view, effects)).isEqualTo(buffered);
     }
 
     private static List<InboxPage> pages(StateView view, List<Effect> effects) {
@@ -99,7 +128,7 @@ final class ModelTest {
         return pages;
     }
 
-    /** Replays the log like a follower. There are no reads, so rows stay in the write buffer for many entries. */
+    /** Replays the log like a follower. Only ticks write the buffer, so other rows reach RocksDB than in the first run. */
     private static StateDigest replay(Path live, @Nullable Checkpoint checkpoint, List<Batch> log, int from) {
         try (StateMachine machine = StateMachine.open(live, checkpoint)) {
             for (int i = from; i < log.size(); i++) {

@@ -22,7 +22,9 @@ final class ModelTick {
     Outcome apply(Tick command) {
         model.conversations.values().forEach(conversation -> conversation.openRun = null);
         expire();
-        trim(model.clockMs - command.getHistoryRetentionMs());
+        if (model.format < Formats.APPLICATIONS) {
+            trim(model.clockMs - command.getHistoryRetentionMs());
+        }
         long usedBeforeMs = model.clockMs - command.getIncarnationRetentionMs();
         model.peers
                 .values()
@@ -98,13 +100,9 @@ final class ModelTick {
             if (run.retentionDueMs > retainedMs) {
                 continue;
             }
-            long finalAtMs = run.messages.get(0).sentAtMs;
-            for (ModelMessage message : run.messages) {
-                for (ModelMessage.Recipient recipient : message.recipients.values()) {
-                    boolean waits = recipient.state == RecipientState.SENT;
-                    finalAtMs =
-                            Math.max(finalAtMs, waits ? Math.max(model.clockMs, retainedMs + 1) : recipient.finalAtMs);
-                }
+            long finalAtMs = ModelTrim.finalAtMs(run);
+            if (finalAtMs == Long.MAX_VALUE) {
+                finalAtMs = Math.max(model.clockMs, retainedMs + 1);
             }
             run.retentionDueMs = finalAtMs;
             if (finalAtMs <= retainedMs) {

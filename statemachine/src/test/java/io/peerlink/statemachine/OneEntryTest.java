@@ -114,18 +114,4 @@ final class OneEntryTest {
     private static Request[] requests(String[] groups, Function<String, Request> request) {
         return Arrays.stream(groups).map(request).toArray(Request[]::new);
     }
-
-    @Test
-    void heavyExpiryDoesNotStarveTrimming() {
-        scenario.peers("bob");
-        scenario.execute("alice", send("bob", "old", TTL_MS));
-        scenario.confirmAll("bob");
-        for (int i = 0; i < 100; i++) {
-            scenario.execute("alice", send("bob", "short", 1_000));
-        }
-        scenario.timeMs += 1_000_000;
-        int before = rowsIn(ColumnFamily.MESSAGES);
-        scenario.one(Commands.tick(1_000, Long.MAX_VALUE / 2, 40));
-        assertThat(rowsIn(ColumnFamily.MESSAGES)).isLessThan(before);
-    }
 }

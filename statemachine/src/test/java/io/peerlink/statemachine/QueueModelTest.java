@@ -2,6 +2,7 @@ package io.peerlink.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.QueueCommand;
@@ -87,6 +88,7 @@ final class QueueModelTest {
                                     .limit(1 + random.nextInt(4))
                                     .toList());
                     if (i % 20 == 0) {
+                        trim();
                         compare();
                     }
                     if (random.nextInt(150) == 0) {
@@ -226,6 +228,19 @@ final class QueueModelTest {
                     Commands.tick(RETENTION_MS, Long.MAX_VALUE / 2, Integer.MAX_VALUE), outcome -> model.tick());
         }
 
+        /** Applies a whole pass in small plans. */
+        private void trim() {
+            TrimView.Plan plan = new TrimView.Plan(Optional.empty(), ByteString.EMPTY, false);
+            do {
+                plan = machine.view().trims().history(plan.next(), model.clockMs - RETENTION_MS, 5);
+                plan.command()
+                        .map(trim -> new Step(
+                                Commands.trim(trim),
+                                outcome -> assertThat(outcome).isEqualTo(new Outcome.Trimmed(true))))
+                        .ifPresent(step -> apply(0, List.of(step)));
+            } while (!plan.finished());
+        }
+
         private boolean mayBeTrimmed(Job job) {
             return Set.of(State.CONFIRMED, State.FAILED, State.EXPIRED).contains(job.state)
                     && job.endedAtMs + RETENTION_MS <= model.clockMs;
@@ -302,6 +317,7 @@ final class QueueModelTest {
                             outcome -> model.deleted = true)));
             for (long afterMs : List.of(1L, QueueModel.LEASE_MS, RETENTION_MS, RETENTION_MS)) {
                 apply(afterMs, List.of(tick()));
+                trim();
                 compare();
             }
             assertThat(model.jobs).allSatisfy(job -> assertThat(job.receipts).isNotEmpty());

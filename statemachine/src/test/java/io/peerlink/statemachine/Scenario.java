@@ -1,9 +1,12 @@
 package io.peerlink.statemachine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Request;
+import io.peerlink.log.v1.Trim;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.StateView.InboxEntry;
 import io.peerlink.statemachine.StateView.InboxFilter;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -148,8 +152,33 @@ final class Scenario implements AutoCloseable {
         }
     }
 
+    /** Applies a tick, and then trims as far as the leader would. */
     void tick() {
         apply(Commands.tick(RETENTION_MS, Long.MAX_VALUE / 2, 1_000));
+        sweep(RETENTION_MS);
+    }
+
+    /** Runs one pass that deletes old messages, and one that prunes their delivery state. The clock does not advance. */
+    void sweep(long retentionMs) {
+        long cutoffMs = view().clockMs() - retentionMs;
+        for (int pass = 0; pass < 2; pass++) {
+            pass(from -> view().trims().history(from, cutoffMs, 500));
+        }
+    }
+
+    /** Applies the plans of a whole pass, and returns their commands. The clock does not advance. */
+    List<Trim> pass(Function<ByteString, TrimView.Plan> planner) {
+        List<Trim> applied = new ArrayList<>();
+        TrimView.Plan plan = new TrimView.Plan(Optional.empty(), ByteString.EMPTY, false);
+        while (!plan.finished()) {
+            plan = planner.apply(plan.next());
+            plan.command().ifPresent(trim -> {
+                timeMs--;
+                assertThat(one(Commands.trim(trim))).isEqualTo(new Outcome.Trimmed(true));
+                applied.add(trim);
+            });
+        }
+        return applied;
     }
 
     void tickAfter(long ms) {

@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests that a tick does bounded work, because it delays all later entries. The ticks here have the budget for one task each. */
+/**
+ * Tests that a tick does bounded work, because it delays all later entries. The ticks here have the budget for one task each. They use the
+ * last log format in which ticks also trim.
+ */
 @ExtendWith(ScenarioExtension.class)
 final class ShortTickTest {
     private static final int MANY = 5_000;
@@ -31,6 +34,7 @@ final class ShortTickTest {
     private final Scenario scenario;
 
     ShortTickTest(Scenario scenario) {
+        scenario.format = Formats.QUEUES_AND_CHAT;
         this.scenario = scenario.peers("alice", "bob");
     }
 
@@ -159,6 +163,18 @@ final class ShortTickTest {
         int left = scenario.rows().getOrDefault(ColumnFamily.MESSAGES, 0);
 
         assertThat(left).isGreaterThan(6);
+    }
+
+    @Test
+    void heavyExpiryDoesNotStarveTrimming() {
+        scenario.execute("alice", send("bob", "old", TTL));
+        scenario.confirmAll("bob");
+        for (int i = 0; i < 100; i++) {
+            scenario.execute("alice", send("bob", "short", TTL));
+        }
+        scenario.timeMs += 1_000_000;
+        scenario.one(Commands.tick(1_000, Long.MAX_VALUE / 2, 40));
+        assertThat(scenario.rows().get(ColumnFamily.MESSAGES)).isLessThan(101);
     }
 
     @Test

@@ -47,7 +47,8 @@ final class TrimmingTest {
 
     /** An old pending message retains all later marks. Deleting them in one tick would stall or crash every router. */
     @Test
-    void marksRetainedByAnOldMessageArePrunedInBatches(Scenario scenario) {
+    void ticksPruneMarksRetainedByAnOldMessageInBatches(Scenario scenario) {
+        scenario.format = Formats.QUEUES_AND_CHAT;
         scenario.peers("bob", "bot");
         scenario.execute("bob", send("bot", "are you a bot?", LONG));
         for (int i = 0; i < ACKS; i++) {

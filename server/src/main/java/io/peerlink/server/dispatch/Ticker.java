@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Proposes the leader's periodic tick, which advances the cluster clock, expires messages and trims history.
+ * Proposes the leader's periodic tick, which advances the cluster clock, expires messages and runs the other due tasks.
  *
  * <p>The tick also gives an idle cluster a regular write. Without one, Ratis 3.3.0 never detects that a follower has lost its log.
  */

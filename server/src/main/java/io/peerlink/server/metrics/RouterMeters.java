@@ -8,6 +8,7 @@ import io.peerlink.server.agreement.AgreedClock;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
+import io.peerlink.server.dispatch.Sweeper;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.admin.RouterLoad;
@@ -42,6 +43,7 @@ public final class RouterMeters implements AutoCloseable {
     public record Sources(
             CommandBatcher batcher,
             Dispatcher dispatcher,
+            Sweeper sweeper,
             SessionRegistry sessions,
             Readiness readiness,
             AgreedClock clock,
@@ -76,6 +78,10 @@ public final class RouterMeters implements AutoCloseable {
                 "peerlink.stalled.sessions",
                 "Sessions whose client is not reading pushed messages",
                 () -> sources.dispatcher().stalledPumps());
+        gauge(
+                "peerlink.sweep.lag.seconds",
+                "Time by which the leader's pass over old history has exceeded its period",
+                () -> sources.sweeper().lagSeconds());
         gauge(
                 "peerlink.waiting.commands",
                 "Commands queued for a log entry",

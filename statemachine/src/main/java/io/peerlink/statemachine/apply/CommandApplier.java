@@ -12,6 +12,7 @@ import io.peerlink.statemachine.apply.peer.OpenSessionApplier;
 import io.peerlink.statemachine.apply.peer.RegisterPeerApplier;
 import io.peerlink.statemachine.apply.peer.TokenApplier;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
+import io.peerlink.statemachine.apply.retention.TrimApplier;
 import io.peerlink.statemachine.state.EntryState;
 
 /**
@@ -64,6 +65,7 @@ public final class CommandApplier {
             case SESSION_REQUESTS -> sessionRequests.apply(command.getSessionRequests());
             case ADVANCE_CURSOR -> advanceCursor.apply(command.getAdvanceCursor());
             case TICK -> tick.apply(command.getTick());
+            case TRIM -> new TrimApplier(state).apply(command.getTrim());
             case COMPARE_STATE -> compareState.apply(command.getCompareState());
             case ROTATE_KEY -> access.rotate(command.getRotateKey());
             case CREATE_INVITE -> access.invite(command.getCreateInvite());

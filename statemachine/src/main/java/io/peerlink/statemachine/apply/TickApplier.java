@@ -34,11 +34,10 @@ final class TickApplier {
         state.messages().seal();
         long rowsMax = Math.max(1, Integer.toUnsignedLong(command.getRowsMax()));
         RowBudget budget = new RowBudget(rowsMax);
-        // Reserve a quarter of the budget, so that heavy expiry or read traffic cannot starve history trimming.
+        // Reserve a quarter of the budget, so that heavy expiry or read traffic cannot starve the deletions.
         long reserve = rowsMax / 4;
         RecipientPager recipients = new RecipientPager(state, budget);
         MessageExpiry expiry = new MessageExpiry(state, recipients, budget);
-        HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
         if (state.entry().hasQueuesAndChat()) {
             // Queue tasks run first because workers wait for them, but they may use only part of the budget.
             QueueApplier queues = new QueueApplier(state);
@@ -64,7 +63,10 @@ final class TickApplier {
                 due -> reading.resume(due, budget, reserve));
         work(ScheduledTask.Type.EXPIRY, state.clockMs(), due -> budget.takeAbove(reserve), expiry::expire);
         long retainedMs = state.clockMs() - Math.max(0, command.getHistoryRetentionMs());
-        work(ScheduledTask.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
+        if (!state.entry().trimsByPlan()) {
+            HistoryTrimming trimming = new HistoryTrimming(state, recipients, budget);
+            work(ScheduledTask.Type.RETENTION, retainedMs, due -> budget.take(), due -> trimming.trim(due, retainedMs));
+        }
         if (state.entry().supports(Formats.SESSION_DELIVERY)) {
             work(
                     ScheduledTask.Type.CONFIRMED_INBOX,

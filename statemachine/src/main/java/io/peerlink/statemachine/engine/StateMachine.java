@@ -16,6 +16,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.StoreException;
+import io.peerlink.statemachine.store.StoreOperations;
 import io.peerlink.statemachine.store.StoreUsage;
 import io.peerlink.statemachine.store.Transaction;
 import io.peerlink.statemachine.view.SnapshotStateView;
@@ -107,12 +108,11 @@ public final class StateMachine implements AutoCloseable {
             decided.accept(List.copyOf(outcomes));
         }
         List<Effect> effects = state.commit();
-        // Peer keys and the backlog are read from flushed data only. Flushing on every tick also exposes a disk fault
-        // promptly.
-        if (ticked || tokensChanged || transaction.hasChanged(Tables.PEERS)) {
+        // Writing on every tick exposes a disk fault promptly.
+        if (ticked) {
             store.flush();
         }
-        view.advance(new SnapshotStateView.Applied(position, clockMs, epoch, clusterFormat), transaction.changed());
+        view.advance(new SnapshotStateView.Applied(position, clockMs, epoch, clusterFormat));
         if (tokensChanged) {
             decided.accept(List.copyOf(outcomes));
         }
@@ -122,6 +122,11 @@ public final class StateMachine implements AutoCloseable {
     /** Returns the database's disk and memory usage. Thread-safe. */
     public StoreUsage storeUsage() {
         return store.use();
+    }
+
+    /** Returns the calls that have reached RocksDB. Thread-safe. */
+    public StoreOperations storeOperations() {
+        return store.operations();
     }
 
     /** See {@link RocksStore#compactDeletedRows}. */

@@ -60,6 +60,11 @@ public final class EntryState {
         public boolean hasQueuesAndChat() {
             return clusterFormat >= Formats.QUEUES_AND_CHAT;
         }
+
+        /** Returns true if only {@code Trim} commands delete history. This too depends on the cluster format, not on the entry's own. */
+        public boolean trimsByPlan() {
+            return clusterFormat >= Formats.APPLICATIONS;
+        }
     }
 
     /** The in-memory state that outlives an entry. */
@@ -81,7 +86,7 @@ public final class EntryState {
         this.inboxes = new Inboxes(transaction, entry);
         this.taskQueue = new TaskQueue(
                 transaction, memory.taskProgress(), entry.position().index());
-        this.messages = new Messages(transaction, entry.position(), clockMs, taskQueue, entry.hasQueuesAndChat());
+        this.messages = new Messages(transaction, entry, clockMs, taskQueue);
         this.queues = new Queues(transaction);
         this.replies = new Replies(transaction, taskQueue, clockMs);
         this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());

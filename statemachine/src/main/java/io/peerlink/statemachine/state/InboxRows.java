@@ -11,6 +11,8 @@ import io.peerlink.statemachine.store.Rows;
  * by counting entries. It therefore never iterates over deleted rows.
  */
 public final class InboxRows {
+    private static final ContiguousRows<InboxRun> ROWS = new ContiguousRows<>(Tables.INBOX, InboxRows::length);
+
     private InboxRows() {}
 
     /** Called for each row with the inbox sequence of its first entry. Returns false to stop the scan. */
@@ -30,15 +32,14 @@ public final class InboxRows {
         if (first > last) {
             return;
         }
-        byte[] prefix = KeyCodec.prefix(peer);
-        var start = rows.floor(Tables.INBOX, prefix, KeyCodec.append(prefix, first));
-        if (start == null) {
+        boolean found = ROWS.walk(
+                rows,
+                KeyCodec.prefix(peer),
+                first,
+                (rowFirst, row) -> visitor.visit(rowFirst, row) && rowFirst + length(row) <= last);
+        if (!found) {
             throw new IllegalStateException("inbox of " + peer + " has no entry " + first);
         }
-        rows.scan(Tables.INBOX, start.key(), KeyCodec.endOf(prefix), row -> {
-            long rowFirst = row.lastNumber();
-            return visitor.visit(rowFirst, row.value()) && rowFirst + length(row.value()) <= last;
-        });
     }
 
     /** Visits the spans that hold {@code first..last}. Message spans are clipped to that range. */

@@ -53,6 +53,9 @@ public final class Inboxes {
     /** Records that messages in the peer's inbox ended without delivery. */
     public void messagesEnded(String peer) {
         withEnded.add(peer);
+        if (entry.trimsByPlan()) {
+            of(peer).messagesEnded();
+        }
     }
 
     void store(TaskQueue tasks, long clockMs) {

@@ -44,6 +44,11 @@ public record Marks(Table<MarkRecord> table) {
                 transaction.delete(table, KeyCodec.numbered(conversation, peer, before));
             }
         }
+        add(transaction, conversation, peer, step);
+    }
+
+    /** Raises the watermark without reading. */
+    public void add(Transaction transaction, String conversation, String peer, Step step) {
         transaction.put(
                 table,
                 KeyCodec.numbered(conversation, peer, step.upToSequence()),

@@ -2,7 +2,6 @@ package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
-import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
@@ -11,19 +10,14 @@ import java.util.TreeMap;
 /** Tracks the conversations that the current entry uses, and reads message rows. Instances are confined to the apply thread. */
 public final class Messages {
     private final Transaction transaction;
-    private final LogPosition position;
+    private final EntryState.Entry entry;
     private final long clockMs;
     private final TaskQueue taskQueue;
-    private final boolean tracksActivity;
     private final TreeMap<String, OpenConversation> open = new TreeMap<>();
 
-    /**
-     * @param position recorded with each message
-     */
-    Messages(Transaction transaction, LogPosition position, long clockMs, TaskQueue taskQueue, boolean tracksActivity) {
-        this.tracksActivity = tracksActivity;
+    Messages(Transaction transaction, EntryState.Entry entry, long clockMs, TaskQueue taskQueue) {
         this.transaction = transaction;
-        this.position = position;
+        this.entry = entry;
         this.clockMs = clockMs;
         this.taskQueue = taskQueue;
     }
@@ -39,21 +33,21 @@ public final class Messages {
         if (known == null) {
             var stored = transaction.get(Tables.CONVERSATIONS, KeyCodec.name(conversation));
             known = new OpenConversation(
-                    conversation,
-                    position,
-                    clockMs,
-                    stored == null ? ConversationRecord.getDefaultInstance() : stored,
-                    tracksActivity);
+                    conversation, entry, clockMs, stored == null ? ConversationRecord.getDefaultInstance() : stored);
             open.put(conversation, known);
         }
         return known;
     }
 
-    /** Returns the conversation after writing its appended messages as a row, so that they can be read. */
-    public OpenConversation sealed(String conversation) {
-        OpenConversation known = of(conversation);
-        known.seal(transaction, taskQueue);
-        return known;
+    /** Returns the lowest sequence that may still be stored. */
+    public long floor(String conversation) {
+        long trimmedByTicks = of(conversation).firstSequence();
+        return entry.trimsByPlan() ? Floors.of(transaction, conversation, trimmedByTicks) : trimmedByTicks;
+    }
+
+    /** Writes the conversation's appended messages as a row, so that they can be read. */
+    public void seal(String conversation) {
+        of(conversation).seal(transaction, taskQueue);
     }
 
     /** Writes all messages appended so far as rows. */

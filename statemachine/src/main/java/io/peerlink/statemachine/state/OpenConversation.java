@@ -5,7 +5,6 @@ import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.StoredSpan;
-import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
@@ -15,20 +14,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One conversation while an entry is applied. Appended messages accumulate in an open run, and {@link #seal} writes the run as a row and
- * schedules its expiry and retention tasks. Apply thread only. Invariant: sequences have no gaps.
+ * schedules its tasks. Apply thread only. Invariant: sequences have no gaps.
  */
 public final class OpenConversation {
     private static final long TTL_MS_MAX = Long.MAX_VALUE / 4;
 
     private final String conversation;
-    private final LogPosition position;
+    private final EntryState.Entry entry;
     private final long clockMs;
     private long lastSequence;
     private long firstSequence;
     private long forgottenBelow;
     private boolean changed;
     private final ConversationActivity activity;
-    private final boolean tracksActivity;
     private boolean holdsJobs;
 
     private MessageRun.@Nullable Builder run;
@@ -41,16 +39,10 @@ public final class OpenConversation {
     private String lastSender = "";
     private int lastSenderIndex = -1;
 
-    OpenConversation(
-            String conversation,
-            LogPosition position,
-            long clockMs,
-            ConversationRecord stored,
-            boolean tracksActivity) {
+    OpenConversation(String conversation, EntryState.Entry entry, long clockMs, ConversationRecord stored) {
         this.activity = new ConversationActivity(conversation, stored);
-        this.tracksActivity = tracksActivity;
         this.conversation = conversation;
-        this.position = position;
+        this.entry = entry;
         this.clockMs = clockMs;
         this.lastSequence = stored.getLastSequence();
         this.firstSequence = Math.max(1, stored.getFirstSequence());
@@ -65,7 +57,7 @@ public final class OpenConversation {
         return lastSequence;
     }
 
-    /** Returns the lowest sequence that may still be stored. */
+    /** Returns the sequence below which ticks have trimmed the messages. {@link Messages#floor} also covers {@code Trim} commands. */
     public long firstSequence() {
         return firstSequence;
     }
@@ -113,13 +105,13 @@ public final class OpenConversation {
         MessageRun.Builder open = run;
         long first = lastSequence + 1;
         lastSequence += bodies.size();
-        if (tracksActivity) {
+        if (entry.hasQueuesAndChat()) {
             activity.appended(sender, first, clockMs);
         }
         changed = true;
         if (open == null) {
             open = MessageRun.newBuilder().setSentAtMs(clockMs);
-            open.setTerm(position.term()).setIndex(position.index());
+            open.setTerm(entry.position().term()).setIndex(entry.position().index());
             run = open;
             runFirst = first;
         }
@@ -154,7 +146,9 @@ public final class OpenConversation {
         if (!holdsJobs) {
             taskQueue.putExpiries(conversation, runFirst, expiries);
         }
-        taskQueue.put(new ScheduledTask(ScheduledTask.Type.RETENTION, clockMs, conversation, runFirst));
+        if (!entry.trimsByPlan()) {
+            taskQueue.put(new ScheduledTask(ScheduledTask.Type.RETENTION, clockMs, conversation, runFirst));
+        }
         run = null;
         span = null;
         senders.clear();

@@ -35,6 +35,9 @@ public final class OpenInbox {
     private long waitingGroupBytes;
     private long listPosition;
 
+    /** No entry at or above this sequence has ended. It is 0 before log format 14. */
+    private long endingsBelow;
+
     private InboxRun.@Nullable Builder run;
     private long runFirst;
 
@@ -55,6 +58,8 @@ public final class OpenInbox {
         this.listPosition = stored.getListPosition();
         this.waitingReceipts = stored.getWaitingReceipts();
         this.expiryScheduled = stored.getReceiptExpiryScheduled();
+        this.endingsBelow =
+                entry.trimsByPlan() && stored.getEndingsBelow() == 0 ? stored.getHead() + 1 : stored.getEndingsBelow();
         this.peer = peer;
         this.head = stored.getHead();
         this.confirmed = stored.getConfirmed();
@@ -83,6 +88,16 @@ public final class OpenInbox {
     /** Returns the unconfirmed messages that count towards the inbox limit, including those that have ended. */
     public long waitingMessages() {
         return head - confirmed - waitingReceipts - waitingGroupMessages;
+    }
+
+    /** Returns false if no unconfirmed message has ended. */
+    public boolean mayHaveEnded() {
+        return endingsBelow == 0 || confirmed + 1 < endingsBelow;
+    }
+
+    void messagesEnded() {
+        changed |= endingsBelow != head + 1;
+        endingsBelow = head + 1;
     }
 
     long listPosition() {
@@ -173,7 +188,7 @@ public final class OpenInbox {
         endSpan();
         InboxRun.Builder sealed = run;
         if (sealed != null) {
-            transaction.put(Tables.INBOX, KeyCodec.numbered(peer, runFirst), sealed.build());
+            transaction.insert(Tables.INBOX, KeyCodec.numbered(peer, runFirst), sealed.build());
             run = null;
         }
     }
@@ -236,6 +251,7 @@ public final class OpenInbox {
                             .setWaitingGroupMessages(waitingGroupMessages)
                             .setWaitingGroupBytes(waitingGroupBytes)
                             .setListPosition(listPosition)
+                            .setEndingsBelow(endingsBelow)
                             .build());
         }
     }

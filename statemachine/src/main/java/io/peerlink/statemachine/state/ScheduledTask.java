@@ -29,7 +29,7 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
     public enum Type {
         /** Expires a run's messages for the recipients that have not confirmed them. */
         EXPIRY(1),
-        /** Deletes a run that has been final for every recipient for the retention time. */
+        /** Before log format 14: deletes a run that has been final for every recipient for the retention time. */
         RETENTION(2),
         /** Deletes an incarnation that has been idle for the retention time. */
         INCARNATION(3),
@@ -92,12 +92,12 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         return rows.ceiling(Tables.DUE, first, KeyCodec.endOf(first)) != null;
     }
 
-    static byte[] firstKey(Type type) {
+    public static byte[] firstKey(Type type) {
         return new byte[] {type.number};
     }
 
     /** Returns the exclusive upper bound of the keys of this type with a time up to {@code timeMs}. */
-    static byte[] endKey(Type type, long timeMs) {
+    public static byte[] endKey(Type type, long timeMs) {
         return KeyCodec.append(firstKey(type), timeMs + 1);
     }
 

@@ -6,7 +6,6 @@ import io.peerlink.state.v1.OutcomeSpan;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Row;
-import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +27,9 @@ public final class SessionLedger {
      * Beyond this number, separate rows are cheaper, because every entry rewrites the incarnation's row.
      */
     private static final int NEWEST_MAX = 8;
+
+    private static final ContiguousRows<OutcomeRecord> ROWS =
+            new ContiguousRows<>(Tables.OUTCOMES, OutcomeRecord::getChecksumsCount);
 
     private final String peer;
     private final long incarnation;
@@ -229,7 +231,7 @@ public final class SessionLedger {
     }
 
     private void put(long first, OutcomeRecord outcomes) {
-        transaction.put(Tables.OUTCOMES, KeyCodec.append(prefix, first), outcomes);
+        transaction.insert(Tables.OUTCOMES, KeyCodec.append(prefix, first), outcomes);
     }
 
     /** The number of rows deleted, and the sequence below which the deletion is complete. */
@@ -241,21 +243,19 @@ public final class SessionLedger {
         if (lowest >= below) {
             return new Deleted(0, below);
         }
-        Rows rows = transaction;
-        var start = rows.floor(Tables.OUTCOMES, prefix, KeyCodec.append(prefix, lowest));
-        if (start == null) {
-            throw new IllegalStateException("no outcome " + lowest + " of " + peer + "/" + incarnation);
-        }
         long[] deleted = {0, below};
-        rows.scan(Tables.OUTCOMES, start.key(), KeyCodec.endOf(prefix), row -> {
-            long next = row.lastNumber() + row.value().getChecksumsCount();
+        boolean found = ROWS.walk(transaction, prefix, lowest, (first, row) -> {
+            long next = first + row.getChecksumsCount();
             if (next <= below) {
-                transaction.delete(Tables.OUTCOMES, row.key());
+                transaction.delete(Tables.OUTCOMES, KeyCodec.append(prefix, first));
                 deleted[0]++;
             }
             deleted[1] = Math.min(next, below);
             return next < below && deleted[0] < rowsMax;
         });
+        if (!found) {
+            throw new IllegalStateException("no outcome " + lowest + " of " + peer + "/" + incarnation);
+        }
         return new Deleted(deleted[0], deleted[1]);
     }
 

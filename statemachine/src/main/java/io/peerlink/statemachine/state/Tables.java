@@ -7,6 +7,7 @@ import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.state.v1.DueRecord;
 import io.peerlink.state.v1.EndingRecord;
+import io.peerlink.state.v1.FloorRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.IdempotencyRecord;
 import io.peerlink.state.v1.InboxRun;
@@ -26,6 +27,7 @@ import io.peerlink.state.v1.ProfileRecord;
 import io.peerlink.state.v1.QueueRecord;
 import io.peerlink.state.v1.ReplyRecord;
 import io.peerlink.state.v1.ShareRecord;
+import io.peerlink.state.v1.SweepRecord;
 import io.peerlink.state.v1.TenureRecord;
 import io.peerlink.state.v1.TokenRecord;
 import io.peerlink.statemachine.store.ColumnFamily;
@@ -76,6 +78,8 @@ public final class Tables {
     public static final Table<ProfileRecord> PROFILES = new Table<>(ColumnFamily.PROFILES, ProfileRecord.parser());
     public static final Table<Empty> DIRECTORY = new Table<>(ColumnFamily.DIRECTORY, Empty.parser());
 
+    public static final Table<FloorRecord> FLOORS = new Table<>(ColumnFamily.FLOORS, FloorRecord.parser());
+    public static final Table<SweepRecord> SWEEP = new Table<>(ColumnFamily.SWEEP, SweepRecord.parser());
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 
     private Tables() {}

@@ -9,15 +9,30 @@ import org.jspecify.annotations.Nullable;
 final class Change {
     private final RowKey key;
     private final @Nullable MessageLite value;
+    private boolean isNew;
     /** The buffer that holds the encoded value, starting at offset {@code at}. */
     private byte[] encoded = {};
 
     private int at;
 
-    /** @param value null for a deletion */
-    Change(RowKey key, @Nullable MessageLite value) {
+    /**
+     * @param value null for a deletion
+     * @param isNew true if the table certainly lacks the key
+     */
+    Change(RowKey key, @Nullable MessageLite value, boolean isNew) {
+        this.isNew = isNew;
         this.key = key;
         this.value = value;
+    }
+
+    /** Returns true if the table certainly lacked the key before this entry. */
+    boolean isNew() {
+        return isNew;
+    }
+
+    /** Records that this change replaces an earlier one of the same entry. */
+    void replaces(Change earlier) {
+        isNew = earlier.isNew;
     }
 
     RowKey key() {

@@ -2,7 +2,6 @@ package io.peerlink.statemachine.store;
 
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -12,13 +11,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pending row changes. Most are accessed only by key and arrive almost sorted, so a hash table with one final sort is cheaper than a tree.
+ * The changes of one entry. Most are accessed only by key and arrive almost sorted, so a hash table with one final sort is cheaper than a tree.
  * A table's tree is built only when a range read needs it. Not thread-safe.
  */
-final class Changes {
-    private static final NavigableMap<byte[], Change> NONE =
-            Collections.unmodifiableNavigableMap(new TreeMap<>(Arrays::compareUnsigned));
-
+final class Changes implements Overlay {
     /** Contains only the tables that have changes. */
     private final Map<ColumnFamily, ChangedTable> tables = new EnumMap<>(ColumnFamily.class);
 
@@ -27,7 +23,10 @@ final class Changes {
         private @Nullable NavigableMap<byte[], Change> tree;
 
         void put(Change change) {
-            byKey.put(change.key(), change);
+            Change earlier = byKey.put(change.key(), change);
+            if (earlier != null) {
+                change.replaces(earlier);
+            }
             if (tree != null) {
                 tree.put(change.key().bytes(), change);
             }
@@ -64,15 +63,26 @@ final class Changes {
         table.put(change);
     }
 
-    @Nullable Change get(ColumnFamily family, RowKey key) {
+    @Override
+    public @Nullable Change get(ColumnFamily family, RowKey key) {
         ChangedTable table = tables.get(family);
         return table == null ? null : table.byKey.get(key);
     }
 
-    /** Returns a table's changes sorted by key. Call it again after any change, because the returned map may be stale. */
-    NavigableMap<byte[], Change> tree(ColumnFamily family) {
+    @Override
+    public @Nullable Change ceiling(ColumnFamily family, byte[] key) {
         ChangedTable table = tables.get(family);
-        return table == null ? NONE : table.tree();
+        return table == null ? null : valueOf(table.tree().ceilingEntry(key));
+    }
+
+    @Override
+    public @Nullable Change lower(ColumnFamily family, byte[] key) {
+        ChangedTable table = tables.get(family);
+        return table == null ? null : valueOf(table.tree().lowerEntry(key));
+    }
+
+    private static @Nullable Change valueOf(Map.@Nullable Entry<byte[], Change> entry) {
+        return entry == null ? null : entry.getValue();
     }
 
     /** Returns the changed tables, each with its changes sorted by key. */

@@ -75,7 +75,11 @@ public enum ColumnFamily {
     // "n" and a term, or "t" and a tag |0| peer -> empty
     DIRECTORY(33),
     // queue |0| worker |0| incarnation -> LastLeaseRecord: only for workers that may prefetch, until that lease ends
-    LAST_LEASES(34);
+    LAST_LEASES(34),
+    // conversation -> FloorRecord: only for conversations that a Trim has named
+    FLOORS(35),
+    // "sweep" -> SweepRecord
+    SWEEP(36);
 
     private static final int LAST_OF_BASELINE = 22;
 

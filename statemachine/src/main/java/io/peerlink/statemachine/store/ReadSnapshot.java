@@ -3,75 +3,54 @@ package io.peerlink.statemachine.store;
 import com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
-import org.rocksdb.Snapshot;
 
 /**
  * A snapshot of the tables as of one applied entry. It is confined to the thread that opened it. Close it promptly, because it keeps the
  * database open and retains old row versions.
  */
-public final class ReadSnapshot implements Rows, AutoCloseable {
+public final class ReadSnapshot extends OverlaidRows implements AutoCloseable {
     private final RocksStore store;
-    private final Snapshot snapshot;
+    private final WriteBuffer buffer;
+    private final boolean fillsCache;
     private final ReadOptions options;
 
-    ReadSnapshot(RocksStore store, Snapshot snapshot) {
+    /** @param buffer must be retained, and is released by {@link #close} */
+    ReadSnapshot(RocksStore store, WriteBuffer buffer, boolean fillsCache) {
+        super(buffer.committed());
         this.store = store;
-        this.snapshot = snapshot;
-        this.options = new ReadOptions().setSnapshot(snapshot);
+        this.buffer = buffer;
+        this.fillsCache = fillsCache;
+        this.options = new ReadOptions().setSnapshot(buffer.base()).setFillCache(fillsCache);
     }
 
     @Override
-    public <V extends MessageLite> @Nullable V get(Table<V> table, byte[] key) {
-        byte[] stored = store.get(table.family(), options, key);
+    <V extends MessageLite> @Nullable V getStored(Table<V> table, RowKey key) {
+        byte[] stored = store.get(table.family(), options, key.bytes());
         return stored == null ? null : table.decode(stored);
     }
 
     @Override
-    public <V extends MessageLite> @Nullable Row<V> floor(Table<V> table, byte[] lowest, byte[] key) {
-        try (StoredRange range = stored(table.family()).descending(lowest, key)) {
-            byte[] found = range.key();
-            return found == null ? null : new Row<>(found, table.decode(range.value()));
-        }
+    StoredRange.Source stored(ColumnFamily family) {
+        return new StoredRange.Source(store, family, buffer.base(), fillsCache);
     }
 
-    /** Avoids reading the value. */
-    @Override
-    public byte @Nullable [] floorKey(Table<?> table, byte[] lowest, byte[] key) {
-        try (StoredRange range = stored(table.family()).descending(lowest, key)) {
-            return range.key();
-        }
-    }
-
-    @Override
-    public <V extends MessageLite> void scan(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor) {
-        visit(table.family(), from, end, (key, stored) -> visitor.visit(new Row<>(key, table.decode(stored))));
-    }
-
-    /** Visits the stored bytes of a table from a key on until the visitor returns false. */
+    /** Visits the encoded rows of a table from a key on until the visitor returns false. */
     public void scanRaw(ColumnFamily family, byte[] from, RawVisitor visitor) {
-        visit(family, from, null, visitor);
-    }
-
-    private void visit(ColumnFamily family, byte[] from, byte @Nullable [] end, RawVisitor visitor) {
-        try (StoredRange range = stored(family).ascending(from, end)) {
-            byte[] key = range.key();
-            while (key != null && visitor.visit(key, range.value())) {
-                key = range.next();
+        try (MergedRange range = ascending(family, from, null)) {
+            boolean more = range.advance();
+            while (more) {
+                more = visitor.visit(range.key(), range.encodedValue()) && range.advance();
             }
         }
-    }
-
-    private StoredRange.Source stored(ColumnFamily family) {
-        return new StoredRange.Source(store, family, snapshot);
     }
 
     @Override
     public void close() {
         options.close();
-        store.release(snapshot);
+        store.release(buffer);
     }
 
-    /** Called for each row with its stored bytes. Returns false to stop the scan. */
+    /** Called for each row with its encoded value. Returns false to stop the scan. */
     @FunctionalInterface
     public interface RawVisitor {
         boolean visit(byte[] key, byte[] value);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,11 @@ public final class RocksStore implements AutoCloseable {
     private final ReadOptions readOptions;
     private final RowCache cache = new RowCache();
     private final LastKeyCache lastKeys = new LastKeyCache();
-    private final WriteBehind writeBehind = new WriteBehind(this::write);
+    private final WriteBehind writeBehind;
+    private final LongAdder gets = new LongAdder();
+    private final LongAdder seeks = new LongAdder();
+    private final LongAdder puts = new LongAdder();
+    private final LongAdder deletes = new LongAdder();
     private boolean closed;
 
     private RocksStore(Path directory) {
@@ -79,6 +84,7 @@ public final class RocksStore implements AutoCloseable {
         // The Raft log is the write-ahead log.
         writeOptions = keep(new WriteOptions().setDisableWAL(true));
         readOptions = keep(new ReadOptions());
+        writeBehind = new WriteBehind(new BufferTarget());
     }
 
     private static List<ColumnFamily> tablesToOpen(Path directory) throws RocksDBException {
@@ -110,7 +116,7 @@ public final class RocksStore implements AutoCloseable {
 
     /** Begins the transaction of one entry. */
     public Transaction begin() {
-        return new Transaction(this, cache, lastKeys, readOptions, writeBehind);
+        return new Transaction(this, cache, lastKeys, readOptions, writeBehind, new Changes());
     }
 
     /** Writes the buffered rows to RocksDB. Thread-safe. Blocks during a RocksDB write stall. */
@@ -123,16 +129,24 @@ public final class RocksStore implements AutoCloseable {
         }
     }
 
-    /** Calls {@link #flush} and returns a snapshot of all committed entries. Close it on the same thread. */
+    /** Returns a snapshot of all committed entries. It neither writes nor waits for a write. Close it on the same thread. */
     public ReadSnapshot snapshot() {
-        flush();
-        return writtenSnapshot();
+        lockOpen();
+        return new ReadSnapshot(this, writeBehind.retain(), true);
     }
 
-    /** Returns a snapshot that excludes buffered entries, so it never waits for a write. Close it on the same thread. */
-    public ReadSnapshot writtenSnapshot() {
+    /** Like {@link #snapshot}, for scans that must not evict other blocks from the cache. */
+    public ReadSnapshot backgroundSnapshot() {
         lockOpen();
-        return new ReadSnapshot(this, db.getSnapshot());
+        return new ReadSnapshot(this, writeBehind.retain(), false);
+    }
+
+    /**
+     * Returns only the rows that the latest entries changed, which include the last committed entry. Reading them never calls RocksDB.
+     * Thread-safe.
+     */
+    public Rows recentChanges() {
+        return new OverlaidRows(writeBehind.recent());
     }
 
     private void lockOpen() {
@@ -233,6 +247,11 @@ public final class RocksStore implements AutoCloseable {
         }
     }
 
+    /** Thread-safe. */
+    public StoreOperations operations() {
+        return new StoreOperations(gets.sum(), seeks.sum(), puts.sum(), deletes.sum());
+    }
+
     /** Sums a property over all column families. */
     private long total(String property) throws RocksDBException {
         return db.getAggregatedLongProperty(property);
@@ -245,7 +264,7 @@ public final class RocksStore implements AutoCloseable {
             if (!closed) {
                 closed = true;
                 try {
-                    writeBehind.flush();
+                    writeBehind.close();
                 } finally {
                     closeHandles();
                 }
@@ -256,6 +275,7 @@ public final class RocksStore implements AutoCloseable {
     }
 
     byte @Nullable [] get(ColumnFamily family, ReadOptions options, byte[] key) {
+        gets.increment();
         try {
             return db.get(handle(family), options, key);
         } catch (RocksDBException e) {
@@ -264,13 +284,32 @@ public final class RocksStore implements AutoCloseable {
     }
 
     RocksIterator iterator(ColumnFamily family, ReadOptions options) {
+        seeks.increment();
         return db.newIterator(handle(family), options);
     }
 
-    void release(Snapshot snapshot) {
-        db.releaseSnapshot(snapshot);
-        snapshot.close();
+    /** Ends a {@link ReadSnapshot}. */
+    void release(WriteBuffer buffer) {
+        writeBehind.release(buffer);
         open.readLock().unlock();
+    }
+
+    private final class BufferTarget implements WriteBehind.Database {
+        @Override
+        public void write(Map<ColumnFamily, Change[]> changes) {
+            RocksStore.this.write(changes);
+        }
+
+        @Override
+        public Snapshot snapshot() {
+            return db.getSnapshot();
+        }
+
+        @Override
+        public void release(Snapshot snapshot) {
+            db.releaseSnapshot(snapshot);
+            snapshot.close();
+        }
     }
 
     /** Writes changes that have already been encoded. */
@@ -278,6 +317,7 @@ public final class RocksStore implements AutoCloseable {
         // The perf level is per thread. By default RocksDB counts every key comparison, which took a ninth of the apply
         // time.
         db.setPerfLevel(PerfLevel.DISABLE);
+        changes.values().forEach(this::count);
         run("write", () -> {
             for (ColumnFamily family : changes.keySet()) {
                 if (!families.containsKey(family)) {
@@ -289,6 +329,15 @@ public final class RocksStore implements AutoCloseable {
                 db.write(writeOptions, batch);
             }
         });
+    }
+
+    private void count(Change[] written) {
+        int deleted = 0;
+        for (Change change : written) {
+            deleted += change.value() == null ? 1 : 0;
+        }
+        deletes.add(deleted);
+        puts.add(written.length - deleted);
     }
 
     static void run(String what, NativeCall call) {

@@ -7,7 +7,7 @@ public final class Row<V extends MessageLite> {
     private final byte[] key;
     private final V value;
 
-    Row(byte[] key, V value) {
+    public Row(byte[] key, V value) {
         this.key = key;
         this.value = value;
     }

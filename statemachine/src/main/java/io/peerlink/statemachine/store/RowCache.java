@@ -2,64 +2,89 @@ package io.peerlink.statemachine.store;
 
 import com.google.protobuf.MessageLite;
 import java.util.EnumMap;
-import java.util.EnumSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the decoded rows that apply used recently. An entry mostly reads rows that the previous one wrote, such as cursors, outcomes and
- * inbox rows. The cache is never stale, because the apply thread is the only writer and reports every change. Apply thread only.
+ * Caches the decoded rows that apply used recently, within a byte budget per table. The cache is never stale, because the apply thread is
+ * the only writer and reports every change. Apply thread only.
  */
 final class RowCache {
-    /** The tables that apply reads by key. It rarely reads messages and marks that way. */
-    private static final Set<ColumnFamily> CACHED_TABLES = EnumSet.of(
-            ColumnFamily.NAMES,
-            ColumnFamily.PEERS,
-            ColumnFamily.INCARNATIONS,
-            ColumnFamily.OUTCOMES,
-            ColumnFamily.GROUPS,
-            ColumnFamily.MEMBERS,
-            ColumnFamily.CONVERSATIONS,
-            ColumnFamily.INBOX,
-            ColumnFamily.CURSORS,
-            ColumnFamily.TOKENS,
-            ColumnFamily.QUEUES,
-            ColumnFamily.JOBS,
-            ColumnFamily.LEASES);
-
-    private static final int ROWS_PER_TABLE_MAX = 2_048;
-    /** With the row limit above, this bounds the cache to 13 MiB of serialized data. */
+    private static final int MIB = 1 << 20;
     private static final int ROW_BYTES_MAX = 512;
 
-    private final Map<ColumnFamily, Map<RowKey, MessageLite>> tables = new EnumMap<>(ColumnFamily.class);
+    /** An estimate of the heap that a cached row needs in addition to its key and serialized value. */
+    private static final int ROW_OVERHEAD_BYTES = 250;
+
+    private final Map<ColumnFamily, CachedTable> tables = new EnumMap<>(ColumnFamily.class);
 
     RowCache() {
-        CACHED_TABLES.forEach(family -> tables.put(family, new LruCache<>(ROWS_PER_TABLE_MAX)));
-    }
-
-    /** Returns the cached row, or null. */
-    @Nullable MessageLite get(ColumnFamily family, RowKey key) {
-        Map<RowKey, MessageLite> rows = tables.get(family);
-        return rows == null ? null : rows.get(key);
-    }
-
-    /** Caches a row, unless it is too large. */
-    void put(ColumnFamily family, RowKey key, MessageLite value) {
-        Map<RowKey, MessageLite> rows = tables.get(family);
-        if (rows != null) {
-            if (value.getSerializedSize() <= ROW_BYTES_MAX) {
-                rows.put(key, value);
-            } else {
-                rows.remove(key);
+        for (ColumnFamily family : ColumnFamily.values()) {
+            if (budget(family) > 0) {
+                tables.put(family, new CachedTable(budget(family)));
             }
         }
     }
 
+    /** A MiB holds about 3,000 rows. Apply rarely reads the other tables by key. The total is 36 MiB. */
+    private static int budget(ColumnFamily family) {
+        return switch (family) {
+            case CONVERSATIONS -> 10 * MIB;
+            case NAMES, PEERS, INCARNATIONS, CURSORS -> 4 * MIB;
+            case INBOX, OUTCOMES, GROUPS, MEMBERS, TOKENS, QUEUES, JOBS, LEASES, FLOORS, SWEEP -> MIB;
+            default -> 0;
+        };
+    }
+
+    private static final class CachedTable {
+        private final Map<RowKey, MessageLite> rows = new LinkedHashMap<>(16, 0.75f, true);
+        private long bytesLeft;
+
+        private CachedTable(int budget) {
+            this.bytesLeft = budget;
+        }
+
+        private void put(RowKey key, MessageLite value) {
+            bytesLeft += weight(key, rows.put(key, value)) - weight(key, value);
+            while (bytesLeft < 0) {
+                Iterator<Map.Entry<RowKey, MessageLite>> byAge = rows.entrySet().iterator();
+                Map.Entry<RowKey, MessageLite> eldest = byAge.next();
+                bytesLeft += weight(eldest.getKey(), eldest.getValue());
+                byAge.remove();
+            }
+        }
+
+        private void remove(RowKey key) {
+            bytesLeft += weight(key, rows.remove(key));
+        }
+
+        private static long weight(RowKey key, @Nullable MessageLite value) {
+            return value == null ? 0 : (long) ROW_OVERHEAD_BYTES + key.bytes().length + value.getSerializedSize();
+        }
+    }
+
+    /** Returns the cached row, or null. */
+    @Nullable MessageLite get(ColumnFamily family, RowKey key) {
+        CachedTable table = tables.get(family);
+        return table == null ? null : table.rows.get(key);
+    }
+
+    /** Caches a row, unless it is too large. */
+    void put(ColumnFamily family, RowKey key, MessageLite value) {
+        CachedTable table = tables.get(family);
+        if (table != null && value.getSerializedSize() <= ROW_BYTES_MAX) {
+            table.put(key, value);
+        } else {
+            remove(family, key);
+        }
+    }
+
     void remove(ColumnFamily family, RowKey key) {
-        Map<RowKey, MessageLite> rows = tables.get(family);
-        if (rows != null) {
-            rows.remove(key);
+        CachedTable table = tables.get(family);
+        if (table != null) {
+            table.remove(key);
         }
     }
 }

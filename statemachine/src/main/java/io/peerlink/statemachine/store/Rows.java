@@ -5,19 +5,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Read access to a consistent state of the tables: the entry being applied ({@link Transaction}), a snapshot ({@link ReadSnapshot}), or the
- * changes of one entry ({@link ChangedRows}). Not thread-safe unless the implementation says so.
+ * recent changes alone ({@link RocksStore#recentChanges}). Not thread-safe unless the implementation says so.
  */
 public interface Rows {
     <V extends MessageLite> @Nullable V get(Table<V> table, byte[] key);
+
+    /** Returns the row if it is in memory. Null does not mean that the table lacks it. */
+    <V extends MessageLite> @Nullable V peek(Table<V> table, byte[] key);
 
     /** Returns the row with the greatest key in {@code lowest..key}, both included. */
     <V extends MessageLite> @Nullable Row<V> floor(Table<V> table, byte[] lowest, byte[] key);
 
     /** Returns the key that {@link #floor} would find. */
-    default byte @Nullable [] floorKey(Table<?> table, byte[] lowest, byte[] key) {
-        Row<?> row = floor(table, lowest, key);
-        return row == null ? null : row.key();
-    }
+    byte @Nullable [] floorKey(Table<?> table, byte[] lowest, byte[] key);
 
     /** Visits rows with {@code from <= key < end} in key order until the visitor returns false. The visitor may change the table. */
     <V extends MessageLite> void scan(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor);

@@ -22,7 +22,7 @@ final class StoredRange implements AutoCloseable {
 
     private StoredRange(Source source, byte[] start, byte @Nullable [] limit, boolean ascends) {
         this.ascends = ascends;
-        options.setSnapshot(source.snapshot);
+        options.setSnapshot(source.snapshot).setFillCache(source.fillsCache);
         bound = limit == null ? null : new Slice(limit);
         if (bound != null && ascends) {
             options.setIterateUpperBound(bound);
@@ -41,9 +41,10 @@ final class StoredRange implements AutoCloseable {
      * One table of a database.
      *
      * @param snapshot null to read the latest state when a range is opened
+     * @param fillsCache false to keep the blocks that it reads out of the block cache
      */
     record Source(
-            RocksStore store, ColumnFamily family, @Nullable Snapshot snapshot) {
+            RocksStore store, ColumnFamily family, @Nullable Snapshot snapshot, boolean fillsCache) {
         /** Opens the rows with {@code from <= key < end}. A null end means the end of the table. */
         StoredRange ascending(byte[] from, byte @Nullable [] end) {
             return new StoredRange(this, from, end, true);

@@ -1,137 +1,77 @@
 package io.peerlink.statemachine.store;
 
 import com.google.protobuf.MessageLite;
-import java.util.Arrays;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 
 /**
- * The changes of one log entry, layered over the stored tables. Reads see the changes, and {@link #commit} publishes them atomically.
- * Values stay decoded until then, so the commands of one entry share rows without parsing. Apply thread only.
- *
- * <p>Another thread may flush buffered rows during the entry. The {@link WriteBehind} overlay shadows those rows, so all iterators of the
- * entry see the same state.
+ * The changes of one log entry, layered over the buffered and the stored rows. Reads see the changes, and {@link #commit} publishes them
+ * atomically. Values stay decoded, so the commands of one entry share rows without parsing. Apply thread only.
  */
-public final class Transaction implements Rows {
+public final class Transaction extends OverlaidRows {
     private final RocksStore store;
     private final RowCache cache;
     private final LastKeyCache lastKeys;
     private final ReadOptions options;
     private final WriteBehind writeBehind;
-    /** This entry's changes. */
-    private final Changes own = new Changes();
-    /** The overlay on the stored rows: this entry's changes plus the buffered changes of earlier entries. */
-    private final Changes all;
+    private final Changes own;
 
-    /** This entry's changes in key order. Empty until the commit. */
-    private Map<ColumnFamily, Change[]> changed = Map.of();
-
-    Transaction(RocksStore store, RowCache cache, LastKeyCache lastKeys, ReadOptions options, WriteBehind writeBehind) {
+    Transaction(
+            RocksStore store,
+            RowCache cache,
+            LastKeyCache lastKeys,
+            ReadOptions options,
+            WriteBehind writeBehind,
+            Changes own) {
+        super(new Overlay.Stacked(own, writeBehind.unwritten()));
         this.store = store;
         this.cache = cache;
         this.lastKeys = lastKeys;
         this.options = options;
         this.writeBehind = writeBehind;
-        Changes overlay = writeBehind.takeOverlay();
-        this.all = overlay == null ? own : overlay;
+        this.own = own;
         lastKeys.begin();
     }
 
     public <V extends MessageLite> void put(Table<V> table, byte[] key, V value) {
-        change(table, key, value);
+        change(table, key, value, false);
+    }
+
+    /** Puts a row whose key the table certainly lacks. If the row is deleted while it is buffered, it never reaches the database. */
+    public <V extends MessageLite> void insert(Table<V> table, byte[] key, V value) {
+        change(table, key, value, true);
     }
 
     public void delete(Table<?> table, byte[] key) {
-        change(table, key, null);
+        change(table, key, null, false);
     }
 
-    private void change(Table<?> table, byte[] key, @Nullable MessageLite value) {
-        Change change = new Change(new RowKey(key), value);
-        own.put(table.family(), change);
-        if (all != own) {
-            all.put(table.family(), change);
-        }
+    private void change(Table<?> table, byte[] key, @Nullable MessageLite value, boolean isNew) {
+        own.put(table.family(), new Change(new RowKey(key), value, isNew));
         lastKeys.changed(table.family(), key, value != null);
     }
 
     @Override
-    public <V extends MessageLite> @Nullable V get(Table<V> table, byte[] key) {
-        RowKey wanted = new RowKey(key);
-        Change change = all.get(table.family(), wanted);
-        MessageLite kept = change == null ? cache.get(table.family(), wanted) : change.value();
-        if (change != null || kept != null) {
-            return kept == null ? null : table.cast(kept);
-        }
-        byte[] stored = store.get(table.family(), options, key);
+    @Nullable MessageLite cached(ColumnFamily family, RowKey key) {
+        return cache.get(family, key);
+    }
+
+    @Override
+    <V extends MessageLite> @Nullable V getStored(Table<V> table, RowKey key) {
+        byte[] stored = store.get(table.family(), options, key.bytes());
         if (stored == null) {
             return null;
         }
         V value = table.decode(stored);
-        cache.put(table.family(), wanted, value);
+        cache.put(table.family(), key, value);
         return value;
     }
 
-    /** Returns the row with exactly this key if it is in the overlay or the cache, or else null. */
-    private <V extends MessageLite> @Nullable Row<V> findInMemory(Table<V> table, byte[] key) {
-        RowKey wanted = new RowKey(key);
-        Change change = all.get(table.family(), wanted);
-        MessageLite value = change == null ? cache.get(table.family(), wanted) : change.value();
-        return value == null ? null : new Row<>(key, table.cast(value));
-    }
-
     @Override
-    public <V extends MessageLite> @Nullable Row<V> floor(Table<V> table, byte[] lowest, byte[] key) {
-        Row<V> exact = Arrays.compareUnsigned(lowest, key) <= 0 ? findInMemory(table, key) : null;
-        if (exact != null) {
-            return exact;
-        }
-        NavigableMap<byte[], Change> changed = all.tree(table.family());
-        Map.Entry<byte[], Change> change = changed.floorEntry(key);
-        // Stop the RocksDB seek at the buffered row. Below it, the iterator might scan a long run of tombstones.
-        byte[] bound = change != null
-                        && change.getValue().value() != null
-                        && Arrays.compareUnsigned(change.getKey(), lowest) > 0
-                ? change.getKey()
-                : lowest;
-        try (StoredRange range = stored(table).descending(bound, key)) {
-            byte[] stored = range.key();
-            while (stored != null || change != null) {
-                int order = stored == null ? 1 : change == null ? -1 : Arrays.compareUnsigned(change.getKey(), stored);
-                byte[] greater = order >= 0 && change != null ? change.getKey() : stored;
-                if (greater == null || Arrays.compareUnsigned(greater, lowest) < 0) {
-                    return null;
-                }
-                if (order < 0 || change == null) {
-                    return new Row<>(greater, table.decode(range.value()));
-                }
-                MessageLite value = change.getValue().value();
-                if (value != null) {
-                    return new Row<>(greater, table.cast(value));
-                }
-                if (order == 0) {
-                    stored = range.next();
-                }
-                change = changed.lowerEntry(greater);
-            }
-            return null;
-        }
-    }
-
-    @Override
-    public <V extends MessageLite> void scan(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor) {
-        if (Arrays.compareUnsigned(from, end) >= 0) {
-            return;
-        }
-        // Many scans end at their first row. If that row is in memory, they need no iterator.
-        Row<V> first = findInMemory(table, from);
-        if (first == null) {
-            scanStored(table, from, end, visitor);
-        } else if (visitor.visit(first)) {
-            scanStored(table, KeyCodec.after(from), end, visitor);
-        }
+    StoredRange.Source stored(ColumnFamily family) {
+        return new StoredRange.Source(store, family, null, true);
     }
 
     @Override
@@ -140,7 +80,7 @@ public final class Transaction implements Rows {
         if (known != null && known.isExact()) {
             return known.number();
         }
-        long last = Rows.super.lastNumber(table, prefix);
+        long last = super.lastNumber(table, prefix);
         lastKeys.found(table.family(), prefix, last, true);
         return last;
     }
@@ -152,39 +92,12 @@ public final class Transaction implements Rows {
             return;
         }
         boolean[] isAny = {false};
-        Rows.super.scanFrom(table, prefix, first, row -> {
+        super.scanFrom(table, prefix, first, row -> {
             isAny[0] = true;
             return visitor.visit(row);
         });
         if (!isAny[0] && first > 0) {
             lastKeys.found(table.family(), prefix, first - 1, false);
-        }
-    }
-
-    private <V extends MessageLite> void scanStored(Table<V> table, byte[] from, byte[] end, Visitor<V> visitor) {
-        try (StoredRange range = stored(table).ascending(from, end)) {
-            byte[] stored = range.key();
-            Map.Entry<byte[], Change> change = all.tree(table.family()).ceilingEntry(from);
-            while (true) {
-                if (change != null && Arrays.compareUnsigned(change.getKey(), end) >= 0) {
-                    change = null;
-                }
-                if (stored == null && change == null) {
-                    return;
-                }
-                int order = stored == null ? -1 : change == null ? 1 : Arrays.compareUnsigned(change.getKey(), stored);
-                byte[] least = order <= 0 && change != null ? change.getKey() : stored;
-                MessageLite value =
-                        order <= 0 && change != null ? change.getValue().value() : table.decode(range.value());
-                if (least == null || (value != null && !visitor.visit(new Row<>(least, table.cast(value))))) {
-                    return;
-                }
-                if (order >= 0) {
-                    stored = range.next();
-                }
-                // Look up the next change again, because the visitor may have changed the table.
-                change = all.tree(table.family()).higherEntry(least);
-            }
         }
     }
 
@@ -194,14 +107,13 @@ public final class Transaction implements Rows {
      * @param seal builds the entry's last row from the checksums of all its other rows
      */
     public <V extends MessageLite> void commit(Table<V> table, byte[] key, Function<byte[], V> seal) {
-        changed = own.inOrder();
+        Map<ColumnFamily, Change[]> changed = own.inOrder();
         EncodedChanges encoded = EncodedChanges.of(changed);
-        Change[] last = {new Change(new RowKey(key), seal.apply(encoded.checksums()))};
+        Change[] last = {new Change(new RowKey(key), seal.apply(encoded.checksums()), false)};
         remember(changed);
         EncodedChanges sealed = EncodedChanges.of(Map.of(table.family(), last));
         changed.put(table.family(), last);
-        all.put(table.family(), last[0]);
-        writeBehind.add(changed, encoded.bytes() + sealed.bytes(), all);
+        writeBehind.add(changed, encoded.bytes() + sealed.bytes());
         lastKeys.commit();
     }
 
@@ -218,19 +130,5 @@ public final class Transaction implements Rows {
                 }
             }
         }
-    }
-
-    /** Returns true if this entry changed a row of the table. Valid after the commit. */
-    public boolean hasChanged(Table<?> table) {
-        return changed.containsKey(table.family());
-    }
-
-    /** Returns this entry's changes. Valid after the commit, and safe to share between threads. */
-    public Rows changed() {
-        return new ChangedRows(changed);
-    }
-
-    private StoredRange.Source stored(Table<?> table) {
-        return new StoredRange.Source(store, table.family(), null);
     }
 }

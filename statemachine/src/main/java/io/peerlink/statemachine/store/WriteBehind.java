@@ -1,78 +1,95 @@
 package io.peerlink.statemachine.store;
 
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Snapshot;
 
 /**
- * Buffers the rows of applied entries until the buffer is full or a reader needs the database. A row that every entry changes, such as a
- * cursor, then reaches RocksDB once, and the other rows arrive in long sorted runs, which are cheap to insert into its skip lists. A crash
- * loses nothing, because the database is always rebuilt from a checkpoint and the Raft log.
+ * Buffers the rows of applied entries until the buffer is full, or until a tick or a checkpoint. A row that every entry changes, such as a
+ * cursor, then reaches RocksDB once, and a row that is inserted and deleted in between never does. A crash loses nothing, because the
+ * database is always rebuilt from a checkpoint and the Raft log.
  *
- * <p>Any thread may call {@link #flush}; the other methods are for the apply thread. The lock is not held while an entry is applied, so a
- * reader waits only for writes. Each write contains whole entries in log order.
+ * <p>Thread-safe. Readers take no lock, so they never wait for a write. Each write contains whole entries in log order.
  */
 final class WriteBehind {
     /** The buffer size in encoded bytes. Writing a full buffer delays the next entry by a few milliseconds at most. */
     static final int BYTES_MAX = 256 * 1024;
 
-    private final Consumer<Map<ColumnFamily, Change[]>> database;
-    /** The rows of committed entries that are not yet in the database; null if there are none. Guarded by this. */
-    private @Nullable Changes unwritten;
-    /**
-     * A second index of the same rows, which the next transaction reads and extends without the lock. It shadows the stored rows, so a
-     * concurrent flush does not affect the transaction. Null while a transaction holds it.
-     */
-    private @Nullable Changes overlay;
+    /** The database beneath the buffer. */
+    interface Database {
+        /** Writes the rows atomically. */
+        void write(Map<ColumnFamily, Change[]> changes);
 
-    private long overlayBytes;
+        Snapshot snapshot();
 
-    /** @param database writes rows atomically */
-    WriteBehind(Consumer<Map<ColumnFamily, Change[]>> database) {
+        void release(Snapshot snapshot);
+    }
+
+    /** @param written the previous buffer, which still serves {@link #recent} */
+    private record Buffers(WriteBuffer current, @Nullable WriteBuffer written) {}
+
+    private final Database database;
+    private volatile Buffers buffers;
+
+    WriteBehind(Database database) {
         this.database = database;
+        this.buffers = new Buffers(new WriteBuffer(database.snapshot()), null);
     }
 
-    /** Hands the overlay to a new transaction, which returns it through {@link #add}. Returns null if no rows are buffered. */
-    synchronized @Nullable Changes takeOverlay() {
-        Changes taken = overlay;
-        overlay = null;
-        if (taken != null && unwritten != null) {
-            return taken;
+    /** Returns the changes that the database may lack. They remain correct over it if another thread flushes them. */
+    Overlay unwritten() {
+        return buffers.current().committed();
+    }
+
+    /** Returns all changes since some entry, up to and including the last committed one. */
+    Overlay recent() {
+        Buffers both = buffers;
+        Overlay current = both.current().committed();
+        return both.written() == null
+                ? current
+                : new Overlay.Stacked(current, both.written().committed());
+    }
+
+    /** Returns the current buffer with its base. The caller must {@link #release} it. */
+    WriteBuffer retain() {
+        WriteBuffer buffer = buffers.current();
+        while (!buffer.retain()) {
+            buffer = buffers.current();
         }
-        // If the previous transaction did not commit, its overlay holds a partial entry and was never returned. Flush
-        // and start again.
-        flush();
-        overlayBytes = 0;
-        return null;
+        return buffer;
     }
 
-    /**
-     * Buffers the rows of one entry.
-     *
-     * @param bytes the encoded size of the rows
-     * @param grown the overlay, including these rows
-     */
-    synchronized void add(Map<ColumnFamily, Change[]> entry, int bytes, Changes grown) {
-        Changes rows = unwritten == null ? new Changes() : unwritten;
-        entry.forEach((family, changes) -> {
-            for (Change change : changes) {
-                rows.put(family, change);
-            }
-        });
-        unwritten = rows;
-        overlayBytes += bytes;
-        if (overlayBytes < BYTES_MAX) {
-            overlay = grown;
-        } else {
+    void release(WriteBuffer buffer) {
+        if (buffer.release()) {
+            database.release(buffer.base());
+        }
+    }
+
+    /** Buffers the rows of one entry, and writes the buffer if it is then full. */
+    synchronized void add(Map<ColumnFamily, Change[]> entry, int encodedBytes) {
+        WriteBuffer buffer = buffers.current();
+        buffer.add(entry, encodedBytes);
+        if (buffer.bytes() >= BYTES_MAX) {
             flush();
         }
     }
 
     /** Writes all buffered entries to the database. If the write fails, they stay buffered, so the apply thread hits the error too. */
     synchronized void flush() {
-        if (unwritten != null) {
-            database.accept(unwritten.inOrder());
-            unwritten = null;
+        WriteBuffer buffer = buffers.current();
+        if (!buffer.isEmpty()) {
+            database.write(buffer.toWrite());
+            buffers = new Buffers(new WriteBuffer(database.snapshot()), buffer);
+            release(buffer);
+        }
+    }
+
+    /** Writes the buffer and releases its base. No reader may remain or follow. */
+    synchronized void close() {
+        try {
+            flush();
+        } finally {
+            release(buffers.current());
         }
     }
 }

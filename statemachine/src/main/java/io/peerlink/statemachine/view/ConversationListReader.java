@@ -8,6 +8,7 @@ import io.peerlink.statemachine.ChatView.ConversationPage;
 import io.peerlink.statemachine.ChatView.ListPosition;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.ConversationLists;
+import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Tables;
@@ -123,7 +124,9 @@ final class ConversationListReader {
 
     private Conversation summarize(Entry entry) {
         Interval visible = new Interval(
-                Math.max(entry.afterSequence() + 1, entry.record().getFirstSequence()),
+                Math.max(
+                        entry.afterSequence() + 1,
+                        Floors.of(rows, entry.id(), entry.record().getFirstSequence())),
                 entry.record().getLastSequence());
         Optional<StateView.MessagesView> last = visible.isEmpty()
                 ? Optional.empty()

@@ -5,6 +5,7 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.HistoryPage;
 import io.peerlink.statemachine.StateView.MessagesView;
 import io.peerlink.statemachine.state.Entitlements;
+import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -40,7 +41,7 @@ final class HistoryReader {
         }
         long last = record == null ? 0 : record.getLastSequence();
         // Stop at the oldest stored message. A seek below it would iterate over the tombstones of trimmed rows.
-        long oldest = record == null ? 1 : Math.max(1, record.getFirstSequence());
+        long oldest = record == null ? 1 : Floors.of(rows, conversation, record.getFirstSequence());
         if (beforeSequence > 0) {
             last = Math.min(last, beforeSequence - 1);
         }

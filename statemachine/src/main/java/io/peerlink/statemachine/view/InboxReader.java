@@ -52,7 +52,7 @@ final class InboxReader {
         }
     }
 
-    /** Returns true if one log entry's changes contain the whole inbox from the start position to the head. */
+    /** Returns true if the changes of the latest entries contain the whole inbox from the start position to the head. */
     static boolean isAllIn(Rows changed, String peer, Start start) {
         var cursor = changed.get(Tables.CURSORS, KeyCodec.name(peer));
         if (cursor == null) {
@@ -60,7 +60,7 @@ final class InboxReader {
         }
         long next = start.after(cursor) + 1;
         byte[] prefix = KeyCodec.prefix(peer);
-        // The inbox rows of one log entry are contiguous and end at the head.
+        // All later inbox rows, their messages and their endings come from the same entry or from later ones.
         return next > cursor.getHead() || changed.floorKey(Tables.INBOX, prefix, KeyCodec.append(prefix, next)) != null;
     }
 

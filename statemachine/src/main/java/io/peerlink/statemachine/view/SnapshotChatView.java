@@ -59,10 +59,9 @@ final class SnapshotChatView implements ChatView {
         }
     }
 
-    /** Hiding presence and blocking both change the PEERS row, which is flushed immediately, so this read needs no flush. */
     @Override
     public boolean showsPresence(String peer, String viewer) {
-        try (ReadSnapshot rows = store.writtenSnapshot()) {
+        try (ReadSnapshot rows = store.snapshot()) {
             PeerRecord record = rows.get(Tables.PEERS, KeyCodec.name(peer));
             return record != null
                     && !record.getPresenceHidden()

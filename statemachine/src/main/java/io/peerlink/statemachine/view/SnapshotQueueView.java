@@ -52,13 +52,6 @@ final class SnapshotQueueView implements QueueView {
 
     @Override
     public List<Summary> all(String afterQueue, int queuesMax) {
-        try (ReadSnapshot rows = store.writtenSnapshot()) {
-            return all(rows, afterQueue, queuesMax);
-        }
-    }
-
-    @Override
-    public List<Summary> allCurrent(String afterQueue, int queuesMax) {
         try (ReadSnapshot rows = store.snapshot()) {
             return all(rows, afterQueue, queuesMax);
         }

@@ -21,6 +21,7 @@ import io.peerlink.statemachine.StateView.MessageStatus;
 import io.peerlink.statemachine.StateView.PeerKeysView;
 import io.peerlink.statemachine.StateView.PendingPage;
 import io.peerlink.statemachine.StateView.TokenView;
+import io.peerlink.statemachine.TrimView;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.RunningHash;
 import io.peerlink.statemachine.state.Tables;
@@ -29,19 +30,17 @@ import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Rows;
+import io.peerlink.statemachine.trim.TrimPlanner;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** Serves each query from its own RocksDB snapshot, or from the last entry's changes. Thread-safe. */
+/** Serves each query from its own snapshot, or from the recent changes. Thread-safe. */
 public final class SnapshotStateView implements StateView {
     private final RocksStore store;
     private final RunningHash hashes;
     private final RunCache runs = new RunCache();
     private volatile Applied applied;
-    /** The last entry's changes. Connected peers usually read their inbox from here, which is much cheaper than reading RocksDB. */
-    private volatile @Nullable Rows newest;
 
     /** The position, clock, epoch and format after the last applied entry. */
     public record Applied(LogPosition position, long clockMs, long epoch, int clusterFormat) {}
@@ -65,13 +64,8 @@ public final class SnapshotStateView implements StateView {
         });
     }
 
-    /**
-     * Called by the apply thread when an entry is committed.
-     *
-     * @param changed the rows that the entry changed
-     */
-    public void advance(Applied entry, Rows changed) {
-        newest = changed;
+    /** Called by the apply thread when an entry is committed. */
+    public void advance(Applied entry) {
         applied = entry;
     }
 
@@ -116,18 +110,18 @@ public final class SnapshotStateView implements StateView {
     public Optional<InboxPage> continueInboxFromMemory(
             String peer, long afterSequence, InboxFilter filter, int deliveriesMax, long bytesMax) {
         InboxReader.Start start = new InboxReader.Start(afterSequence, false);
-        return newestWithInbox(peer, start).map(rows -> inbox(rows, peer).read(start, filter, deliveriesMax, bytesMax));
+        return recentWithInbox(peer, start).map(rows -> inbox(rows, peer).read(start, filter, deliveriesMax, bytesMax));
     }
 
     private InboxPage readInbox(
             String peer, InboxReader.Start start, InboxFilter filter, int deliveriesMax, long bytesMax) {
         Function<Rows, InboxPage> page = rows -> inbox(rows, peer).read(start, filter, deliveriesMax, bytesMax);
-        return newestWithInbox(peer, start).map(page).orElseGet(() -> query(page::apply));
+        return recentWithInbox(peer, start).map(page).orElseGet(() -> query(page::apply));
     }
 
-    /** Returns the last entry's changes if they contain the whole inbox from the start position on. */
-    private Optional<Rows> newestWithInbox(String peer, InboxReader.Start start) {
-        return Optional.ofNullable(newest).filter(changed -> InboxReader.isAllIn(changed, peer, start));
+    /** Returns the recent changes if they contain the whole inbox from the start position on, as usual for an online peer. */
+    private Optional<Rows> recentWithInbox(String peer, InboxReader.Start start) {
+        return Optional.of(store.recentChanges()).filter(changed -> InboxReader.isAllIn(changed, peer, start));
     }
 
     private InboxReader inbox(Rows rows, String peer) {
@@ -222,25 +216,25 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Optional<PeerKeysView> peerKeys(String peer) {
-        return queryFlushed(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
+        return query(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
                 .map(record -> new PeerKeysView(
                         record.getPublicKey(), record.getEncryptionKey(), record.getEncryptionKeySignature())));
     }
 
     @Override
     public Optional<TokenView> token(String peer, ByteString hash) {
-        return queryFlushed(rows -> Optional.ofNullable(Tokens.find(rows, peer, hash)));
+        return query(rows -> Optional.ofNullable(Tokens.find(rows, peer, hash)));
     }
 
     @Override
     public Optional<JwtOwner> jwtOwner(String peer) {
-        return queryFlushed(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
+        return query(rows -> Optional.ofNullable(rows.get(Tables.PEERS, KeyCodec.name(peer)))
                 .map(record -> new JwtOwner(Peers.activeIssuer(record), record.getSubject())));
     }
 
     @Override
     public List<TokenView> tokens(String peer) {
-        return queryFlushed(rows -> Tokens.all(rows, peer));
+        return query(rows -> Tokens.all(rows, peer));
     }
 
     @Override
@@ -250,12 +244,17 @@ public final class SnapshotStateView implements StateView {
 
     @Override
     public Backlog backlog(int peersMax) {
-        return queryFlushed(rows -> BacklogReader.read(rows, peersMax));
+        return query(rows -> BacklogReader.read(rows, peersMax));
     }
 
     @Override
     public QueueView queues() {
         return new SnapshotQueueView(store, runs);
+    }
+
+    @Override
+    public TrimView trims() {
+        return new TrimPlanner(store);
     }
 
     @Override
@@ -266,13 +265,6 @@ public final class SnapshotStateView implements StateView {
     @Override
     public StateDigest digest() {
         return query(DigestReader::digest);
-    }
-
-    /** Reads without flushing, for callers that must not block during a RocksDB write stall: session attachment and metrics. */
-    private <T> T queryFlushed(Function<ReadSnapshot, T> reader) {
-        try (ReadSnapshot rows = store.writtenSnapshot()) {
-            return reader.apply(rows);
-        }
     }
 
     private <T> T query(Function<ReadSnapshot, T> reader) {

@@ -8,6 +8,7 @@ import io.peerlink.statemachine.StateView.MessageStatus;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.StateView.RecipientView;
 import io.peerlink.statemachine.state.Entitlements;
+import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.Tables;
@@ -41,7 +42,7 @@ final class StatusReader {
     Optional<MessageStatus> read(@Nullable String viewer, boolean lackingOnly, String afterPeer, int recipientsMax) {
         var record = rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation));
         // Do not seek for a trimmed message, because the seek would iterate over tombstones.
-        boolean isMissing = sequence <= 0 || record == null || sequence < record.getFirstSequence();
+        boolean isMissing = record == null || sequence < Floors.of(rows, conversation, record.getFirstSequence());
         var found = isMissing ? null : messages.find(conversation, sequence);
         if (found == null) {
             return Optional.empty();

@@ -43,11 +43,11 @@ final class EncodedChangesTest {
             Changes changes = new Changes();
             for (int size : SIZES) {
                 byte[] key = new byte[size];
-                changes.put(ColumnFamily.MESSAGES, new Change(new RowKey(key), bytes(size)));
+                changes.put(ColumnFamily.MESSAGES, new Change(new RowKey(key), bytes(size), false));
                 theirs.put(some, key, bytes(size).toByteArray());
             }
             for (int size : SIZES) {
-                changes.put(ColumnFamily.INBOX, new Change(new RowKey(new byte[size]), null));
+                changes.put(ColumnFamily.INBOX, new Change(new RowKey(new byte[size]), null, false));
                 theirs.delete(some, new byte[size]);
             }
             var rows = changes.inOrder();

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.Snapshot;
 
 final class WriteBehindTest {
     /** A table whose rows are not cached. */
@@ -21,55 +23,127 @@ final class WriteBehindTest {
 
     private static final Table<Int64Value> SEAL = new Table<>(ColumnFamily.APPLIED, Int64Value.parser());
     private static final byte[] KEY = KeyCodec.name("k");
-    private static final int QUARTER = WriteBehind.BYTES_MAX / 4;
 
     @TempDir
     Path directory;
 
-    private final List<MessageLite> written = new ArrayList<>();
-    private boolean failing;
-    private final WriteBehind writeBehind = new WriteBehind(tables -> {
-        if (failing) {
-            throw new StoreException("write failed");
-        }
-        tables.values().stream().flatMap(Arrays::stream).map(Change::value).forEach(written::add);
-    });
-
-    /** Applies an entry that sets one row and counts as a quarter of the write buffer. */
-    private void apply(long value, Runnable meanwhile) {
-        Changes overlay = Objects.requireNonNullElseGet(writeBehind.takeOverlay(), Changes::new);
-        overlay.put(TABLE.family(), new Change(new RowKey(KEY), Int64Value.of(value)));
-        meanwhile.run();
-        writeBehind.add(overlay.inOrder(), QUARTER, overlay);
-    }
-
     @Test
     void rowChangedByEveryEntryIsWrittenOncePerFlush() {
-        for (long value = 1; value <= 9; value++) {
-            apply(value, () -> {});
-        }
+        try (RocksStore store = RocksStore.open(directory)) {
+            for (int i = 0; i < 9; i++) {
+                count(store);
+            }
+            store.flush();
 
-        assertThat(written).containsExactly(Int64Value.of(4), Int64Value.of(8));
+            assertThat(store.operations().puts()).as("the row and the seal").isEqualTo(2);
+        }
     }
 
     @Test
-    void overlayIsReleasedEvenIfReadersFlushDuringEveryEntry() {
-        for (long value = 1; value <= 4; value++) {
-            apply(value, writeBehind::flush);
-        }
+    void fullBufferIsWritten() {
+        try (RocksStore store = RocksStore.open(directory)) {
+            commit(store, transaction -> transaction.put(TABLE, new byte[WriteBehind.BYTES_MAX], Int64Value.of(1)));
 
-        assertThat(writeBehind.takeOverlay()).isNull();
+            assertThat(store.operations().puts()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void rowInsertedAndDeletedWhileBufferedNeverReachesTheDatabase() {
+        try (RocksStore store = RocksStore.open(directory)) {
+            commit(store, transaction -> transaction.insert(TABLE, KEY, Int64Value.of(1)));
+            commit(store, transaction -> transaction.delete(TABLE, KEY));
+            store.flush();
+
+            assertThat(store.operations()).as("only the seal").isEqualTo(new StoreOperations(0, 0, 1, 0));
+        }
+    }
+
+    @Test
+    void storedRowStaysDeletedIfItIsInsertedAndDeletedAgain() {
+        try (RocksStore store = RocksStore.open(directory)) {
+            commit(store, transaction -> transaction.insert(TABLE, KEY, Int64Value.of(1)));
+            store.flush();
+            commit(store, transaction -> {
+                transaction.delete(TABLE, KEY);
+                transaction.insert(TABLE, KEY, Int64Value.of(2));
+            });
+            commit(store, transaction -> transaction.delete(TABLE, KEY));
+            store.flush();
+
+            try (ReadSnapshot rows = store.snapshot()) {
+                assertThat(rows.get(TABLE, KEY)).isNull();
+            }
+        }
+    }
+
+    @Test
+    void snapshotWritesNothingAndIgnoresLaterEntriesAndFlushes() {
+        try (RocksStore store = RocksStore.open(directory)) {
+            count(store);
+            try (ReadSnapshot rows = store.snapshot()) {
+                assertThat(store.operations().puts()).isZero();
+                count(store);
+                commit(store, transaction -> transaction.put(TABLE, KeyCodec.name("later"), Int64Value.of(7)));
+                store.flush();
+
+                List<Long> values = new ArrayList<>();
+                rows.scan(
+                        TABLE,
+                        new byte[0],
+                        KeyCodec.name("z"),
+                        row -> values.add(row.value().getValue()));
+                assertThat(values).containsExactly(1L);
+            }
+        }
+    }
+
+    @Test
+    void recentChangesIncludeTheLastEntryAfterAFlush() {
+        try (RocksStore store = RocksStore.open(directory)) {
+            count(store);
+            store.flush();
+            StoreOperations before = store.operations();
+
+            assertThat(value(store.recentChanges(), TABLE)).isEqualTo(1);
+            assertThat(store.operations()).isEqualTo(before);
+        }
     }
 
     @Test
     void failedFlushKeepsTheBufferedRows() {
-        apply(1, () -> {});
-        failing = true;
+        RecordingDatabase database = new RecordingDatabase();
+        WriteBehind writeBehind = new WriteBehind(database);
+        Change[] entry = {new Change(new RowKey(KEY), Int64Value.of(1), false)};
+        writeBehind.add(Map.of(TABLE.family(), entry), 1);
+        database.failing = true;
         assertThatThrownBy(writeBehind::flush).isInstanceOf(StoreException.class);
-        failing = false;
+        database.failing = false;
         writeBehind.flush();
 
-        assertThat(written).containsExactly(Int64Value.of(1));
+        assertThat(database.written).containsExactly(Int64Value.of(1));
+    }
+
+    private static final class RecordingDatabase implements WriteBehind.Database {
+        private final List<MessageLite> written = new ArrayList<>();
+        private boolean failing;
+
+        @Override
+        public void write(Map<ColumnFamily, Change[]> tables) {
+            if (failing) {
+                throw new StoreException("write failed");
+            }
+            tables.values().stream().flatMap(Arrays::stream).map(Change::value).forEach(written::add);
+        }
+
+        @Override
+        @SuppressWarnings("NullAway") // Nothing reads the snapshot, and only RocksDB can create one.
+        public Snapshot snapshot() {
+            return null;
+        }
+
+        @Override
+        public void release(Snapshot snapshot) {}
     }
 
     @Test
@@ -91,6 +165,9 @@ final class WriteBehindTest {
             CompletableFuture<Void> applying = CompletableFuture.runAsync(() -> {
                 for (int i = 0; i < entries; i++) {
                     committed.set(count(store));
+                    if (i % 7 == 0) {
+                        store.flush();
+                    }
                 }
             });
             try {
@@ -107,6 +184,12 @@ final class WriteBehindTest {
             }
             assertThat(committed).hasValue(entries);
         }
+    }
+
+    private static void commit(RocksStore store, Consumer<Transaction> changes) {
+        Transaction transaction = store.begin();
+        changes.accept(transaction);
+        transaction.commit(SEAL, KEY, checksums -> Int64Value.of(0));
     }
 
     private static long count(RocksStore store) {

@@ -115,7 +115,7 @@ public final class TwoReplicas implements AutoCloseable {
         return result;
     }
 
-    /** Advances the clock and applies a tick, so that expiry and trimming read every row that the entries wrote. */
+    /** Advances the clock and applies a tick, so that expiry reads every row that the entries wrote. */
     public void age(long olderMs) {
         apply(batch().setTimeMs(TIME_MS + olderMs)
                 .addCommands(Command.newBuilder()
@@ -124,6 +124,19 @@ public final class TwoReplicas implements AutoCloseable {
                                 .setIncarnationRetentionMs(1)
                                 .setRowsMax(1_000)))
                 .build());
+    }
+
+    /** Plans and applies the deletion of all final messages. The second plan prunes what the first has trimmed. */
+    public void trim() {
+        for (int plans = 0; plans < 2; plans++) {
+            one.view()
+                    .trims()
+                    .history(ByteString.EMPTY, one.view().clockMs(), 1_000)
+                    .command()
+                    .ifPresent(trim ->
+                            apply(batch().addCommands(Command.newBuilder().setTrim(trim))
+                                    .build()));
+        }
     }
 
     private static Batch decode(ByteString bytes) {

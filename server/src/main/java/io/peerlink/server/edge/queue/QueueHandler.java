@@ -162,7 +162,7 @@ public final class QueueHandler {
     public ListQueuesResponse listAllQueues(StateView view, ListQueuesRequest request) {
         int size = Pages.size(request.getPageSize());
         String after = request.getAfterQueue().isEmpty() ? "" : Names.require(request.getAfterQueue());
-        return page(view.queues().allCurrent(after, size + 1), size);
+        return page(view.queues().all(after, size + 1), size);
     }
 
     private ListQueuesResponse page(List<QueueView.Summary> queues, int size) {

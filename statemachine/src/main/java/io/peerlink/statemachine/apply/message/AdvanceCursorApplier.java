@@ -53,6 +53,7 @@ public final class AdvanceCursorApplier {
             state.chargeScan(1);
         }
         state.chargeScan(upTo - inbox.confirmed());
+        boolean mayHaveEnded = inbox.mayHaveEnded();
         PassedMessages passed = new PassedMessages(state, peer);
         ConfirmedInboxRows rows = new ConfirmedInboxRows(state, peer, keepsRows);
         inbox.confirm(
@@ -66,7 +67,11 @@ public final class AdvanceCursorApplier {
                 },
                 rows::add);
         rows.finish();
-        passed.excludeEnded();
+        if (mayHaveEnded) {
+            passed.excludeEnded();
+        } else {
+            passed.includeAll();
+        }
         passed.passEndings();
         passed.markDelivered();
         passed.sendReceipts(ReceiptKind.DELIVERED);

@@ -52,7 +52,7 @@ public final class ConversationListMigration {
     private long lastMessageAtMs(OpenConversation conversation) {
         Transaction rows = state.transaction();
         String id = conversation.conversation();
-        var newest = conversation.firstSequence() > conversation.lastSequence()
+        var newest = state.messages().floor(id) > conversation.lastSequence()
                 ? null
                 : rows.floor(Tables.MESSAGES, KeyCodec.prefix(id), KeyCodec.numbered(id, conversation.lastSequence()));
         if (newest != null) {

@@ -55,7 +55,8 @@ public final class MarkReadApplier {
         }
         long before = Marks.READ.watermark(transaction, conversation, reader);
         if (upTo > before) {
-            long oldest = state.messages().sealed(conversation).firstSequence();
+            state.messages().seal(conversation);
+            long oldest = state.messages().floor(conversation);
             // Skip trimmed messages: their senders are no longer known, and scanning deleted rows is slow.
             long first = Math.max(before + 1, oldest);
             if (first <= upTo) {
@@ -75,7 +76,7 @@ public final class MarkReadApplier {
     private boolean mayReferTo(String reader, String conversation, long sequence) {
         OpenConversation messages = state.messages().of(conversation);
         if (!state.entry().supports(Formats.APPLICATIONS)) {
-            return sequence >= messages.firstSequence()
+            return sequence >= state.messages().floor(conversation)
                     && UndeliveredRanges.hasPassed(state.transaction(), conversation, reader, sequence);
         }
         // A former member must not learn how many messages followed its departure.

@@ -129,6 +129,11 @@ public final class PassedMessages {
                         span.getSender(), new Interval(first, first + span.getCount() - 1), span.getNoReceipts()));
     }
 
+    /** Replaces {@link #excludeEnded} if none of the messages can have ended. */
+    void includeAll() {
+        conversations.values().forEach(passed -> passed.spans.forEach(span -> passed.add(span, span.range())));
+    }
+
     /** Excludes messages that have already ended. Needs one lookup per conversation, regardless of the number of inbox rows. */
     public void excludeEnded() {
         conversations.forEach((conversation, passed) -> {
@@ -157,7 +162,12 @@ public final class PassedMessages {
         conversations.forEach((conversation, passed) -> {
             long upTo = passed.ranges.get(passed.ranges.size() - 1).last();
             Marks.Step step = new Marks.Step(upTo, state.clockMs());
-            Marks.DELIVERED.raise(transaction, conversation, peer, step, oldest(conversation));
+            if (state.entry().trimsByPlan()) {
+                // The planner deletes the previous watermark, so a confirmation reads neither it nor the floor.
+                Marks.DELIVERED.add(transaction, conversation, peer, step);
+            } else {
+                Marks.DELIVERED.raise(transaction, conversation, peer, step, oldest(conversation));
+            }
         });
     }
 
@@ -193,6 +203,6 @@ public final class PassedMessages {
     }
 
     private long oldest(String conversation) {
-        return state.messages().of(conversation).firstSequence();
+        return state.messages().floor(conversation);
     }
 }

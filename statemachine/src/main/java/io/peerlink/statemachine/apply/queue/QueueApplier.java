@@ -165,7 +165,7 @@ public final class QueueApplier {
             return;
         }
         JobLifecycle lifecycle = new JobLifecycle(state, queue);
-        long next = Math.max(task.number(), state.messages().of(task.name()).firstSequence());
+        long next = Math.max(task.number(), state.messages().floor(task.name()));
         for (int rows = 0; queue.size() > 0; rows++) {
             JobRange row = JobRange.find(state.transaction(), task.name(), next, task.upTo());
             if (row == null) {

@@ -16,7 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes a run once it has been final (delivered or ended) for every recipient for the retention time. Any other run is checked again one
+ * Trims history in entries before log format 14. Since then, {@link TrimApplier} does.
+ *
+ * <p>It deletes a run once it has been final (delivered or ended) for every recipient for the retention time. Any other run is checked again one
  * retention time after it became final or, if it is not final yet, one retention time from now.
  */
 public final class HistoryTrimming {

@@ -50,6 +50,7 @@ final class ClientFrameFuzzTest {
                 isAnswered(entry.getCommands(i), outcomes.get(i));
             }
             replicas.age(YEAR_MS);
+            replicas.trim();
         }
     }
 
