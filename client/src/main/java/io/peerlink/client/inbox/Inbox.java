@@ -63,6 +63,10 @@ public final class Inbox {
     private boolean handling;
     private long received;
     private long confirmed;
+
+    /** The entries from here to {@link #confirmed} are receipts, and nothing waits for their ack. 0 if there are none. */
+    private long delayableFrom;
+
     /** The newest entry received, or else the stored cursor. The router verifies it on each new stream. */
     private Position newest = NO_POSITION;
 
@@ -142,6 +146,7 @@ public final class Inbox {
      * @param head the newest sequence in the router's inbox
      */
     public synchronized Subscribe subscribeFrame(long cursor, long head) {
+        delayableFrom = 0;
         if (subscribedBefore) {
             // The router verifies only the newest entry. After a rollback, the sequences that it skipped beyond that
             // entry may hold new messages.
@@ -230,6 +235,7 @@ public final class Inbox {
                 last.coverUpTo(frame.getUpToInboxSequence());
             } else if (!options.receiptsOnly()) {
                 // Not for a receipts-only subscription, where each filtered message would trigger a useless ack.
+                delayableFrom = frame.getUpToInboxSequence() > confirmed ? 0 : delayableFrom;
                 confirmed = Math.max(confirmed, frame.getUpToInboxSequence());
             }
         }
@@ -509,6 +515,11 @@ public final class Inbox {
             for (InboxEntry first = unconfirmed.peek();
                     first != null && first.confirmed();
                     first = unconfirmed.peek()) {
+                if (first.isMessage() || first.confirmTo() != confirmed + 1) {
+                    delayableFrom = 0;
+                } else if (delayableFrom == 0) {
+                    delayableFrom = confirmed + 1;
+                }
                 confirmed = Math.max(confirmed, first.confirmTo());
                 unconfirmed.remove();
                 credit.confirmed(1);
@@ -533,6 +544,17 @@ public final class Inbox {
 
     /** Returns the inbox sequence that may be confirmed to the router. Thread-safe. */
     public synchronized long confirmed() {
+        return confirmed;
+    }
+
+    /** Returns the part of {@link #confirmed} whose ack must not be delayed. Thread-safe. */
+    public synchronized long urgentlyConfirmed() {
+        return delayableFrom == 0 ? confirmed : Math.min(confirmed, delayableFrom - 1);
+    }
+
+    /** Returns {@link #confirmed} for a caller that waits for its ack. Thread-safe. */
+    public synchronized long expediteAck() {
+        delayableFrom = 0;
         return confirmed;
     }
 
@@ -563,7 +585,7 @@ public final class Inbox {
             // decides.
             return 0;
         }
-        long needed = confirmed;
+        long needed = expediteAck();
         for (InboxEntry entry : unconfirmed) {
             boolean covered = upToSequence == 0 ? entry.attempts() > 0 : entry.messageSequence() <= upToSequence;
             if (entry.isMessage()

@@ -68,6 +68,9 @@ final class LiveStream implements Connection.Events {
 
         /** Requests another call of {@link #drain}: immediately if {@code nanos} is 0, and otherwise after that delay to flush acks. */
         void scheduleDrain(long nanos);
+
+        /** Requests a call of {@link #drain} after this delay, without postponing those that {@link #scheduleDrain} requests. */
+        void scheduleReceiptAck(long nanos);
     }
 
     private final Connection connection;
@@ -190,6 +193,12 @@ final class LiveStream implements Connection.Events {
         }
         long confirmed = inbox.confirmed();
         if (acker.isBehind(confirmed)) {
+            long urgent = inbox.urgentlyConfirmed();
+            if (!force && !acker.isBehind(urgent) && acker.receiptWaitNanos(now) > 0) {
+                owner.scheduleReceiptAck(acker.receiptWaitNanos(now));
+                outbox.releaseUpTo(urgent);
+                return;
+            }
             long wait = acker.waitNanos(now);
             if (!force && wait > 0) {
                 inbox.ackScheduled(true);

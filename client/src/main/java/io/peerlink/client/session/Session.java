@@ -77,6 +77,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private final AtomicLong slowNanos = new AtomicLong();
     private long attachedNanos;
     private boolean flushScheduled;
+    private boolean receiptAckScheduled;
     private boolean pausing;
 
     /** Creates a session without starting it. Queries complete on {@code answers}. */
@@ -231,7 +232,7 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
         long lastRequest = outbox.last();
         CompletableFuture<Void> done = new CompletableFuture<>();
         thread.execute(() -> {
-            drains.add(new Drains.Drain(done, lastRequest, inbox == null ? 0 : inbox.confirmed()));
+            drains.add(new Drains.Drain(done, lastRequest, inbox == null ? 0 : inbox.expediteAck()));
             drain();
         });
         return done;
@@ -305,6 +306,17 @@ public final class Session implements InboxHost, LeaderSearch.Owner, LiveStream.
     private void searchUnlessPausing(String leaderAddress, String lost) {
         if (state instanceof SessionState.Searching && !search.isActive() && !pausing) {
             search.start(leaderAddress, lost);
+        }
+    }
+
+    @Override
+    public void scheduleReceiptAck(long nanos) {
+        if (!receiptAckScheduled) {
+            thread.schedule(nanos, () -> {
+                receiptAckScheduled = false;
+                drain();
+            });
+            receiptAckScheduled = true;
         }
     }
 

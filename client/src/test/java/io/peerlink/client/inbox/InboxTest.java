@@ -15,6 +15,7 @@ import io.peerlink.protocol.v1.Deliveries;
 import io.peerlink.protocol.v1.Delivery;
 import io.peerlink.protocol.v1.InboxRange;
 import io.peerlink.protocol.v1.Messages;
+import io.peerlink.protocol.v1.ReceiptKind;
 import io.peerlink.protocol.v1.RejectDelivery;
 import io.peerlink.protocol.v1.Subscribe;
 import java.time.Duration;
@@ -216,6 +217,35 @@ class InboxTest {
         cannotOpen = false;
         later.remove(0).run();
         assertThat(inbox.takeCredit().orElseThrow().getBytes()).isEqualTo(8);
+    }
+
+    @Test
+    void ackOfReceiptsIsUrgentOnlyWithAMessageOrAWaitingCaller() {
+        inbox.subscribe(SubscribeOptions.auto(), message -> {});
+        inbox.subscribeFrame(0, 0);
+        deliverReceipt(1);
+        assertThat(inbox.confirmed()).isEqualTo(1);
+        assertThat(inbox.urgentlyConfirmed()).isZero();
+
+        deliver(2);
+        deliverReceipt(3);
+        assertThat(inbox.urgentlyConfirmed()).isEqualTo(2);
+
+        assertThat(inbox.neededFor("alice~bob", 0)).isEqualTo(3);
+        assertThat(inbox.urgentlyConfirmed()).isEqualTo(3);
+    }
+
+    private void deliverReceipt(long sequence) {
+        Deliveries.Builder frame = Deliveries.newBuilder().setUpToInboxSequence(sequence);
+        frame.addDeliveriesBuilder()
+                .setInboxSequence(sequence)
+                .getReceiptBuilder()
+                .setKind(ReceiptKind.DELIVERED)
+                .setPeer("bob")
+                .setConversation("alice~bob")
+                .setFromSequence(1)
+                .setUpToSequence(1);
+        assertThat(inbox.receive(frame.build())).isTrue();
     }
 
     /** Returns a frame of messages m1, m2, ... with these expiry times. */

@@ -212,5 +212,8 @@ final class RouterFrameFuzzTest {
 
         @Override
         public void scheduleDrain(long nanos) {}
+
+        @Override
+        public void scheduleReceiptAck(long nanos) {}
     }
 }
