@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -97,21 +96,14 @@ public final class BesideNats implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Map<String, Function<Path, Contender>> contenders = contenders();
+        Map<String, Contender.Factory> contenders = contenders();
         List<String> order = new ArrayList<>(contenders.keySet());
         Results results = new Results(order);
         for (int round = 1; round <= rounds; round++) {
             for (String name : order) {
-                Path directory = Files.createTempDirectory("peerlink-beside-");
-                try (Contender contender =
-                        Objects.requireNonNull(contenders.get(name)).apply(directory)) {
-                    System.err.printf("round %d, %s%n", round, name);
-                    StealTime steal = new StealTime();
-                    measure(contender, (row, figure) -> {
-                        System.err.printf(
-                                "  %-42s %12s   steal time %d%%%n", row.title, row.format(figure), steal.percent());
-                        results.add(row, name, figure);
-                    });
+                System.err.printf("round %d, %s%n", round, name);
+                for (boolean trims : List.of(false, true)) {
+                    measure(name, Objects.requireNonNull(contenders.get(name)), trims, results);
                 }
             }
             Collections.reverse(order);
@@ -123,29 +115,45 @@ public final class BesideNats implements Callable<Integer> {
         return 0;
     }
 
-    private Map<String, Function<Path, Contender>> contenders() {
-        Map<String, Function<Path, Contender>> all = new LinkedHashMap<>();
-        all.put(
-                "PeerLink",
-                directory -> new PeerLinkCluster(Path.of("bin/target/dist").toAbsolutePath(), directory));
+    private Map<String, Contender.Factory> contenders() {
+        Map<String, Contender.Factory> all = new LinkedHashMap<>();
+        all.put("PeerLink", (directory, trims) -> new PeerLinkCluster(PeerLinkCluster.CHECKOUT, directory, trims));
         if (nats.contains(Nats.SYNCED)) {
-            all.put("NATS, synced", directory -> new NatsCluster(directory, true));
+            all.put("NATS, synced", (directory, trims) -> new NatsCluster(directory, true, trims));
         }
         if (nats.contains(Nats.UNSYNCED)) {
-            all.put("NATS, not synced", directory -> new NatsCluster(directory, false));
+            all.put("NATS, not synced", (directory, trims) -> new NatsCluster(directory, false, trims));
         }
-        distributions.forEach(
-                (name, home) -> all.put(name, directory -> new PeerLinkCluster(home.toAbsolutePath(), directory)));
+        distributions.forEach((name, home) ->
+                all.put(name, (directory, trims) -> new PeerLinkCluster(home.toAbsolutePath(), directory, trims)));
         return all;
     }
 
-    private void measure(Contender contender, ObjDoubleConsumer<Row> result) throws IOException, InterruptedException {
+    /** Runs the rows with or without trimming on a new cluster. */
+    private void measure(String name, Contender.Factory factory, boolean trims, Results results)
+            throws IOException, InterruptedException {
+        List<Row> selected =
+                rows.stream().filter(row -> row.trims() == trims).sorted().toList();
+        if (selected.isEmpty()) {
+            return;
+        }
+        try (Contender contender = factory.create(Files.createTempDirectory("peerlink-beside-"), trims)) {
+            StealTime steal = new StealTime();
+            measure(contender, selected, (row, figure) -> {
+                System.err.printf("  %-42s %12s   steal time %d%%%n", row.title, row.format(figure), steal.percent());
+                results.add(row, name, figure);
+            });
+        }
+    }
+
+    private void measure(Contender contender, List<Row> selected, ObjDoubleConsumer<Row> result)
+            throws IOException, InterruptedException {
         long begun = System.nanoTime();
         contender.start();
         contender.send();
         double startSeconds = (System.nanoTime() - begun) / 1e9;
         boolean warm = !(contender instanceof PeerLinkCluster);
-        for (Row row : EnumSet.copyOf(rows)) {
+        for (Row row : selected) {
             if (row.compareTo(Row.COLD) > 0 && !warm) {
                 warmUp(contender);
                 warm = true;
@@ -156,11 +164,16 @@ public final class BesideNats implements Callable<Integer> {
                 case FAILOVER -> result.accept(row, failoverGapSeconds(contender));
                 default -> {
                     if (contender.supports(row.load())) {
-                        result.accept(row, run(contender, row.load(), warmUp, seconds));
+                        result.accept(row, run(contender, row.load(), warmUpSeconds(row), seconds));
                     }
                 }
             }
         }
+    }
+
+    /** The mesh needs longer, because its generator has much code to compile, and trimming starts only after the retention. */
+    private int warmUpSeconds(Row row) {
+        return row.load().workload().equals("mesh") ? warmUp + Contender.SHORT_HISTORY_SECONDS : warmUp;
     }
 
     /** Runs two loads, because many small log entries and few large ones exercise different code. */

@@ -1,9 +1,18 @@
 package io.peerlink.benchmarks.nats;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** A cluster of three servers on loopback that the comparison measures. Not thread-safe. */
 interface Contender extends AutoCloseable {
+    int SHORT_HISTORY_SECONDS = 10;
+
+    /** Creates a cluster in a directory. If {@code trims}, it keeps its history for {@link #SHORT_HISTORY_SECONDS}. */
+    @FunctionalInterface
+    interface Factory {
+        Contender create(Path directory, boolean trims);
+    }
+
     /** Starts the servers, and returns without waiting for them. */
     void start() throws IOException;
 

@@ -35,6 +35,7 @@ final class NatsCluster implements Contender {
 
     private final Path directory;
     private final boolean synced;
+    private final boolean trims;
     private final List<Integer> ports = freePorts(2 * SERVERS);
     private final List<Process> processes = new ArrayList<>();
     private @Nullable Connection connection;
@@ -42,7 +43,8 @@ final class NatsCluster implements Contender {
     private long sent;
 
     /** @param synced whether a majority syncs each message before it is acknowledged; by default NATS syncs every two minutes */
-    NatsCluster(Path directory, boolean synced) {
+    NatsCluster(Path directory, boolean synced, boolean trims) {
+        this.trims = trims;
         this.directory = directory;
         this.synced = synced;
     }
@@ -130,6 +132,7 @@ final class NatsCluster implements Contender {
                 load.workload()));
         command.addAll(List.of("--servers", String.join(",", urls(0))));
         command.addAll(List.of("--duration", String.valueOf(seconds), "--warmup", String.valueOf(warmUpSeconds)));
+        command.addAll(List.of("--max-age", String.valueOf(trims ? SHORT_HISTORY_SECONDS : 0)));
         command.addAll(load.options());
         return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     }

@@ -22,12 +22,16 @@ import io.peerlink.cli.local.Polling;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
@@ -54,7 +58,12 @@ public final class NatsLoad implements Callable<Integer> {
 
     private static final int PREFETCH = 500;
 
-    @Parameters(description = "send, latency, deliver or queue")
+    /** As in {@code peerlink bench mesh} and {@code bench scatter}. */
+    private static final int MESH_PEERS = 100;
+
+    private static final int SCATTER_RECIPIENTS = 2_000;
+
+    @Parameters(description = "send, latency, deliver, queue, mesh or scatter")
     private String workload = "";
 
     @Option(names = "--servers", required = true, split = ",")
@@ -84,6 +93,12 @@ public final class NatsLoad implements Callable<Integer> {
 
     @Option(names = "--warmup", description = "seconds", defaultValue = "5")
     private int warmUp;
+
+    @Option(
+            names = "--max-age",
+            description = "seconds that the stream keeps a message; 0 means no limit",
+            defaultValue = "0")
+    private int maxAge;
 
     private final Histogram micros = new ConcurrentHistogram(3);
     private final AtomicLong failures = new AtomicLong();
@@ -125,13 +140,11 @@ public final class NatsLoad implements Callable<Integer> {
         servers = List.of(servers.get(leaderOf(STREAM, first)));
         switch (workload) {
             case "latency" -> inFlight = 1;
-            case "deliver" -> receive();
+            case "deliver" -> receive(STREAM, STREAM + ".>", () -> {});
             case "queue" -> work(management);
             default -> {}
         }
-        for (int i = 0; i < senders; i++) {
-            startSender(connect().jetStream(), STREAM + '.' + i);
-        }
+        startSenders();
         TimeUnit.SECONDS.sleep(warmUp);
         long confirmedBefore = confirmedJobs(management);
         long start = System.nanoTime();
@@ -143,6 +156,43 @@ public final class NatsLoad implements Callable<Integer> {
         stopped = true;
         report(count / seconds);
         return count == 0 ? 1 : 0;
+    }
+
+    private void startSenders() throws IOException, InterruptedException, JetStreamApiException {
+        switch (workload) {
+            case "mesh" -> startMesh();
+            case "scatter" -> {
+                AtomicLong sent = new AtomicLong();
+                startSender(connect().jetStream(), () -> subject(sent.getAndIncrement() % SCATTER_RECIPIENTS));
+            }
+            default -> {
+                for (int i = 0; i < senders; i++) {
+                    String subject = subject(i);
+                    startSender(connect().jetStream(), () -> subject);
+                }
+            }
+        }
+    }
+
+    private static String subject(long number) {
+        return STREAM + '.' + number;
+    }
+
+    /** Each peer has a connection, a subject and a replicated consumer. NATS has no receipts. */
+    private void startMesh() throws IOException, InterruptedException, JetStreamApiException {
+        Semaphore undelivered = new Semaphore(inFlight);
+        List<JetStream> peers = new ArrayList<>();
+        for (int peer = 0; peer < MESH_PEERS; peer++) {
+            peers.add(receive("peer-" + peer, subject(peer), undelivered::release));
+        }
+        SplittableRandom random = new SplittableRandom(1);
+        LongConsumer sendOne = dueNanos -> {
+            undelivered.acquireUninterruptibly();
+            int from = random.nextInt(MESH_PEERS);
+            int to = (from + 1 + random.nextInt(MESH_PEERS - 1)) % MESH_PEERS;
+            send(peers.get(from), subject(to), rate == 0 ? System.nanoTime() : dueNanos, () -> {});
+        };
+        startThread(() -> pace(sendOne));
     }
 
     private boolean isQueue() {
@@ -165,6 +215,7 @@ public final class NatsLoad implements Callable<Integer> {
                     management.deleteStream(STREAM);
                 }
                 management.addStream(stream(STREAM)
+                        .maxAge(Duration.ofSeconds(maxAge))
                         .retentionPolicy(isQueue() ? RetentionPolicy.WorkQueue : RetentionPolicy.Limits)
                         .build());
                 return true;
@@ -176,9 +227,10 @@ public final class NatsLoad implements Callable<Integer> {
     }
 
     /** The consumer is durable, so its confirmations are replicated as PeerLink's are. */
-    private void receive() throws IOException, InterruptedException, JetStreamApiException {
+    private JetStream receive(String consumer, String subject, Runnable then)
+            throws IOException, InterruptedException, JetStreamApiException {
         PushSubscribeOptions options = PushSubscribeOptions.builder()
-                .durable(STREAM)
+                .durable(consumer)
                 .configuration(ConsumerConfiguration.builder()
                         .ackPolicy(AckPolicy.All)
                         .maxAckPending(UNCONFIRMED_MAX)
@@ -192,8 +244,10 @@ public final class NatsLoad implements Callable<Integer> {
                 message.ack();
             }
             record(ByteBuffer.wrap(message.getData()).getLong());
+            then.run();
         };
-        connection.jetStream().subscribe(STREAM + ".>", dispatcher, handler, false, options);
+        connection.jetStream().subscribe(subject, dispatcher, handler, false, options);
+        return connection.jetStream();
     }
 
     /** A work-queue stream requires an acknowledgement for each message. */
@@ -224,21 +278,28 @@ public final class NatsLoad implements Callable<Integer> {
         return state.getLastSequence() - state.getMsgCount();
     }
 
-    private void startSender(JetStream stream, String subject) {
+    private void startSender(JetStream stream, Supplier<String> subject) {
         if (rate == 0 && !isQueue()) {
             for (int i = 0; i < inFlight; i++) {
                 keepSending(stream, subject);
             }
             return;
         }
-        Thread sender = new Thread(isQueue() ? () -> produce(stream, subject) : () -> pace(stream, subject), "sender");
+        startThread(
+                isQueue()
+                        ? () -> produce(stream, subject.get())
+                        : () -> pace(due -> send(stream, subject.get(), due, () -> {})));
+    }
+
+    private static void startThread(Runnable sending) {
+        Thread sender = new Thread(sending, "sender");
         sender.setDaemon(true);
         sender.start();
     }
 
-    private void keepSending(JetStream stream, String subject) {
+    private void keepSending(JetStream stream, Supplier<String> subject) {
         if (!stopped) {
-            send(stream, subject, System.nanoTime(), () -> keepSending(stream, subject));
+            send(stream, subject.get(), System.nanoTime(), () -> keepSending(stream, subject));
         }
     }
 
@@ -251,13 +312,13 @@ public final class NatsLoad implements Callable<Integer> {
         }
     }
 
-    private void pace(JetStream stream, String subject) {
-        long step = TimeUnit.SECONDS.toNanos(1) / rate;
+    private void pace(LongConsumer sendOne) {
+        long step = rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate;
         for (long due = System.nanoTime(); !stopped; due += step) {
             for (long early = due - System.nanoTime(); early > 0; early = due - System.nanoTime()) {
                 LockSupport.parkNanos(early);
             }
-            send(stream, subject, due, () -> {});
+            sendOne.accept(due);
         }
     }
 
@@ -266,7 +327,7 @@ public final class NatsLoad implements Callable<Integer> {
         stream.publishAsync(subject, body).whenComplete((acknowledged, failure) -> {
             if (failure != null && !stopped) {
                 failures.incrementAndGet();
-            } else if (!workload.equals("deliver")) {
+            } else if (!workload.equals("deliver") && !workload.equals("mesh")) {
                 record(dueNanos);
             }
             then.run();

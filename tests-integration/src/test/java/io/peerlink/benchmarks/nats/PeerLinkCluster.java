@@ -13,19 +13,26 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Three routers of a distribution, loaded by that distribution's own {@code peerlink bench}. */
+/** Three routers of a distribution, loaded by that distribution's own {@code peerlink bench} if it has the workload. */
 final class PeerLinkCluster implements Contender {
+    static final Path CHECKOUT = Path.of("bin/target/dist").toAbsolutePath();
+
+    /** No release has these workloads, but they need only its protocol. */
+    private static final Set<String> UNRELEASED_WORKLOADS = Set.of("mesh", "scatter");
+
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Path distribution;
     private final LocalCluster routers;
     private @Nullable PeerLinkClient client;
 
-    PeerLinkCluster(Path distribution, Path directory) {
+    PeerLinkCluster(Path distribution, Path directory, boolean trims) {
         this.distribution = distribution;
-        this.routers = LocalCluster.prepare(distribution, directory, 3, "");
+        this.routers = LocalCluster.prepare(
+                distribution, directory, 3, trims ? "retention.history = " + SHORT_HISTORY_SECONDS + "s" : "");
     }
 
     @Override
@@ -73,7 +80,8 @@ final class PeerLinkCluster implements Contender {
 
     @Override
     public ProcessBuilder generator(Load load, int warmUpSeconds, int seconds) {
-        return new Bench(distribution, routers.servers(), Optional.empty())
+        Path generator = UNRELEASED_WORKLOADS.contains(load.workload()) ? CHECKOUT : distribution;
+        return new Bench(generator, routers.servers(), Optional.empty())
                 .process(load.workload(), seconds, warmUpSeconds, load.options());
     }
 

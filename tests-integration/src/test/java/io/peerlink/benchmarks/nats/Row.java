@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of the comparison, in the order in which one cluster runs them. */
+/** The rows of the comparison, in the order in which they run. */
 enum Row {
     START("Start to first acknowledged send", "s", null),
     COLD("Sends in the first 15 s after a start", "/s", Load.rate("send")),
@@ -19,7 +19,12 @@ enum Row {
     DELIVERED("Delivered and confirmed", "/s", Load.rate("deliver", "--own-connections")),
     JOBS("Jobs confirmed by 8 workers", "/s", Load.rate("queue")),
     LARGE("Sends of 1 KiB, 1,000 in flight", "/s", Load.rate("send", "--size", "1024")),
-    FAILOVER("Gap when the leader is killed", "s", null);
+    MESH("100 peers write to each other", "/s", Load.rate("mesh")),
+    MESH_PACED("The mesh at 1,000/s, p99", "ms", new Load("mesh", List.of("--rate", "1000"), "p99_us")),
+    SCATTER("Sends to 2,000 offline peers", "/s", Load.rate("scatter")),
+    FAILOVER("Gap when the leader is killed", "s", null),
+    TRIMMED_MESH("The mesh while trimming", "/s", MESH.load),
+    TRIMMED_MESH_PACED("The mesh at 1,000/s while trimming, p99", "ms", MESH_PACED.load);
 
     final String title;
     final String unit;
@@ -36,6 +41,11 @@ enum Row {
     /** Returns the row's workload. {@link #START} and {@link #FAILOVER} have none. */
     Load load() {
         return Objects.requireNonNull(load, title);
+    }
+
+    /** Returns true if the row needs a cluster that keeps its history for only {@link Contender#SHORT_HISTORY_SECONDS}. */
+    boolean trims() {
+        return compareTo(FAILOVER) > 0;
     }
 
     boolean higherIsBetter() {
