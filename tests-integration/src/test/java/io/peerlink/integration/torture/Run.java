@@ -64,7 +64,7 @@ final class Run implements AutoCloseable {
         this.plan = plan;
         Path directory = plan.directory();
         ground = Environment.setUp(FaultCatalogue.needs(plan.faults()), plan.routers(), directory);
-        cluster = LocalCluster.prepare(plan.home(), ground.clusterDirectory(), places(plan, ground), CONFIG)
+        cluster = LocalCluster.prepare(plan.home(), ground.clusterDirectory(), places(plan, ground), config(plan))
                 .operatedBy(Members.OPERATOR)
                 .withWeb();
         history = new HistoryWriter(directory.resolve("nemesis.history"));
@@ -83,6 +83,13 @@ final class Run implements AutoCloseable {
         stage = new Stage(cluster, clients, ground, proxies);
         onExit = new Thread(this::killAll, "kill-all");
         Runtime.getRuntime().addShutdownHook(onExit);
+    }
+
+    private static String config(RunPlan plan) {
+        return CONFIG
+                + plan.history()
+                        .map(kept -> "retention.history = " + kept.toSeconds() + "s\n")
+                        .orElse("");
     }
 
     private static List<RouterPlacement> places(RunPlan plan, Environment ground) {
@@ -106,6 +113,9 @@ final class Run implements AutoCloseable {
 
     /** Performs the run. If it throws, the history files cover everything up to the failure. */
     void perform() {
+        plan.history()
+                .ifPresent(kept -> history.append(
+                        Event.of(Kind.RETENTION, Op.NONE, -1, 0, 0).extra(kept.toNanos())));
         proxies.start();
         stage.restoreCluster();
         try (JobProducer producer = plan.cast().hasQueue() ? new JobProducer(settings, history) : null) {

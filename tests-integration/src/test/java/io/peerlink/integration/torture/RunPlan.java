@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param routers the number of routers
  * @param cast the numbers of clients, peers and groups
  * @param paceMs a peer's pause between two requests
+ * @param history the routers' {@code retention.history}, if the run should trim messages
  * @param faults the names of the faults to inject
  * @param plant the bug to plant
  */
@@ -29,6 +30,7 @@ record RunPlan(
         int routers,
         ClientSettings.Cast cast,
         int paceMs,
+        Optional<Duration> history,
         List<String> faults,
         Optional<Plant> plant) {
     RunPlan {
@@ -45,6 +47,7 @@ record RunPlan(
                 3,
                 new ClientSettings.Cast(3, 4, 3, true),
                 20,
+                Optional.empty(),
                 FaultCatalogue.names(),
                 Optional.empty());
     }
@@ -59,6 +62,7 @@ record RunPlan(
                 bug.routers(),
                 new ClientSettings.Cast(bug.needsQueue() ? 2 : 1, 4, 3, bug.needsQueue()),
                 10,
+                bug.history(),
                 bug.faults(),
                 Optional.of(bug));
     }
@@ -72,6 +76,7 @@ record RunPlan(
         return "tests-integration/torture --seconds " + time.toSeconds() + " --seed " + seed + " --nodes " + routers
                 + " --clients " + cast.clients() + " --peers " + cast.peersPerClient() + " --groups " + cast.groups()
                 + " --pace-ms " + paceMs
+                + history.map(kept -> " --history-seconds " + kept.toSeconds()).orElse("")
                 + (faults.isEmpty() ? " --faults none" : " --faults " + String.join(",", faults))
                 + plant.map(bug -> " --plant " + bug.name()).orElse("");
     }

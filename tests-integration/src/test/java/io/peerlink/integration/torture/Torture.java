@@ -48,6 +48,9 @@ public final class Torture implements Callable<Integer> {
     @Option(names = "--pace-ms", description = "pause of a peer between two requests (default 20; 10 with a plant)")
     private @Nullable Integer paceMs;
 
+    @Option(names = "--history-seconds", description = "retention.history, so that the routers trim during the run")
+    private @Nullable Integer historySeconds;
+
     @Option(names = "--faults", split = ",", description = "names, or 'none'; default: all that can happen here")
     private @Nullable List<String> faults;
 
@@ -139,6 +142,7 @@ public final class Torture implements Callable<Integer> {
                         groups != null ? groups : cast.groups(),
                         cast.hasQueue()),
                 paceMs != null ? paceMs : usual.paceMs(),
+                historySeconds != null ? Optional.of(Duration.ofSeconds(historySeconds)) : usual.history(),
                 faults != null
                         ? faults.stream().filter(name -> !name.equals("none")).toList()
                         : usual.faults(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.peerlink.integration.structure.Checkout;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -47,7 +48,8 @@ final class TortureIT {
     @Execution(ExecutionMode.CONCURRENT)
     @Tag("long")
     void mixOfFaultsViolatesNoInvariant() {
-        Trial trial = run(TIME, Long.getLong("torture.seed", System.currentTimeMillis() % 1_000_000), FAULTS);
+        Trial trial = run(
+                TIME, Long.getLong("torture.seed", System.currentTimeMillis() % 1_000_000), FAULTS, Optional.empty());
         assertThat(trial.verdict().line())
                 .matches("acknowledged [0-9]+, lost 0, doubled 0, out of order 0, untruthful receipts 0, diverged 0,"
                         + " faults [0-9]+ in [0-9]+ kinds, longest gap [0-9]+ ms");
@@ -59,7 +61,7 @@ final class TortureIT {
     void shortRunOfCommonFaultsViolatesNoInvariant() {
         List<String> faults =
                 List.of("kill-leader", "kill-client", "pause-leader", "pause-client", "reset-connections");
-        run(Duration.ofSeconds(25), 2, faults).deleteFiles();
+        run(Duration.ofSeconds(25), 2, faults, Optional.empty()).deleteFiles();
     }
 
     /**
@@ -69,11 +71,20 @@ final class TortureIT {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void leaderRecoversFromLostAppendResponses() {
-        Trial trial = run(Duration.ofSeconds(15), 1, List.of("lost-answers"));
+        Trial trial = run(Duration.ofSeconds(15), 1, List.of("lost-answers"), Optional.empty());
         trial.deleteFiles();
     }
 
-    private static Trial run(Duration time, long seed, List<String> faults) {
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    @Tag("long")
+    void trimmingUnderFaultsViolatesNoInvariant() {
+        List<String> faults = List.of("kill-leader", "pause-leader", "pause-client", "slow-consumer", "lost-answers");
+        run(Duration.ofSeconds(30), 3, faults, Optional.of(Duration.ofSeconds(3)))
+                .deleteFiles();
+    }
+
+    private static Trial run(Duration time, long seed, List<String> faults, Optional<Duration> history) {
         RunPlan minute = RunPlan.unplanted(Checkout.root(), seed);
         Trial trial = Trial.of(new RunPlan(
                 minute.home(),
@@ -83,6 +94,7 @@ final class TortureIT {
                 minute.routers(),
                 minute.cast(),
                 PACE_MS,
+                history,
                 faults,
                 minute.plant()));
         new Report(System.out).print(trial);

@@ -7,7 +7,7 @@ import io.peerlink.integration.torture.history.Op;
 
 /**
  * I6: all peers see the same message at each sequence of a conversation, each receives increasing sequences, and stored direct
- * conversations have no gaps.
+ * conversations have no gaps unless they are trimmed.
  */
 final class AgreedOrder extends Invariant {
     private final LongIndex<long[]> stored = new LongIndex<>();
@@ -45,7 +45,7 @@ final class AgreedOrder extends Invariant {
     @Override
     void atEnd(Ledger ledger) {
         for (long[] seen : stored.all()) {
-            if (seen[0] != seen[1]) {
+            if (seen[0] != seen[1] && !ledger.trims()) {
                 violated(() -> "a conversation whose last message is " + seen[1] + " holds " + seen[0]);
             }
         }

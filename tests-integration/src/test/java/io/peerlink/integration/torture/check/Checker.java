@@ -168,7 +168,7 @@ public final class Checker {
                 ledger.events(),
                 gap.acknowledged(),
                 faults.count(),
-                coverage.missing(),
+                coverage.missing(ledger),
                 traffic,
                 jobs,
                 violations,

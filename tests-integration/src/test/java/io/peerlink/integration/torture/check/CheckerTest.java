@@ -102,6 +102,32 @@ final class CheckerTest {
                 .anyMatch(violation -> violation.invariant().startsWith(invariant + " "));
     }
 
+    /** Stores only the second of two messages. Events are 1,000 ns apart. */
+    private void firstMessageTrimmed(long retentionNanos) {
+        add(event(Kind.RETENTION, 0).extra(retentionNanos));
+        message(1);
+        message(2);
+        add(event(Kind.STORED, 1)
+                .in(CONVERSATION)
+                .other(1)
+                .code(1)
+                .number(2)
+                .place(2)
+                .hash(2));
+    }
+
+    @Test
+    void messageMayLeaveTheHistoryAfterTheRetention() {
+        firstMessageTrimmed(5_000);
+        assertThat(verdict().violations()).isEmpty();
+    }
+
+    @Test
+    void messageTrimmedWithinTheRetentionIsLost() {
+        firstMessageTrimmed(1_000_000);
+        assertViolated("I1");
+    }
+
     @Test
     void validHistoryPasses() {
         message(1);

@@ -3,6 +3,7 @@ package io.peerlink.integration.torture.check;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -28,6 +29,8 @@ final class Coverage {
         }
     }
 
+    private static final int TRIMMED_MIN = 50;
+
     private final Map<Operation, Long> counts = new EnumMap<>(Operation.class);
 
     void on(Event event) {
@@ -50,7 +53,21 @@ final class Coverage {
     }
 
     /** Lists the operations that were too rare to prove anything. */
-    List<String> missing() {
+    List<String> missing(Ledger ledger) {
+        List<String> missing = new ArrayList<>(rareOperations());
+        if (ledger.trims()) {
+            Traffic.require(missing, trimmed(ledger), "direct messages trimmed", TRIMMED_MIN);
+        }
+        return missing;
+    }
+
+    private static long trimmed(Ledger ledger) {
+        return ledger.sends().stream()
+                .filter(sent -> sent.isAccepted() && !sent.stored && !Names.isGroup(sent.conversation))
+                .count();
+    }
+
+    private List<String> rareOperations() {
         return Arrays.stream(Operation.values())
                 .filter(deed -> count(deed) < deed.wanted)
                 .map(deed -> count(deed) + " " + deed.what + " (of at least " + deed.wanted + ")")

@@ -15,7 +15,9 @@ import io.peerlink.client.Receipt;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.JobEvents;
 import io.peerlink.integration.torture.history.JobEvents.Settlement;
+import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
+import io.peerlink.integration.torture.history.Op;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,19 @@ final class JobCheckerTest {
         assertThat(Checker.check(events).violations())
                 .extracting(violation -> violation.invariant().substring(0, 3))
                 .containsExactly(invariants);
+    }
+
+    @Test
+    void aJobMayBeTrimmedOnlyInATrimmingRunAndWithAReceipt() {
+        started(0, 1, CONFIRMED);
+        events.add(JobEvents.trimmed(JOB));
+        Event retention = Event.of(Kind.RETENTION, Op.NONE, -1, 0, 0).extra(1);
+        events.add(retention);
+        assertViolates("I22");
+        events.add(JobEvents.receipt(JOB, Receipt.Kind.DELIVERED, 0));
+        assertViolates();
+        events.remove(retention);
+        assertViolates("I22");
     }
 
     /** Worker 0 is paused past its lease, and worker 1 confirms the job. */

@@ -19,6 +19,7 @@ public final class JobCounts {
     private long started;
     private long timedOut;
     private long notCounted;
+    private long trimmed;
 
     JobCounts() {}
 
@@ -29,6 +30,7 @@ public final class JobCounts {
             case JOB_SETTLED -> notCounted += JobEvents.settlement(event) == Settlement.LEASE_LOST ? 1 : 0;
             case JOB_ATTEMPT -> timedOut += JobEvents.result(event) == Result.TIMED_OUT ? 1 : 0;
             case JOB_STATUS -> states.merge(JobEvents.state(event), 1L, Long::sum);
+            case JOB_TRIMMED -> trimmed++;
             default -> {}
         }
     }
@@ -41,16 +43,17 @@ public final class JobCounts {
     public List<String> missing() {
         List<String> missing = new ArrayList<>();
         Traffic.require(missing, acknowledged, "jobs acknowledged", JOBS_MIN);
-        Traffic.require(missing, count(State.CONFIRMED), "jobs confirmed", 1);
+        Traffic.require(missing, count(State.CONFIRMED) + trimmed, "jobs confirmed", 1);
         Traffic.require(missing, count(State.DEAD), "jobs failed", 1);
-        Traffic.require(missing, count(State.EXPIRED), "jobs expired", 1);
+        Traffic.require(missing, count(State.EXPIRED) + trimmed, "jobs expired", 1);
         return missing;
     }
 
     @Override
     public String toString() {
         return "queue: " + acknowledged + " jobs acknowledged, " + count(State.CONFIRMED) + " confirmed, "
-                + count(State.DEAD) + " failed, " + count(State.EXPIRED) + " expired, " + started
+                + count(State.DEAD) + " failed, " + count(State.EXPIRED) + " expired, "
+                + (trimmed == 0 ? "" : trimmed + " trimmed, ") + started
                 + " attempts started, " + timedOut + " leases timed out, " + notCounted + " results did not count";
     }
 }

@@ -17,6 +17,8 @@ final class JobRecords {
 
     @Nullable Event status;
 
+    boolean isTrimmed;
+
     private final long sequence;
 
     JobRecords(long sequence) {
@@ -30,6 +32,7 @@ final class JobRecords {
             case JOB_RECEIPT -> receipts.add(event);
             case JOB_ATTEMPT -> attempts.add(event);
             case JOB_STATUS -> status = event;
+            case JOB_TRIMMED -> isTrimmed = true;
             default -> {}
         }
     }

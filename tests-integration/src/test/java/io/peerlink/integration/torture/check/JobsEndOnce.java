@@ -39,7 +39,9 @@ final class JobsEndOnce extends Invariant {
     void atEnd(Ledger ledger) {
         for (JobRecords job : ledger.jobs()) {
             Event status = job.status;
-            if (status == null) {
+            if (job.isTrimmed) {
+                checkTrimmed(ledger, job);
+            } else if (status == null) {
                 violated(() -> job + " has no final status");
             } else if (!isJustified(job, status)) {
                 violated(() -> job + " is " + JobEvents.state(status) + " after the attempts "
@@ -47,6 +49,21 @@ final class JobsEndOnce extends Invariant {
             } else {
                 checkReceipt(job, JobEvents.state(status));
                 checkWorkers(job);
+            }
+        }
+    }
+
+    /** Only the receipt and the workers' records remain of a trimmed job. A dead letter is never trimmed. */
+    private void checkTrimmed(Ledger ledger, JobRecords job) {
+        if (!ledger.trims()) {
+            violated(() -> job + " is gone, although the run keeps all history");
+        } else if (job.receipts.isEmpty()) {
+            violated(() -> job + " was trimmed, but has no receipt");
+        } else {
+            Receipt.Kind kind = Codes.receipt(job.receipts.get(0).code());
+            boolean confirmed = job.starts.stream().anyMatch(start -> JobEvents.result(start) == Result.CONFIRMED);
+            if (kind == Receipt.Kind.FAILED || (kind == Receipt.Kind.DELIVERED && !confirmed)) {
+                violated(() -> job + " was trimmed with the receipt " + kind);
             }
         }
     }

@@ -15,13 +15,8 @@ final class Lane {
     private long[] inboxSequences = new long[64];
     private int highest;
 
-    /** The times of the requested read marks, and the highest sequence requested up to each time. */
-    private long[] markedAt = new long[4];
-
-    private long[] markedUpTo = new long[4];
-    private int marks;
-    /** The highest sequence of an accepted read mark. */
-    long readAccepted;
+    final ReadMarks requestedMarks = new ReadMarks();
+    final ReadMarks acceptedMarks = new ReadMarks();
 
     Lane(int receiver, int conversation) {
         this.receiver = receiver;
@@ -56,22 +51,5 @@ final class Lane {
 
     int highest() {
         return highest;
-    }
-
-    void markAsked(long place, long nanos) {
-        if (marks == markedAt.length) {
-            markedAt = Arrays.copyOf(markedAt, 2 * marks);
-            markedUpTo = Arrays.copyOf(markedUpTo, 2 * marks);
-        }
-        markedAt[marks] = nanos;
-        markedUpTo[marks] = Math.max(place, marks == 0 ? 0 : markedUpTo[marks - 1]);
-        marks++;
-    }
-
-    /** Returns the highest read mark that the receiver had requested before this time. */
-    long markedBefore(long nanos) {
-        int found = Arrays.binarySearch(markedAt, 0, marks, nanos);
-        int count = found < 0 ? -found - 1 : found;
-        return count == 0 ? 0 : markedUpTo[count - 1];
     }
 }

@@ -27,6 +27,8 @@ final class Ledger {
     private final LongIndex<List<Sent>> ownMessages = new LongIndex<>();
     private final Memberships memberships = new Memberships();
     private long events;
+    private long endNanos;
+    private long retentionNanos;
     private boolean historyRead;
 
     /** Packs a request's identity into a key. A run's request and session numbers stay far below the limits of this packing. */
@@ -40,6 +42,7 @@ final class Ledger {
 
     void on(Event event) {
         events++;
+        endNanos = event.nanos();
         switch (event.kind()) {
             case INVOKE -> invoked(event);
             case OK, FAIL, UNKNOWN -> ended(event);
@@ -47,8 +50,9 @@ final class Ledger {
                 firstShown.computeIfAbsent(key(event.peer(), event.life(), 0), event::nanos);
                 presented(event);
             }
-            case JOB_SENT, JOB_STARTED, JOB_SETTLED, JOB_RECEIPT, JOB_ATTEMPT, JOB_STATUS ->
+            case JOB_SENT, JOB_STARTED, JOB_SETTLED, JOB_RECEIPT, JOB_ATTEMPT, JOB_STATUS, JOB_TRIMMED ->
                 job(event).add(event);
+            case RETENTION -> retentionNanos = event.extra();
             case STORED -> {
                 historyRead = true;
                 Sent message = sent(event);
@@ -91,7 +95,7 @@ final class Ledger {
             otherRequests.put(key(event.peer(), event.life(), event.number()), event.nanos());
         }
         if (event.op() == Op.READ) {
-            lane(event.peer(), event.conversation()).markAsked(event.place(), event.nanos());
+            lane(event.peer(), event.conversation()).requestedMarks.add(event.place(), event.nanos());
         }
         memberships.on(event);
     }
@@ -110,8 +114,7 @@ final class Ledger {
         } else if (event.op() == Op.READ
                 && event.kind() == io.peerlink.integration.torture.history.Kind.OK
                 && !isOfEarlierLife(event)) {
-            Lane lane = lane(event.peer(), event.conversation());
-            lane.readAccepted = Math.max(lane.readAccepted, event.place());
+            lane(event.peer(), event.conversation()).acceptedMarks.add(event.place(), event.nanos());
         }
         memberships.on(event);
     }
@@ -194,6 +197,21 @@ final class Ledger {
     /** Whether the stored history was read after the run. */
     boolean historyRead() {
         return historyRead;
+    }
+
+    /** Returns true if the run has a retention so short that the routers trim messages. */
+    boolean trims() {
+        return retentionNanos > 0;
+    }
+
+    /** Returns the earliest time at which the routers may trim the message. */
+    long keptUntil(Sent message) {
+        return trims() ? message.invoked + retentionNanos : Sent.NEVER;
+    }
+
+    /** Returns the time of the last event. */
+    long endNanos() {
+        return endNanos;
     }
 
     long events() {

@@ -5,7 +5,7 @@ import io.peerlink.integration.torture.history.Kind;
 import io.peerlink.integration.torture.history.Names;
 
 /**
- * I1: a message that was acknowledged or received is in the stored history. Every recipient gets it, unless its sender gets an EXPIRED
+ * I1: a message that was acknowledged or received stays in the stored history for the retention. Every recipient gets it, unless its sender gets an EXPIRED
  * receipt.
  */
 final class NoAckedLoss extends Invariant {
@@ -31,7 +31,10 @@ final class NoAckedLoss extends Invariant {
             if (settled) {
                 checkPresented(ledger, message);
             }
-            if (ledger.historyRead() && !message.stored && !Names.isGroup(message.conversation)) {
+            if (ledger.historyRead()
+                    && !message.stored
+                    && ledger.endNanos() < ledger.keptUntil(message)
+                    && !Names.isGroup(message.conversation)) {
                 violated(() -> message + " is not in the stored history");
             }
         }

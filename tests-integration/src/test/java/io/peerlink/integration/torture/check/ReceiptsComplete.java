@@ -7,7 +7,7 @@ import io.peerlink.integration.torture.history.Names;
 import java.util.BitSet;
 import java.util.List;
 
-/** I11: after quiescence, every sender has a receipt for each message that was received or marked read. */
+/** I11: after quiescence, every sender has a receipt for each message that was received, or marked read within the retention. */
 final class ReceiptsComplete extends Invariant {
     private boolean settled;
 
@@ -72,7 +72,9 @@ final class ReceiptsComplete extends Invariant {
             if (!here.delivered.get(index)) {
                 violated(() ->
                         "the sender of " + message + " does not know that " + Names.peer(lane.receiver) + " has it");
-            } else if (place <= lane.readAccepted && message.sender != lane.receiver && !here.read.get(index)) {
+            } else if (place <= lane.acceptedMarks.before(ledger.keptUntil(message))
+                    && message.sender != lane.receiver
+                    && !here.read.get(index)) {
                 violated(() ->
                         "the sender of " + message + " does not know that " + Names.peer(lane.receiver) + " read it");
             }

@@ -80,7 +80,7 @@ final class TruthfulReceipts extends Invariant {
 
     private void checkRead(Ledger ledger, Sent message, Lane shown, Heard receipt) {
         checkShown(ledger, message, shown, receipt);
-        if (shown.markedBefore(receipt.nanos()) < message.place
+        if (shown.requestedMarks.before(receipt.nanos()) < message.place
                 && ledger.memberships().isOwedOrGiven(message, shown)) {
             violated(() -> message + " is told " + Receipt.Kind.READ + " by " + Names.peer(shown.receiver)
                     + ", who had not said so: " + receipt);

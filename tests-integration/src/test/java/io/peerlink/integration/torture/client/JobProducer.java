@@ -1,5 +1,6 @@
 package io.peerlink.integration.torture.client;
 
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.JobStatus;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
@@ -13,6 +14,7 @@ import io.peerlink.integration.torture.history.Names;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
@@ -99,7 +101,14 @@ public final class JobProducer implements AutoCloseable {
     public void recordStatuses() {
         long last = info().totals().sent();
         for (long job = 1; job <= last; job++) {
-            record(job, client.status(new MessageId(TortureQueue.NAME, job)).join());
+            try {
+                record(job, client.status(new MessageId(TortureQueue.NAME, job)).join());
+            } catch (CompletionException e) {
+                if (Chronicle.codeOf(e) != ErrorCode.UNKNOWN_MESSAGE) {
+                    throw e;
+                }
+                history.append(JobEvents.trimmed(job));
+            }
         }
     }
 

@@ -75,6 +75,10 @@ public final class JobEvents {
                 .extra(expiresMs);
     }
 
+    public static Event trimmed(long job) {
+        return of(Kind.JOB_TRIMMED, job);
+    }
+
     /** Returns the result in a JOB_STARTED, JOB_SETTLED or JOB_ATTEMPT record. */
     public static JobStatus.Result result(Event event) {
         return RESULTS.get(event.code());

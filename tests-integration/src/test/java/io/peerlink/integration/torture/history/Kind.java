@@ -51,7 +51,7 @@ public enum Kind {
     ROUTE,
     /** The response to a repeat of the accepted send {@code number}: {@code place} is its sequence, or 0 if it was refused. */
     REPEATED,
-    /** The routers acknowledged job {@code place}. {@link JobEvents} encodes this kind and the following ones. */
+    /** The routers acknowledged job {@code place}. {@link JobEvents} encodes all kinds about jobs. */
     JOB_SENT,
     /** Worker {@code other} started attempt {@code number}; {@code code} is the result that it will report. */
     JOB_STARTED,
@@ -65,7 +65,11 @@ public enum Kind {
      * A job's final status: {@code code} is its state, {@code number} its attempts, {@code hash} the time at which it ended, and {@code
      * extra} the end of its TTL.
      */
-    JOB_STATUS;
+    JOB_STATUS,
+    /** The routers no longer have the status of job {@code place}. */
+    JOB_TRIMMED,
+    /** The routers keep finished messages for {@code extra} nanoseconds. Without this record, they keep them for the whole run. */
+    RETENTION;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {

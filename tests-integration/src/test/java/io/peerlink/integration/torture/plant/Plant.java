@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param like another plant for the same invariant; the suite runs one plant per invariant, and skips this one
  * @param time the time to trigger it on an idle machine: {@code # seconds: N}, by default 2
  * @param needsQueue whether the run needs a queue: {@code # queue: yes}
+ * @param history the short {@code retention.history} that the run needs: {@code # history: SECONDS}
  * @param script the rule file
  */
 public record Plant(
@@ -37,6 +38,7 @@ public record Plant(
         Optional<String> like,
         Duration time,
         boolean needsQueue,
+        Optional<Duration> history,
         Path script) {
     private static final String SECONDS = "2";
     /** The durations of successive tries, as multiples of {@code time}. */
@@ -98,6 +100,7 @@ public record Plant(
                 Optional.ofNullable(head.get("like")),
                 Duration.ofSeconds(Long.parseLong(head.getOrDefault("seconds", SECONDS))),
                 "yes".equals(head.get("queue")),
+                Optional.ofNullable(head.get("history")).map(Long::parseLong).map(Duration::ofSeconds),
                 script);
     }
 
