@@ -12,8 +12,8 @@ import org.rocksdb.Snapshot;
  * <p>Thread-safe. Readers take no lock, so they never wait for a write. Each write contains whole entries in log order.
  */
 final class WriteBehind {
-    /** The buffer size in encoded bytes. Writing a full buffer delays the next entry by a few milliseconds at most. */
-    static final int BYTES_MAX = 256 * 1024;
+    /** The buffer size in encoded bytes: about 2,000 messages that are sent alone. A larger buffer saves no more CPU time. */
+    static final int BYTES_MAX = 1 << 20;
 
     /** The database beneath the buffer. */
     interface Database {
