@@ -19,10 +19,15 @@ final class StoreMeters {
 
     static void register(MeterRegistry registry, RaftNode raft, BacklogWatch backlog) {
         StoreMeters meters = new StoreMeters(registry, raft);
-        meters.gauge("peerlink.rocksdb.table.bytes", "Size of the live RocksDB table files", StoreUsage::tableBytes);
+        meters.gauge(
+                "peerlink.rocksdb.table.bytes",
+                "Size of the live RocksDB table and blob files",
+                StoreUsage::tableBytes);
         meters.gauge("peerlink.rocksdb.memtable.bytes", "Size of the RocksDB memtables", StoreUsage::memtableBytes);
         meters.gauge(
-                "peerlink.rocksdb.reader.bytes", "Memory used by RocksDB indexes and filters", StoreUsage::readerBytes);
+                "peerlink.rocksdb.reader.bytes",
+                "Memory used by RocksDB indexes, filters and cached blocks",
+                StoreUsage::readerBytes);
         meters.gauge("peerlink.rocksdb.rows", "Estimated number of rows", StoreUsage::rows);
         meters.gauge(
                 "peerlink.rocksdb.pending.compaction.bytes",

@@ -43,6 +43,14 @@ public final class StateMachine implements AutoCloseable {
         this.store = store;
         this.checkpoints = new CheckpointWriter(store, StateMachine::content);
         this.view = new SnapshotStateView(store, memory.hashes());
+        if (usesBlobFiles(view.clusterFormat())) {
+            store.enableBlobFiles();
+        }
+    }
+
+    /** A router of an older format would neither count blob files nor free them. */
+    private static boolean usesBlobFiles(int clusterFormat) {
+        return clusterFormat >= Formats.APPLICATIONS;
     }
 
     /**
@@ -91,6 +99,9 @@ public final class StateMachine implements AutoCloseable {
         long clockMs = Math.max(view.clockMs(), batch.getTimeMs());
         long epoch = batch.getEpoch() == 0 ? view.epoch() : batch.getEpoch();
         int clusterFormat = Math.max(view.clusterFormat(), batch.getFormat());
+        if (usesBlobFiles(clusterFormat) && !usesBlobFiles(view.clusterFormat())) {
+            store.enableBlobFiles();
+        }
         Transaction transaction = store.begin();
         EntryState.Entry entry = new EntryState.Entry(position, batch.getFormat(), epoch, clusterFormat);
         EntryState state = new EntryState(transaction, entry, clockMs, memory);
@@ -132,6 +143,11 @@ public final class StateMachine implements AutoCloseable {
     /** See {@link RocksStore#compactDeletedRows}. */
     public boolean compactDeletedRows(long freeBytes) {
         return store.compactDeletedRows(freeBytes);
+    }
+
+    /** See {@link RocksStore#adjustBlobCollection}. */
+    public void adjustBlobCollection() {
+        store.adjustBlobCollection();
     }
 
     /** Returns the read interface, which is the same instance for the lifetime of the state machine. */

@@ -91,8 +91,10 @@ public final class CheckpointFiles {
         }
     }
 
+    /** Returns true for the files that hold rows. RocksDB never modifies them. */
     static boolean isTable(Path file) {
-        return file.getFileName().toString().endsWith(".sst");
+        String name = file.getFileName().toString();
+        return name.endsWith(".sst") || name.endsWith(".blob");
     }
 
     private static boolean link(Path from, Path to) {

@@ -27,12 +27,17 @@ final class DeletedRowCompaction {
 
     private final RocksDB db;
     private final ColumnFamilyHandle family;
+    private final @Nullable BlobFiles blobs;
     private final long stepBytes;
     /** The first key of the next step; null between passes over the family. */
     private byte @Nullable [] next;
 
-    /** @param stepBytes how many bytes of the deepest level one step rewrites, rounded up to whole files */
-    DeletedRowCompaction(RocksDB db, ColumnFamilyHandle family, long stepBytes) {
+    /**
+     * @param blobs the family's blob files, if it can have any
+     * @param stepBytes how many bytes of the deepest level one step rewrites, rounded up to whole files
+     */
+    DeletedRowCompaction(RocksDB db, ColumnFamilyHandle family, @Nullable BlobFiles blobs, long stepBytes) {
+        this.blobs = blobs;
         this.db = db;
         this.family = family;
         this.stepBytes = stepBytes;
@@ -46,7 +51,7 @@ final class DeletedRowCompaction {
         ColumnFamilyMetaData files = db.getColumnFamilyMetaData(family);
         byte[] first = next;
         byte[] last = endOfStep(files, first);
-        if (inputBytes(files, first, last) > freeBytes) {
+        if (inputBytes(files, first, last) + (blobs == null ? 0 : blobs.movedBytesMax()) > freeBytes) {
             return false;
         }
         // By default RocksDB leaves the last level alone, including tombstones that were moved there.
@@ -59,7 +64,11 @@ final class DeletedRowCompaction {
     }
 
     private boolean isDue() throws RocksDBException {
-        if (db.getLongProperty(family, "rocksdb.live-sst-files-size") < FAMILY_BYTES_MIN) {
+        if (blobs != null && blobs.adjustCollection()) {
+            return true;
+        }
+        if (db.getLongProperty(family, "rocksdb.live-sst-files-size") + (blobs == null ? 0 : blobs.bytes())
+                < FAMILY_BYTES_MIN) {
             return false;
         }
         Map<String, String> stored = db.getMapProperty(family, "rocksdb.aggregated-table-properties");

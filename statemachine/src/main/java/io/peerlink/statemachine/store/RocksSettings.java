@@ -9,6 +9,7 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 
@@ -19,13 +20,18 @@ final class RocksSettings implements AutoCloseable {
     /** Exceeds the length of every frequently rewritten key, so that each such key is its own prefix. */
     private static final int KEY_BYTES_MAX = 1024;
 
+    /** Four shards. Smaller ones would not hold the blocks of large rows. */
+    private static final int CACHE_SHARD_BITS = 2;
+    /** The share of the cache in which data blocks cannot evict index and filter blocks. */
+    private static final double INDEX_SHARE = 0.5;
+
     private final ArrayDeque<AbstractNativeReference> handles = new ArrayDeque<>();
     private final DBOptions database;
     private final ColumnFamilyOptions family;
     private final ColumnFamilyOptions rewritten;
 
     RocksSettings() {
-        LRUCache cache = new LRUCache(32 * MIB);
+        LRUCache cache = new LRUCache(32 * MIB, CACHE_SHARD_BITS, false, INDEX_SHARE);
         handles.push(cache);
         BloomFilter filter = new BloomFilter(10);
         handles.push(filter);
@@ -51,7 +57,14 @@ final class RocksSettings implements AutoCloseable {
         BlockBasedTableConfig tables = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setFilterPolicy(filter)
-                .setCacheIndexAndFilterBlocks(false);
+                // Indexes and filters grow with the data, so they count towards the cache. Partitions keep a miss
+                // small.
+                .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true)
+                .setPinL0FilterAndIndexBlocksInCache(true);
         family = tune(new ColumnFamilyOptions(), tables);
         handles.push(family);
         rewritten = tune(withInsertHints(), tables);

@@ -53,6 +53,7 @@ public final class RocksStore implements AutoCloseable {
     private final RowCache cache = new RowCache();
     private final LastKeyCache lastKeys = new LastKeyCache();
     private final WriteBehind writeBehind;
+    private final BlobFiles bodies;
     private final LongAdder gets = new LongAdder();
     private final LongAdder seeks = new LongAdder();
     private final LongAdder puts = new LongAdder();
@@ -80,7 +81,9 @@ public final class RocksStore implements AutoCloseable {
         // The handles are in descriptor order, with the default family first.
         Iterator<ColumnFamilyHandle> handle = opened.iterator();
         empty = handle.next();
-        present.forEach(family -> register(family, handle.next()));
+        present.forEach(family -> families.put(family, handle.next()));
+        bodies = new BlobFiles(db, handle(ColumnFamily.MESSAGES));
+        present.forEach(family -> register(family, handle(family)));
         // The Raft log is the write-ahead log.
         writeOptions = keep(new WriteOptions().setDisableWAL(true));
         readOptions = keep(new ReadOptions());
@@ -106,7 +109,8 @@ public final class RocksStore implements AutoCloseable {
 
     private void register(ColumnFamily family, ColumnFamilyHandle handle) {
         families.put(family, handle);
-        compactions.add(new DeletedRowCompaction(db, handle, COMPACTION_STEP_BYTES));
+        compactions.add(new DeletedRowCompaction(
+                db, handle, family == ColumnFamily.MESSAGES ? bodies : null, COMPACTION_STEP_BYTES));
     }
 
     /** Opens the database in an existing directory, empty or filled from a checkpoint. */
@@ -197,6 +201,25 @@ public final class RocksStore implements AutoCloseable {
         }
     }
 
+    /** Makes compactions move large message rows to blob files, until the database is closed. Thread-safe. */
+    public void enableBlobFiles() {
+        runLocked("enabling blob files", bodies::enable);
+    }
+
+    /** Lets compactions collect the garbage in blob files while there is much of it. Call it every few seconds. Thread-safe. */
+    public void adjustBlobCollection() {
+        runLocked("adjusting the collection of blob files", bodies::adjustCollection);
+    }
+
+    private void runLocked(String what, NativeCall call) {
+        lockOpen();
+        try {
+            run(what, call);
+        } finally {
+            open.readLock().unlock();
+        }
+    }
+
     /** Reads one row of a closed database without modifying the database. */
     public static <V extends MessageLite> @Nullable V peek(Path directory, Table<V> table, byte[] key) {
         RocksDB.loadLibrary();
@@ -234,9 +257,9 @@ public final class RocksStore implements AutoCloseable {
         lockOpen();
         try {
             return new StoreUsage(
-                    total("rocksdb.live-sst-files-size"),
+                    total("rocksdb.live-sst-files-size") + total("rocksdb.live-blob-file-size"),
                     total("rocksdb.cur-size-all-mem-tables"),
-                    total("rocksdb.estimate-table-readers-mem"),
+                    total("rocksdb.estimate-table-readers-mem") + db.getLongProperty("rocksdb.block-cache-usage"),
                     total("rocksdb.estimate-num-keys"),
                     total("rocksdb.estimate-pending-compaction-bytes"),
                     db.getLongProperty("rocksdb.num-running-compactions"));

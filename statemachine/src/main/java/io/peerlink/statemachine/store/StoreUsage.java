@@ -3,9 +3,9 @@ package io.peerlink.statemachine.store;
 /**
  * The database's resource usage as RocksDB reports it, summed over all tables.
  *
- * @param tableBytes size of the live table files
+ * @param tableBytes size of the live table and blob files
  * @param memtableBytes size of the memtables
- * @param readerBytes memory for the indexes and filters of table files
+ * @param readerBytes memory of the open table files, and of the cached index, filter and data blocks
  * @param rows estimated number of rows
  * @param pendingCompactionBytes estimated bytes that compaction has to rewrite
  * @param runningCompactions compactions in progress

@@ -47,6 +47,40 @@ final class StoreDiskUseTest {
         }
     }
 
+    @Test
+    void blobFilesAreCountedAndFreedAlthoughSomeOfTheirRowsRemain() {
+        Path live = directory.resolve("live");
+        try (RocksStore store = RocksStore.open(live)) {
+            store.enableBlobFiles();
+            commit(store, rows -> IntStream.range(0, 2 * ROWS).forEach(i -> rows.put(TABLE, key(i), ROW)));
+            checkpoint(store);
+            commit(store, rows -> IntStream.range(ROWS, 2 * ROWS).forEach(i -> rows.delete(TABLE, key(i))));
+            assertThat(store.compactDeletedRows(Long.MAX_VALUE)).isTrue();
+            assertThat(live.toFile().list()).anyMatch(name -> name.endsWith(".blob"));
+            assertThat(store.use().tableBytes()).isBetween(10_000_000L, 10_200_000L);
+
+            commit(store, rows -> IntStream.range(10, ROWS).forEach(i -> rows.delete(TABLE, key(i))));
+            assertThat(store.compactDeletedRows(Long.MAX_VALUE))
+                    .as("drops the keys")
+                    .isTrue();
+            assertThat(store.compactDeletedRows(500_000))
+                    .as("too little free space")
+                    .isFalse();
+            assertThat(store.compactDeletedRows(2_000_000))
+                    .as("moves the remaining rows")
+                    .isTrue();
+
+            assertThat(store.use().tableBytes()).isLessThan(1_100_000);
+            assertThat(store.compactDeletedRows(Long.MAX_VALUE)).isFalse();
+            store.copyTo(directory.resolve("copy"));
+        }
+        try (RocksStore copy = RocksStore.open(directory.resolve("copy"));
+                ReadSnapshot rows = copy.snapshot()) {
+            assertThat(IntStream.range(0, ROWS).filter(i -> ROW.equals(rows.get(TABLE, key(i)))))
+                    .containsExactlyElementsOf(IntStream.range(0, 10).boxed().toList());
+        }
+    }
+
     /** The MANIFEST names the first and last key of every flushed file, so long keys fill it with few flushes. */
     @Test
     void theManifestDoesNotGrowWithEveryFlush() {

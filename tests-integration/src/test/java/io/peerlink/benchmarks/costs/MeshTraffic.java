@@ -26,16 +26,16 @@ final class MeshTraffic {
     /** A sender's newest requests are still unsettled when it sends the next one. */
     private static final int UNSETTLED_REQUESTS = 2;
 
-    private static final ByteString BODY = ByteString.copyFrom(new byte[100]);
-
     private final SplittableRandom random = new SplittableRandom(1);
     private final long[] lastSequences;
     private final boolean offline;
     private final Duration ttl;
+    private final ByteString body;
     private final Queue<List<Command>> confirmations = new ArrayDeque<>();
 
     /** @param offline if true, the first peer sends every message and nobody confirms */
-    MeshTraffic(int peers, boolean offline, Duration ttl) {
+    MeshTraffic(int peers, boolean offline, Duration ttl, int bodyBytes) {
+        this.body = ByteString.copyFrom(new byte[bodyBytes]);
         this.lastSequences = new long[peers];
         this.offline = offline;
         this.ttl = ttl;
@@ -91,7 +91,7 @@ final class MeshTraffic {
                 .setTo(name(to))
                 .setContentType("text/plain")
                 .setTtlMs(ttl.toMillis())
-                .addBodies(BODY);
+                .addBodies(body);
         return Command.newBuilder()
                 .setSessionRequests(SessionRequests.newBuilder()
                         .setPeer(name(from))

@@ -22,11 +22,16 @@ import picocli.CommandLine.Option;
             "Prints the RocksDB calls and the thread CPU time per message. Background flushes and compactions are not included."
         })
 public final class MessageCosts implements Callable<Integer> {
+    private static final Path IO_COUNTERS = Path.of("/proc/self/io");
+
     @Option(names = "--peers", defaultValue = "100", description = "number of peers")
     private int peers;
 
     @Option(names = "--offline", description = "one peer sends, and nobody confirms")
     private boolean offline;
+
+    @Option(names = "--size", defaultValue = "100", description = "body size in bytes")
+    private int size;
 
     @Option(names = "--rate", defaultValue = "5000", description = "messages per simulated second")
     private int rate;
@@ -57,20 +62,38 @@ public final class MessageCosts implements Callable<Integer> {
     public Integer call() throws IOException {
         Path directory = Files.createTempDirectory("peerlink-costs-");
         try (StateMachine machine = StateMachine.open(directory.resolve("live"), null)) {
-            MeshTraffic traffic = new MeshTraffic(peers, offline, Duration.ofSeconds(ttl));
+            MeshTraffic traffic = new MeshTraffic(peers, offline, Duration.ofSeconds(ttl), size);
             SimulatedLeader leader = new SimulatedLeader(machine, format, Duration.ofSeconds(history), !offline);
             for (int peer = 0; peer < peers; peer++) {
                 leader.apply(MeshTraffic.registration(peer), 0);
             }
             run(leader, traffic, warmUp);
             leader.meters().forEach(CostMeter::reset);
+            long writtenBefore = bytesWritten();
             long messages = run(leader, traffic, seconds);
             System.out.println(CostMeter.HEADER);
             leader.meters().forEach(meter -> System.out.println(meter.row((double) messages)));
+            if (Files.exists(IO_COUNTERS)) {
+                System.out.printf(
+                        "%nBytes written per message, including flushes and compactions: %d%n",
+                        (bytesWritten() - writtenBefore) / messages);
+            }
+            System.out.printf(
+                    "Size of the tables: %d MiB%n", machine.storeUsage().tableBytes() >> 20);
         } finally {
             CheckpointFiles.delete(directory);
         }
         return 0;
+    }
+
+    /** Returns the bytes that this process has passed to write calls, or 0 outside Linux. */
+    private static long bytesWritten() throws IOException {
+        return !Files.exists(IO_COUNTERS)
+                ? 0
+                : Files.readAllLines(IO_COUNTERS).stream()
+                        .filter(line -> line.startsWith("wchar: "))
+                        .mapToLong(line -> Long.parseLong(line.substring("wchar: ".length())))
+                        .sum();
     }
 
     /** Returns the number of messages sent. */

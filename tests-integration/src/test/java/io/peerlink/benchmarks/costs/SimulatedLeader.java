@@ -73,6 +73,7 @@ final class SimulatedLeader {
 
     /** Ticks, and runs the sweeps that are due. */
     void endSecond() {
+        machine.adjustBlobCollection();
         second++;
         Command tick = Command.newBuilder()
                 .setTick(Tick.newBuilder()

@@ -95,6 +95,7 @@ final class DiskCleanup {
         List<Segment> segments = log.closedSegments();
         if (!isIdle(now) && !shortOfSpace) {
             purge(segments, checkpoint, false, 0);
+            stateMachine.adjustBlobCollection();
             return false;
         }
         List<Checkpoint> kept = Checkpoint.list(

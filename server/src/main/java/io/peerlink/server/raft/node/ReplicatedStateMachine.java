@@ -274,6 +274,16 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         }
     }
 
+    /** See {@link StateMachine#adjustBlobCollection}. */
+    void adjustBlobCollection() {
+        lock.readLock().lock();
+        try {
+            Optional.ofNullable(state).ifPresent(StateMachine::adjustBlobCollection);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
     /** Returns the size of the table files that these checkpoints hold and the open database no longer uses. */
     long obsoleteTableBytes(List<Checkpoint> checkpoints) {
         return checkpoints.stream()
