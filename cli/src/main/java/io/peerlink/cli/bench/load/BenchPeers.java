@@ -21,11 +21,22 @@ final class BenchPeers {
 
     private final List<String> servers;
     private final RouterTrust trust;
+    private final boolean ownConnections;
     private final String prefix = "bench-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + "-";
 
     BenchPeers(List<String> servers, RouterTrust trust) {
+        this(servers, trust, false);
+    }
+
+    private BenchPeers(List<String> servers, RouterTrust trust, boolean ownConnections) {
         this.servers = servers;
         this.trust = trust;
+        this.ownConnections = ownConnections;
+    }
+
+    /** Returns other peers, which each have a dedicated connection, as peers in separate processes do. */
+    BenchPeers withOwnConnections() {
+        return new BenchPeers(servers, trust, true);
     }
 
     String name(String suffix) {
@@ -60,6 +71,7 @@ final class BenchPeers {
         return PeerLinkClient.builder()
                 .servers(servers)
                 .trust(trust)
+                .ownConnection(ownConnections)
                 .identity(Identity.generate(name(suffix)))
                 .maxInFlight(LoadBench.UNSETTLED_MAX)
                 .maxBufferedBytes(Long.MAX_VALUE)

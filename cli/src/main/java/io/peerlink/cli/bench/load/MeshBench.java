@@ -30,7 +30,7 @@ final class MeshBench implements AutoCloseable {
     }
 
     void connect(BenchPeers peers, int count) {
-        peers.connectEach(count, client -> {
+        peers.withOwnConnections().connectEach(count, client -> {
             LoadReceiver member = new LoadReceiver(client, deliveries);
             members.add(member);
             client.onReceipt(receipt -> receipts.incrementAndGet());
