@@ -34,7 +34,10 @@ abstract class ClientFixture {
     }
 
     PeerLinkClient start(ClientBuilder builder) {
-        PeerLinkClient client = builder.build();
+        return closeAfterTest(builder.build());
+    }
+
+    PeerLinkClient closeAfterTest(PeerLinkClient client) {
         open.add(0, client);
         return client;
     }

@@ -10,11 +10,22 @@ final class Candidate {
 
     @Nullable Challenge challenge;
 
+    /** The time from opening the stream until the Challenge arrived. */
+    long challengeDelayNanos;
+
     long attachNanos;
 
     Candidate(Connection connection, long openedNanos) {
         this.connection = connection;
         this.openedNanos = openedNanos;
+    }
+
+    /** Returns true if both challenges came from one router. Routers of release 0.1.0 do not send their id. */
+    boolean reachesSameRouter(Candidate other) {
+        return challenge != null
+                && other.challenge != null
+                && !challenge.getRouterId().isEmpty()
+                && challenge.getRouterId().equals(other.challenge.getRouterId());
     }
 
     /** Returns true if the router sent a challenge without knowing yet whether it will become the leader. */

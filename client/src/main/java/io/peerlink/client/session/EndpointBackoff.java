@@ -2,6 +2,8 @@ package io.peerlink.client.session;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Exponential backoff with jitter for each endpoint of a leader search.
@@ -19,12 +21,14 @@ final class EndpointBackoff {
     private static final int DOUBLINGS_MAX = 4;
 
     private final Map<String, Delay> delays = new LinkedHashMap<>();
-    private final Platform platform;
+    private final LongSupplier nanoTime;
+    private final DoubleSupplier chance;
 
     private record Delay(int failures, long untilNanos) {}
 
-    EndpointBackoff(Platform platform) {
-        this.platform = platform;
+    EndpointBackoff(LongSupplier nanoTime, DoubleSupplier chance) {
+        this.nanoTime = nanoTime;
+        this.chance = chance;
     }
 
     void clear() {
@@ -35,15 +39,19 @@ final class EndpointBackoff {
         if (delays.size() >= ADDRESSES_MAX && !delays.containsKey(address)) {
             return;
         }
-        int before = delays.getOrDefault(address, new Delay(0, 0)).failures();
+        int before = failures(address);
         // Jitter keeps clients from retrying at the same time.
-        long nanos = (long) ((MIN_NANOS << Math.min(before, DOUBLINGS_MAX))
-                * (0.5 + platform.chance().getAsDouble()));
-        delays.put(address, new Delay(before + 1, platform.nanoTime().getAsLong() + nanos));
+        long nanos = (long) ((MIN_NANOS << Math.min(before, DOUBLINGS_MAX)) * (0.5 + chance.getAsDouble()));
+        delays.put(address, new Delay(before + 1, nanoTime.getAsLong() + nanos));
+    }
+
+    int failures(String address) {
+        Delay delay = delays.get(address);
+        return delay == null ? 0 : delay.failures();
     }
 
     boolean isOver(String address) {
         Delay delay = delays.get(address);
-        return delay == null || platform.nanoTime().getAsLong() - delay.untilNanos() >= 0;
+        return delay == null || nanoTime.getAsLong() - delay.untilNanos() >= 0;
     }
 }

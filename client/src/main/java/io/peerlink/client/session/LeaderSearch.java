@@ -76,7 +76,9 @@ final class LeaderSearch implements Connection.Events {
     private final SessionThread thread;
     private final Owner owner;
     private final Platform platform;
+    private final SearchClock clock;
     private final Handshake handshake;
+    private final HandshakeTimeouts timeouts;
     private final Executor callbacks;
     private final EndpointSelector endpoints;
     private final Map<String, Candidate> candidates = new LinkedHashMap<>();
@@ -117,7 +119,9 @@ final class LeaderSearch implements Connection.Events {
         this.owner = owner;
         this.platform = platform;
         this.handshake = new Handshake(settings);
-        this.endpointBackoff = new EndpointBackoff(platform);
+        this.timeouts = new HandshakeTimeouts(settings.ackTimeout(), settings.connectTimeout());
+        this.clock = new SearchClock(platform.nanoTime());
+        this.endpointBackoff = new EndpointBackoff(clock, platform.chance());
         this.errors = new EndpointErrors(platform.nanoTime());
         this.endpoints = new EndpointSelector(settings.servers(), settings.trust()::followsTo);
     }
@@ -135,7 +139,7 @@ final class LeaderSearch implements Connection.Events {
 
     private void begin(String leaderAddress, @Nullable String excluded) {
         except = excluded;
-        startedNanos = platform.nanoTime().getAsLong();
+        startedNanos = clock.getAsLong();
         active = true;
         respondedThisRound = false;
         refusedThisRound.clear();
@@ -200,6 +204,7 @@ final class LeaderSearch implements Connection.Events {
         if (timer != null) {
             timer.cancel(false);
         }
+        clock.timerSet(nanos);
         timer = thread.after(nanos, this::round);
     }
 
@@ -210,7 +215,7 @@ final class LeaderSearch implements Connection.Events {
         headStart = false;
         respondedThisRound = false;
         refusedThisRound.clear();
-        long now = platform.nanoTime().getAsLong();
+        long now = clock.getAsLong();
         // Schedule the next round first, so that an exception below cannot end the search.
         schedule(Backoff.delayNanos(now - startedNanos, platform.chance().getAsDouble()));
         dropOverdue(now);
@@ -228,20 +233,16 @@ final class LeaderSearch implements Connection.Events {
     }
 
     private boolean isSlow(Candidate candidate, long now) {
-        return now - candidate.attachNanos > settings.ackTimeout().toNanos() / 2;
+        return now - candidate.attachNanos > timeouts.slowAttachNanos(candidate.challengeDelayNanos);
     }
 
     private void dropOverdue(long now) {
-        long attachLimit = Math.max(2 * settings.ackTimeout().toNanos(), 3_000_000_000L);
-        // A connect that started during a partition retransmits its SYN with growing backoff, so a new connection is
-        // faster.
-        long connectLimit = Math.min(
-                settings.connectTimeout().toNanos(),
-                Math.max(settings.ackTimeout().toNanos(), 2_000_000_000L));
         for (Candidate candidate : List.copyOf(candidates.values())) {
             boolean isAttaching = candidate == attaching;
             long since = isAttaching ? candidate.attachNanos : candidate.openedNanos;
-            long limit = isAttaching ? attachLimit : connectLimit;
+            long limit = isAttaching
+                    ? timeouts.attachNanos(candidate.challengeDelayNanos)
+                    : timeouts.challengeNanos(endpointBackoff.failures(candidate.connection.address()));
             if (now - since > limit) {
                 errors.record(candidate.connection.address(), "timed out");
                 drop(candidate);
@@ -250,7 +251,8 @@ final class LeaderSearch implements Connection.Events {
         }
         Candidate slow = attaching;
         if (slow != null && isSlow(slow, now)) {
-            fallback().ifPresent(next -> {
+            // A follower may relay to the same router, where a second Attach would only wait behind the first.
+            fallback().filter(next -> !next.reachesSameRouter(slow)).ifPresent(next -> {
                 drop(slow);
                 attach(next);
             });
@@ -276,7 +278,7 @@ final class LeaderSearch implements Connection.Events {
         return endpoints.isConfigured(address)
                 || redirected
                 || endpoints.allConfigured(given -> given.equals(except) || failedConfigured.contains(given))
-                || platform.nanoTime().getAsLong() - startedNanos > CONFIGURED_FIRST_NANOS;
+                || clock.getAsLong() - startedNanos > CONFIGURED_FIRST_NANOS;
     }
 
     private void openIfAbsent(String address) {
@@ -288,9 +290,7 @@ final class LeaderSearch implements Connection.Events {
                 && endpointBackoff.isOver(address)
                 && candidates.size() < CANDIDATES_MAX
                 && !address.equals(except)) {
-            Candidate candidate = new Candidate(
-                    new Connection(address, thread, this, platform),
-                    platform.nanoTime().getAsLong());
+            Candidate candidate = new Candidate(new Connection(address, thread, this, platform), clock.getAsLong());
             candidates.put(address, candidate);
             candidate.connection.open(handshake.hello(lostLeader, endpoints.isOnlyConfigured(address)));
         }
@@ -349,6 +349,7 @@ final class LeaderSearch implements Connection.Events {
             return;
         }
         candidate.challenge = challenge;
+        candidate.challengeDelayNanos = clock.getAsLong() - candidate.openedNanos;
         configuredHasWorked |= endpoints.isConfigured(candidate.connection.address());
         if (isProbe() && (candidate.isUndecided() || challenge.getRouterId().equals(exceptRouter))) {
             // Retry in a later round. The suspect router may also be reachable at another address.
@@ -378,7 +379,7 @@ final class LeaderSearch implements Connection.Events {
         }
         except = null;
         attaching = candidate;
-        candidate.attachNanos = platform.nanoTime().getAsLong();
+        candidate.attachNanos = clock.getAsLong();
         if (settings.credential() instanceof Credential.Jwt jwt) {
             requestJwt(jwt);
         } else {

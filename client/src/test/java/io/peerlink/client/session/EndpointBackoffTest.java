@@ -2,7 +2,6 @@ package io.peerlink.client.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.peerlink.client.RouterTrust;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,9 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class EndpointBackoffTest {
     private final AtomicLong now = new AtomicLong();
-    private final Platform system = Platform.system(RouterTrust.plainText(), true);
-    private final EndpointBackoff pauses = new EndpointBackoff(
-            new Platform(now::get, system.wallClock(), system.threads(), system.channels(), () -> 0.5));
+    private final EndpointBackoff pauses = new EndpointBackoff(now::get, () -> 0.5);
 
     private long pauseMs(String address) {
         pauses.add(address);
