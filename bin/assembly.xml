@@ -54,7 +54,6 @@
         <exclude>org.knowm.xchart</exclude>
         <exclude>de.erichseifert.vectorgraphics2d</exclude>
         <exclude>org.bouncycastle</exclude>
-        <exclude>com.google.crypto.tink</exclude>
         <exclude>io.modelcontextprotocol.sdk</exclude>
         <exclude>io.projectreactor</exclude>
         <exclude>org.reactivestreams</exclude>
@@ -73,7 +72,6 @@
         <include>org.knowm.xchart</include>
         <include>de.erichseifert.vectorgraphics2d</include>
         <include>org.bouncycastle</include>
-        <include>com.google.crypto.tink</include>
       </includes>
     </dependencySet>
     <!-- Only peerlink mcp has these on its class path, so that other commands do not open them. -->

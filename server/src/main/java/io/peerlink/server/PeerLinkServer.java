@@ -17,8 +17,8 @@ import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
-import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.auth.JwtIssuers;
+import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.grpc.EdgeServer;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
@@ -227,7 +227,7 @@ public final class PeerLinkServer implements AutoCloseable {
         data.markUsed();
         batcher.start(halt);
         edge.start();
-        work.execute(() -> AttachProof.warmUp(random));
+        work.execute(Signatures::warmUp);
         if (config.web().port() > 0) {
             part("web", WebServer.start(adapters, api, tls, meters.web()));
         }

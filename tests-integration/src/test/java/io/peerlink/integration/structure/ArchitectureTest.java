@@ -191,10 +191,12 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyTheEncryptionPackageUsesTink() {
+    void onlyEncryptionAndSignatureChecksUseTink() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage("io.peerlink.client.encryption..")
+                .and()
+                .doNotHaveFullyQualifiedName("io.peerlink.server.edge.auth.Signatures")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.google.crypto.tink.."));

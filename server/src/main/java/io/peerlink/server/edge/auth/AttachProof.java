@@ -3,10 +3,6 @@ package io.peerlink.server.edge.auth;
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.Attach;
 import io.peerlink.protocol.v1.ErrorCode;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.Signature;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -21,7 +17,6 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-attach-v1");
     private static final ByteString PURPOSE_OVER_TLS = ByteString.copyFromUtf8("peerlink-attach-v2");
     private static final int NONCE_BYTES = 32;
-    private static final int WARM_UP_ROUNDS = 30;
 
     /** Creates a challenge for a new stream. */
     public static AttachProof challenge(String clusterId, String name, ByteString certificate, RandomGenerator random) {
@@ -35,31 +30,7 @@ public record AttachProof(String clusterId, String name, ByteString nonce, ByteS
         return ByteString.copyFrom(bytes);
     }
 
-    /**
-     * Warms up the JIT by verifying a few dummy proofs. The first verifications in a process are about 100 times slower than later ones,
-     * and all clients attach at once after a failover.
-     */
-    public static void warmUp(RandomGenerator random) {
-        try {
-            KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-            ByteString key = ByteString.copyFrom(keys.getPublic().getEncoded());
-            AttachProof proof = challenge("rehearsal", "rehearsal", ByteString.EMPTY, random);
-            Signature signature = Signature.getInstance("Ed25519");
-            signature.initSign(keys.getPrivate());
-            signature.update(proof.signedBytes(key));
-            Attach attach = Attach.newBuilder()
-                    .setPublicKey(key)
-                    .setSignature(ByteString.copyFrom(signature.sign()))
-                    .build();
-            for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-                proof.verify(attach);
-            }
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM does not support Ed25519", e);
-        }
-    }
-
-    /** Verifies the signature and returns empty if it is valid. Costs about 0.2 ms of CPU time, so do not call it on an event loop. */
+    /** Verifies the signature and returns empty if it is valid. This takes too long for an event loop. */
     public Optional<ErrorCode> verify(Attach attach) {
         return Signatures.fault(attach.getPublicKey(), signedBytes(attach.getPublicKey()), attach.getSignature());
     }

@@ -91,7 +91,6 @@ record JwtKey(Key key, @Nullable String id, @Nullable String alg) {
         } catch (JOSEException e) {
             return false;
         }
-        // Nimbus needs Tink for Ed25519, and routers do not have Tink on their class path.
         ByteString signature = ByteString.copyFrom(jwt.getSignature().decode());
         return Signatures.fault(ByteString.copyFrom(key.getEncoded()), jwt.getSigningInput(), signature)
                 .isEmpty();

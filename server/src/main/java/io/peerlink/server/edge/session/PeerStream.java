@@ -163,6 +163,10 @@ public final class PeerStream implements SessionListener {
     }
 
     private void checkProof(AttachProof proof, Attach attach) {
+        if (!(state() instanceof StreamState.Proving proving)) {
+            // The client gave up while this task was queued.
+            return;
+        }
         // A token is verified later, once this router is known to lead and so has the current state.
         Optional<ErrorCode> fault = attach.getToken().isEmpty() ? proof.verify(attach) : Optional.empty();
         if (fault.isPresent()) {
@@ -172,8 +176,7 @@ public final class PeerStream implements SessionListener {
                     "see Attach in session.proto for what to sign; a proxy must not terminate TLS"));
             return;
         }
-        if (state() instanceof StreamState.Proving proving
-                && transition(proving, new StreamState.AwaitingLeader(proof.name(), attach))) {
+        if (transition(proving, new StreamState.AwaitingLeader(proof.name(), attach))) {
             context.leadership().whenDecided(lostLeader, onDecided);
         }
     }
