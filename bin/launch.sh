@@ -130,35 +130,47 @@ find_runtime_options() {
   if [ "$major" -ge 24 ]; then
     RUNTIME_OPTIONS+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
   fi
-  # The JVM refuses to start with both an AOT cache and a class archive.
+  # The JVM refuses to start with options for both an AOT cache and a class archive.
   case "${2:-} ${PEERLINK_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
     *-XX:AOT*) return ;;
+    *-Xshare:* | *-XX:SharedArchive* | *-XX:SharedClassList* | *-XX:DumpLoadedClassList* | *ArchiveClassesAtExit* | *RecordDynamicDumpInfo*) ;;
+    *)
+      if [ "$major" -ge 25 ] && [ -f "$PEERLINK_HOME/lib/$1.aot" ]; then
+        RUNTIME_OPTIONS+=("-XX:AOTCache=$PEERLINK_HOME/lib/$1.aot" '-Xlog:aot*=off')
+        return
+      fi
+      ;;
   esac
   if [ -f "$PEERLINK_HOME/lib/$1.jsa" ]; then
     RUNTIME_OPTIONS+=("-XX:SharedArchiveFile=$PEERLINK_HOME/lib/$1.jsa")
   fi
 }
 
-# Creates the class data archives in lib/. They are valid only for this directory and this Java.
+# Creates the class data archives in lib/. They are valid only for this directory and this Java. From Java 25, the router's archive is an
+# AOT cache, which also holds the JIT compiler's profiles.
 create_class_archives() {
-  local lib=$PEERLINK_HOME/lib output
+  local lib=$PEERLINK_HOME/lib output archive
   if [ ! -w "$lib" ]; then
     echo "error: cannot write to $lib" >&2
     echo "hint: run this command as the user that installed PeerLink" >&2
     return 1
   fi
-  rm -f "$lib/peerlink.jsa" "$lib/peerlink-server.jsa"
+  rm -f "$lib/peerlink.jsa" "$lib/peerlink-server.jsa" "$lib/peerlink-server.aot"
+  archive=$lib/peerlink-server.jsa
+  if [ "$major" -ge 25 ]; then
+    archive=$lib/peerlink-server.aot
+  fi
   # The training run starts routers of its own, which must not see the settings of a real one.
   if ! output=$(env -i PATH="$PATH" JAVA_HOME="${JAVA_HOME:-}" LANG="${LANG:-}" LC_ALL="${LC_ALL:-}" \
     "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
     -XX:ArchiveClassesAtExit="$lib/peerlink.jsa" -Dpeerlink.log.command=true -cp "$lib/*:$lib/cli/*" \
-    io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$lib/peerlink-server.jsa" 2>&1) \
-    || [ ! -f "$lib/peerlink.jsa" ] || [ ! -f "$lib/peerlink-server.jsa" ]; then
+    io.peerlink.cli.CdsTrainingRun "$PEERLINK_HOME" "$archive" 2>&1) \
+    || [ ! -f "$lib/peerlink.jsa" ] || [ ! -f "$archive" ]; then
     printf '%s\n' "$output" | tail -n 20 >&2
     echo "error: cannot create the class archives; PeerLink works without them, but starts more slowly" >&2
     return 1
   fi
   # A router creates files for its own user only.
-  chmod 444 "$lib/peerlink.jsa" "$lib/peerlink-server.jsa"
+  chmod 444 "$lib/peerlink.jsa" "$archive"
   echo "Created the class archives in $lib"
 }

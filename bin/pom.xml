@@ -93,7 +93,7 @@
           <execution><id>archive-classes</id><phase>package</phase><goals><goal>run</goal></goals>
             <configuration><target>
               <exec executable="${project.build.directory}/dist/bin/peerlink-server" failonerror="false" failifexecutionfails="false"
-                timeout="180000" output="${project.build.directory}/optimize.log">
+                timeout="300000" output="${project.build.directory}/optimize.log">
                 <env key="JAVA_HOME" value="${java.home}"/>
                 <arg value="optimize"/>
               </exec>

@@ -24,6 +24,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>It starts a cluster, sends a message and stops, so that the JVM can archive the loaded classes. Routers and
  * commands that start from the archive need about half the CPU time to start.
+ *
+ * <p>If the router's archive is an AOT cache (JEP 483 and 515), the cluster also carries load, so that the cache holds method profiles.
+ * The JIT compiler then optimizes a new router's hot methods without observing them first.
  */
 public final class CdsTrainingRun {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -33,22 +36,56 @@ public final class CdsTrainingRun {
     /** @param args the distribution directory, and the path of the router's archive. This JVM writes the command line's archive itself. */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("peerlink-rehearsal");
+        boolean aot = args[1].endsWith(".aot");
+        String recording = "-XX:AOTConfiguration=" + directory.resolve("aot-configuration");
+        String options = aot ? "-XX:AOTMode=record " + recording : "-XX:ArchiveClassesAtExit=" + args[1];
         RouterPlacement archiving = new RouterPlacement(
-                RouterPlacement.LOOPBACK.host(),
-                List.of(),
-                Map.of("PEERLINK_JAVA_OPTS", "-Xlog:disable -XX:ArchiveClassesAtExit=" + args[1]));
+                RouterPlacement.LOOPBACK.host(), List.of(), Map.of("PEERLINK_JAVA_OPTS", "-Xlog:disable " + options));
         LocalCluster cluster = LocalCluster.prepare(
                         Path.of(args[0]),
                         directory,
                         List.of(archiving, RouterPlacement.LOOPBACK, RouterPlacement.LOOPBACK),
-                        "")
+                        "limits.sends-per-second = 10000000")
                 .withWeb();
         try (cluster) {
             cluster.start();
             exercise(cluster, directory);
+            if (aot) {
+                runLoads(cluster);
+            }
             cluster.stop();
         }
+        if (aot) {
+            createAotCache(Path.of(args[0]), "-XX:AOTMode=create " + recording + " -XX:AOTCache=" + args[1]);
+        }
         cluster.delete();
+    }
+
+    /** Loads the recording router as the leader and then as a follower, with both large and small log entries. */
+    private static void runLoads(LocalCluster cluster) throws InterruptedException {
+        ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
+        bench(cluster, "deliver", "10s");
+        bench(cluster, "mesh", "15s");
+        Polling.until(
+                "a new leader", TIMEOUT, () -> tryMakeLeader(cluster.routers().get(1), admin));
+        bench(cluster, "deliver", "5s");
+    }
+
+    /** The exit code is ignored, because a load that a slow machine does not complete still yields profiles. */
+    private static void bench(LocalCluster cluster, String workload, String duration) {
+        String servers = String.join(",", cluster.servers());
+        PeerLinkCli.execute("bench", workload, "--servers", servers, "--warmup", "0s", "--duration", duration);
+    }
+
+    /** Uses the start script, because the cache is valid only with the router's class path and options. The JVM runs no program. */
+    private static void createAotCache(Path distribution, String options) throws IOException, InterruptedException {
+        ProcessBuilder jvm =
+                new ProcessBuilder(distribution.resolve("bin/peerlink-server").toString()).inheritIO();
+        jvm.environment().put("PEERLINK_JAVA_OPTS", options);
+        int status = jvm.start().waitFor();
+        if (status != 0) {
+            throw new IOException("the JVM could not create the AOT cache (exit status " + status + ")");
+        }
     }
 
     private static void exercise(LocalCluster cluster, Path directory) throws IOException, InterruptedException {

@@ -31,7 +31,7 @@ final class ReleaseArchiveIT {
         assertThat(home.resolve("openapi.json")).isNotEmptyFile();
         try (Stream<Path> tree = Files.walk(home)) {
             List<Path> files = tree.toList();
-            assertThat(files).noneMatch(file -> file.toString().endsWith(".jsa"));
+            assertThat(files).noneMatch(file -> file.toString().matches(".*\\.(jsa|aot)"));
             assertThat(LinksTest.checkAll(files.stream()
                             .filter(file -> file.toString().endsWith(".md"))
                             .toList()))

@@ -99,7 +99,8 @@ final class DataDirectoryIT {
                         .waitFor())
                 .isZero();
         assertComesFromAnArchive("io.peerlink.cli.PeerLinkCli", loaded);
-        for (String archive : List.of("peerlink-server.jsa", "peerlink.jsa")) {
+        String routerArchive = Runtime.version().feature() >= 25 ? "peerlink-server.aot" : "peerlink-server.jsa";
+        for (String archive : List.of(routerArchive, "peerlink.jsa")) {
             assertThat(Files.getPosixFilePermissions(Distribution.home().resolve("lib/" + archive)))
                     .as("%s is readable by every user", archive)
                     .contains(PosixFilePermission.OTHERS_READ);
@@ -112,7 +113,7 @@ final class DataDirectoryIT {
                     .as("the source of %s; if there is no archive, see bin/target/optimize.log", className)
                     .singleElement()
                     .asString()
-                    .endsWith("shared objects file (top)");
+                    .contains("source: shared objects file");
         }
     }
 
