@@ -20,10 +20,12 @@ import io.peerlink.integration.support.TestCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -64,7 +66,7 @@ final class EncryptionIT {
     }
 
     @Test
-    void noRouterStoresPlaintextEvenAcrossALeaderKill() throws IOException {
+    void noRouterStoresPlaintextEvenAcrossALeaderKill() {
         List<IncomingMessage> received = new CopyOnWriteArrayList<>();
         List<String> texts = IntStream.range(0, 60)
                 .mapToObj(number -> "unspeakable-" + number)
@@ -105,7 +107,16 @@ final class EncryptionIT {
         return OutgoingMessage.text("seal-bob", text).sealed();
     }
 
-    private static List<Path> filesWith(String text) throws IOException {
+    /** Repeats the scan if a file disappears, because a compaction has then moved its rows to a file that the scan did not list. */
+    private static List<Path> filesWith(String text) {
+        return await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsMatching(
+                        e -> e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException)
+                .until(() -> scanFiles(text), Objects::nonNull);
+    }
+
+    private static List<Path> scanFiles(String text) throws IOException {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> tree = Files.walk(CLUSTER.directory())) {
             for (Path file : tree.filter(Files::isRegularFile).toList()) {
