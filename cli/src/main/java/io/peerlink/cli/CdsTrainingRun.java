@@ -61,7 +61,7 @@ public final class CdsTrainingRun {
         cluster.delete();
     }
 
-    /** Loads the recording router as the leader and then as a follower, with both large and small log entries. */
+    /** Runs loads with large and small log entries. The recording router is first the leader, and then a follower. */
     private static void runLoads(LocalCluster cluster) throws InterruptedException {
         ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
         bench(cluster, "deliver", "10s");

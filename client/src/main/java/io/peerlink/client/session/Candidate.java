@@ -20,11 +20,10 @@ final class Candidate {
         this.openedNanos = openedNanos;
     }
 
-    /** Returns true if both challenges came from one router. Routers of release 0.1.0 do not send their id. */
+    /** Returns true if both challenges came from one router. */
     boolean reachesSameRouter(Candidate other) {
         return challenge != null
                 && other.challenge != null
-                && !challenge.getRouterId().isEmpty()
                 && challenge.getRouterId().equals(other.challenge.getRouterId());
     }
 
