@@ -49,11 +49,13 @@ final class BufferedTable {
     /** The last slot in {@link #sorted}, in the order of addition. Guarded by this. */
     private @Nullable Slot lastSorted;
 
-    void add(long entry, Change change) {
+    /** Adds a version. Returns the size of the key and value that it supersedes, or 0 for a new key. */
+    int add(long entry, Change change) {
         Slot known = slots.get(change.key());
         if (known != null) {
-            known.newest = new Version(entry, change, known.newest);
-            return;
+            Version previous = known.newest;
+            known.newest = new Version(entry, change, previous);
+            return change.key().bytes().length + previous.change().length();
         }
         Slot slot = new Slot(new Version(entry, change, null));
         slots.put(change.key(), slot);
@@ -63,6 +65,7 @@ final class BufferedTable {
             last.next = slot;
         }
         last = slot;
+        return 0;
     }
 
     /** Returns the row's last change up to this entry, or null. */

@@ -15,6 +15,12 @@ final class WriteBehind {
     /** The buffer size in encoded bytes: about 2,000 messages that are sent alone. A larger buffer saves no more CPU time. */
     static final int BYTES_MAX = 1 << 20;
 
+    /**
+     * The buffer size for a load that rarely changes a row twice, such as sends to many offline peers. Buffering saves few writes there,
+     * and each young collection must copy the buffered rows.
+     */
+    static final int BYTES_MAX_WITHOUT_OVERWRITES = BYTES_MAX / 4;
+
     /** The database beneath the buffer. */
     interface Database {
         /** Writes the rows atomically. */
@@ -69,7 +75,8 @@ final class WriteBehind {
     synchronized void add(Map<ColumnFamily, Change[]> entry, int encodedBytes) {
         WriteBuffer buffer = buffers.current();
         buffer.add(entry, encodedBytes);
-        if (buffer.bytes() >= BYTES_MAX) {
+        boolean savesWrites = buffer.supersededBytes() >= buffer.bytes() / 8;
+        if (buffer.bytes() >= (savesWrites ? BYTES_MAX : BYTES_MAX_WITHOUT_OVERWRITES)) {
             flush();
         }
     }

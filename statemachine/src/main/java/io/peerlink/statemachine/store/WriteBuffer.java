@@ -24,6 +24,7 @@ final class WriteBuffer {
 
     private volatile int entries;
     private long bytes;
+    private long supersededBytes;
 
     WriteBuffer(Snapshot base) {
         this.base = base;
@@ -53,7 +54,7 @@ final class WriteBuffer {
                 tables.set(family.number(), table);
             }
             for (Change change : rows) {
-                table.add(entry, change);
+                supersededBytes += table.add(entry, change);
             }
         });
         bytes += encodedBytes;
@@ -63,6 +64,11 @@ final class WriteBuffer {
     /** Returns the encoded size of all versions. */
     long bytes() {
         return bytes;
+    }
+
+    /** Returns the size of the versions that the database will never receive, because later ones replaced them. */
+    long supersededBytes() {
+        return supersededBytes;
     }
 
     boolean isEmpty() {

@@ -40,9 +40,25 @@ final class WriteBehindTest {
     }
 
     @Test
-    void fullBufferIsWritten() {
+    void bufferOfOverwrittenRowsIsWrittenWhenItIsFull() {
         try (RocksStore store = RocksStore.open(directory)) {
-            commit(store, transaction -> transaction.put(TABLE, new byte[WriteBehind.BYTES_MAX], Int64Value.of(1)));
+            byte[] key = new byte[WriteBehind.BYTES_MAX / 8];
+            for (int i = 0; i < 7; i++) {
+                commit(store, transaction -> transaction.put(TABLE, key, Int64Value.of(1)));
+            }
+            assertThat(store.operations().puts()).isZero();
+
+            commit(store, transaction -> transaction.put(TABLE, key, Int64Value.of(1)));
+
+            assertThat(store.operations().puts()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void bufferWithoutOverwritesIsWrittenEarly() {
+        try (RocksStore store = RocksStore.open(directory)) {
+            byte[] key = new byte[WriteBehind.BYTES_MAX_WITHOUT_OVERWRITES];
+            commit(store, transaction -> transaction.put(TABLE, key, Int64Value.of(1)));
 
             assertThat(store.operations().puts()).isEqualTo(2);
         }
