@@ -4,12 +4,16 @@ import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Sends messages to offline peers in turn, and compares each conversation's length with its acknowledgements. */
 final class ScatterBench {
+    private static final int CONCURRENT_READS = 16;
+
     private final PeerLinkClient sender;
     private final List<String> recipients;
     private final WindowedLoad.Plan plan;
@@ -34,12 +38,18 @@ final class ScatterBench {
         long acknowledged = 0;
         long lost = 0;
         long doubled = 0;
-        for (int i = 0; i < recipients.size(); i++) {
-            long expected = acknowledgedByRecipient.get(i);
-            long stored = expected == 0 ? 0 : lastSequence(recipients.get(i));
-            acknowledged += expected;
-            lost += Math.max(0, expected - stored);
-            doubled += Math.max(0, stored - expected);
+        for (int first = 0; first < recipients.size(); first += CONCURRENT_READS) {
+            List<CompletableFuture<Long>> reads = IntStream.range(
+                            first, Math.min(recipients.size(), first + CONCURRENT_READS))
+                    .mapToObj(this::lastSequence)
+                    .toList();
+            for (int i = 0; i < reads.size(); i++) {
+                long expected = acknowledgedByRecipient.get(first + i);
+                long stored = reads.get(i).join();
+                acknowledged += expected;
+                lost += Math.max(0, expected - stored);
+                doubled += Math.max(0, stored - expected);
+            }
         }
         boolean good = complete
                 && lost == 0
@@ -74,8 +84,13 @@ final class ScatterBench {
                 });
     }
 
-    private long lastSequence(String recipient) {
-        List<HistoryMessage> newest = sender.history(recipient, 0, 1).join().messages();
-        return newest.isEmpty() ? 0 : newest.get(0).id().sequence();
+    private CompletableFuture<Long> lastSequence(int recipient) {
+        if (acknowledgedByRecipient.get(recipient) == 0) {
+            return CompletableFuture.completedFuture(0L);
+        }
+        return sender.history(recipients.get(recipient), 0, 1).thenApply(page -> {
+            List<HistoryMessage> newest = page.messages();
+            return newest.isEmpty() ? 0 : newest.get(0).id().sequence();
+        });
     }
 }
