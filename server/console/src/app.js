@@ -30,6 +30,7 @@ export function App({ site }) {
 
   const [first, ...path] = useRoute();
   const view = /** @type {keyof VIEWS} */ (Object.hasOwn(VIEWS, first) ? first : "chat");
+  const readOnly = operator.readOnly && view !== "chat";
   const restricted = (/** @type {unknown} */ content) => html`<${OperatorOnly} operator=${operator}>${content}<//>`;
   const content = {
     chat: () => html`<${ChatView} accounts=${accounts} name=${path[0]} />`,
@@ -52,13 +53,14 @@ export function App({ site }) {
           `,
         )}
         <div class="nav-end">
+          ${operator.readOnly && html`<p class="nav-item role"><${Icon} name="lock" /><span>Read-only</span></p>`}
           ${monitor && html`<${ClusterPulse} monitor=${monitor} />`}
           ${operator.hasToken &&
           html`<button class="nav-item" onClick=${() => operator.signOut()}><${Icon} name="leave" /><span>Sign out</span></button>`}
           <button class="nav-item" onClick=${toggleTheme}><${Icon} name="theme" /><span>Theme</span></button>
         </div>
       </nav>
-      <main>${content}</main>
+      <main class=${readOnly ? "read-only" : undefined}>${content}</main>
       <${Toasts} />
     </div>
   `;

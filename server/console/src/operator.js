@@ -16,6 +16,8 @@ export class Operator extends Store {
   refusal;
   /** The names of the peers whose erasures this tab follows, newest first. */
   erasures;
+  /** Whether the routers refuse changes by this operator. */
+  readOnly = false;
   #site;
   #saved;
   #api;
@@ -46,6 +48,13 @@ export class Operator extends Store {
     if (!token) throw new PeerLinkError("OPERATOR_NEEDED", "this is not an operator's link or token", { hint: "a token starts with plo_" });
     await new HttpApi({ url: this.#site.urls, token }).request("GET", "/v1/cluster");
     this.#use(token);
+  }
+
+  /** @param {boolean} readOnly */
+  setReadOnly(readOnly) {
+    if (readOnly === this.readOnly) return;
+    this.readOnly = readOnly;
+    this.changed();
   }
 
   signOut() {
@@ -96,6 +105,7 @@ export class Operator extends Store {
     this.#saved.value = token;
     this.#api = new HttpApi({ url: this.#site.urls, token });
     this.refusal = refusal;
+    this.readOnly = false;
     this.changed();
   }
 }

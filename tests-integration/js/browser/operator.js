@@ -186,3 +186,23 @@ test("an operator takes a checkpoint and transfers the leadership", async (t) =>
   await card.getByText("Leader", { exact: true }).waitFor();
   await page.getByRole("list", { name: "Changes" }).getByText(`${id} took over`).waitFor();
 });
+
+test("a read-only operator sees the cluster and its queues, but no button that changes them", async (t) => {
+  const owner = await program(t, "viewed");
+  await owner.http.request("POST", "/v1/queues", { json: { name: "viewed-jobs" } });
+  const job = await owner.send("viewed-jobs", "waiting");
+
+  const page = await open(t, { path: `#operator=${process.env.READ_ONLY_TOKEN}` });
+  await page.getByRole("navigation").getByText("Read-only").waitFor();
+  await page.getByRole("article", { name: "n1" }).waitFor();
+  assert.deepEqual(await page.getByRole("main").getByRole("button").allTextContents(), []);
+
+  await view(page, "Queues");
+  await page.getByRole("link", { name: "viewed-jobs", exact: true }).click();
+  await page.getByRole("row", { name: job.id }).waitFor();
+  assert.equal(await page.getByRole("button", { name: /Pause|Edit|Cancel|Purge/ }).count(), 0);
+
+  await view(page, "Peers");
+  await page.getByRole("heading", { name: "Invites", exact: true }).waitFor();
+  assert.equal(await button(page, "Create invite").count(), 0);
+});

@@ -54,7 +54,8 @@ export class ClusterMonitor extends Store {
   async #poll() {
     const previous = this.leader;
     try {
-      const { cluster, routers } = await this.#operator.get("/v1/cluster/routers");
+      const { cluster, routers, read_only } = await this.#operator.get("/v1/cluster/routers");
+      this.#operator.setReadOnly(read_only === true && this.#operator.hasToken);
       this.leader = leaderOf(routers);
       this.#recordChanges(routers);
       this.cluster = cluster;

@@ -36,7 +36,7 @@ export function Invites({ operator, version }) {
     <section class="card flush">
       <header class="card-head">
         <h3>Invites</h3>
-        <button class="button small primary" onClick=${() => setCreating(true)}>Create invite</button>
+        <button class="button small primary changes" onClick=${() => setCreating(true)}>Create invite</button>
       </header>
       ${polled(invites, (page) => [
         page.invites.length > 0

@@ -50,7 +50,7 @@ export function PeerDialog({ operator, name, onLocked, onErased, onClose }) {
       <h3 class="divided">Erasure</h3>
       <div class="row spread">
         <p class="muted">Erasing deletes the peer and everything that it sent.</p>
-        <button class="button small danger" onClick=${() => setErasing(true)}>Erase peer</button>
+        <button class="button small danger changes" onClick=${() => setErasing(true)}>Erase peer</button>
       </div>
       ${erasing && html`<${EraseDialog} operator=${operator} name=${name} onErased=${onErased} onClose=${() => setErasing(false)} />`}
     <//>

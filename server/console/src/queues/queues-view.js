@@ -124,7 +124,7 @@ function Details({ operator, selected, history, reload }) {
       <div class="row wrap">
         <span class="muted">${summary.join(" · ")}</span>
         <${ActionButton} action=${toggle}>${paused ? "Resume" : "Pause"}<//>
-        <button class="button small" onClick=${() => setEditing(true)}>Edit</button>
+        <button class="button small changes" onClick=${() => setEditing(true)}>Edit</button>
       </div>
     </header>
     <div class="charts">

@@ -53,7 +53,7 @@ export function ConfirmDialog({ title, warning, action, dismiss = "Cancel", onCl
 export function ConfirmButton({ label, ...confirmation }) {
   const [asking, setAsking] = useState(false);
   return html`
-    <button type="button" class="button small danger" aria-label=${label} onClick=${() => setAsking(true)}>${confirmation.children}</button>
+    <button type="button" class="button small danger changes" aria-label=${label} onClick=${() => setAsking(true)}>${confirmation.children}</button>
     ${asking && html`<${ConfirmDialog} ...${confirmation} onClose=${() => setAsking(false)} />`}
   `;
 }

@@ -42,5 +42,5 @@ export function Toasts() {
  */
 export function ActionButton({ action, label, children }) {
   const { run, busy } = useAction(() => action().then(toast, toastError));
-  return html`<button class="button small" aria-label=${label} aria-disabled=${busy} onClick=${run}>${children}</button>`;
+  return html`<button class="button small changes" aria-label=${label} aria-disabled=${busy} onClick=${run}>${children}</button>`;
 }

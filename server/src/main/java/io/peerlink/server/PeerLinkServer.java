@@ -4,6 +4,8 @@ import io.peerlink.server.agreement.AgreedClock;
 import io.peerlink.server.agreement.ReplicaAgreement;
 import io.peerlink.server.audit.AuditLog;
 import io.peerlink.server.backup.PinnedCheckpoint;
+import io.peerlink.server.backup.ScheduledBackups;
+import io.peerlink.server.cluster.EmptyStart;
 import io.peerlink.server.cluster.RouterClient;
 import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.config.ExposureWarning;
@@ -38,6 +40,7 @@ import io.peerlink.server.format.ClusterFormatLog;
 import io.peerlink.server.format.FormatRaiser;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
+import io.peerlink.server.logging.ClusterEventLog;
 import io.peerlink.server.metrics.RouterMeters;
 import io.peerlink.server.monitoring.MonitoringServer;
 import io.peerlink.server.monitoring.Readiness;
@@ -109,16 +112,15 @@ public final class PeerLinkServer implements AutoCloseable {
         this.sessions = new SessionRegistry(config.limits(), random);
         this.tls = RouterTls.of(config);
         this.others = new RouterClient(tls);
-        this.data = DataDirectory.open(config.dataDir(), config.clusterId(), config.routerId(), join);
+        this.data = identify(config, join);
         this.identityVerifier = new RouterIdentityVerifier(config, data, others);
         if (data.isFresh()) {
             identityVerifier.verifyBeforeFirstStart();
         }
         data.claim();
         LeaderDuties duties = part("leader duties", new LeaderDuties());
-        this.raft = part(
-                "raft",
-                new RaftNode(config, data.owner().joined(), duties, identityVerifier::isUnknownToOthers, tls, halt));
+        this.raft =
+                part("raft", new RaftNode(config, data, duties, identityVerifier::confirmUnknownToOthers, tls, halt));
         this.leadership = new LeaderGate(raft::otherLeaderAddress, System::nanoTime);
         try {
             // Safe only now that the data is locked: another process could have been streaming a backup from it.
@@ -128,6 +130,23 @@ public final class PeerLinkServer implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
+        }
+    }
+
+    private DataDirectory identify(ServerConfig config, boolean join) throws IOException {
+        DataDirectory found = DataDirectory.open(config.dataDir(), config.clusterId(), config.routerId(), join);
+        if (!config.joinWhenEmpty() || !found.isUnclaimed()) {
+            return found;
+        }
+        if (join) {
+            return found.asSuccessor();
+        }
+        // A liveness probe must succeed while the router waits.
+        Optional<MonitoringServer> http = monitoring(config);
+        try {
+            return new EmptyStart(config, found, others, tls).decide();
+        } finally {
+            http.ifPresent(MonitoringServer::close);
         }
     }
 
@@ -158,7 +177,7 @@ public final class PeerLinkServer implements AutoCloseable {
     }
 
     private void assemble(ServerConfig config, LeaderDuties duties) throws IOException {
-        Optional<MonitoringServer> http = http(config);
+        Optional<MonitoringServer> http = monitoring(config).map(opened -> part("http", opened));
         ThreadPoolExecutor work = workThreads("work", WORK_THREADS);
         part("work", work::shutdownNow);
         ThreadPoolExecutor queries = workThreads("query", QUERY_THREADS);
@@ -270,6 +289,29 @@ public final class PeerLinkServer implements AutoCloseable {
         }
         schedulePeriodic(timer, ROUTER_POLL_MS, () -> verifyWithOthers(work));
         scheduleFileReloads(timer, operators);
+        schedulePeriodic(
+                timer,
+                ClusterEventLog.PERIOD_MS,
+                new ClusterEventLog(config.routerId(), raft::status, raft::unreachableMembers));
+        scheduleBackups(config, readiness, meters);
+    }
+
+    private void scheduleBackups(ServerConfig config, Readiness readiness, RouterMeters meters) {
+        config.backups().dir().ifPresent(directory -> {
+            ScheduledBackups backups = new ScheduledBackups(
+                    config,
+                    directory,
+                    new ScheduledBackups.Source(
+                            () -> readiness.check().ready() && raft.status().appliedIndex() > 0,
+                            raft::takeCheckpoint,
+                            raft::diskFloorBytes),
+                    InstantSource.system());
+            meters.watch(backups);
+            ScheduledThreadPoolExecutor thread =
+                    new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "scheduled-backup"));
+            part("scheduled backups", thread::shutdownNow);
+            schedulePeriodic(thread, ROUTER_POLL_MS, backups);
+        });
     }
 
     private void scheduleFileReloads(ScheduledExecutorService timer, OperatorList operators) {
@@ -358,12 +400,10 @@ public final class PeerLinkServer implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    private Optional<MonitoringServer> http(ServerConfig config) throws IOException {
+    private static Optional<MonitoringServer> monitoring(ServerConfig config) throws IOException {
         ServerConfig.Http http = config.http();
         InetSocketAddress address = new InetSocketAddress(http.bind(), http.port());
-        return http.port() == 0
-                ? Optional.empty()
-                : Optional.of(part("http", new MonitoringServer(config.routerId(), address)));
+        return http.port() == 0 ? Optional.empty() : Optional.of(new MonitoringServer(config.routerId(), address));
     }
 
     private static void logListenAddresses(ServerConfig config) {

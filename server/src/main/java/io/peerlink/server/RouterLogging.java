@@ -12,6 +12,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.peerlink.server.logging.RateLimitedAppender;
 import io.peerlink.text.UserText;
 import java.io.IOException;
 import java.io.StringReader;
@@ -46,7 +47,7 @@ public final class RouterLogging extends ContextAwareBase implements Configurato
         if (levels == null || System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
-        ConsoleAppender<ILoggingEvent> output = new ConsoleAppender<>();
+        ConsoleAppender<ILoggingEvent> output = new RateLimitedAppender(System::nanoTime);
         output.setContext(context);
         output.setTarget(System.getProperty(TARGET, output.getTarget()));
         boolean command = System.getProperty(TARGET) != null;

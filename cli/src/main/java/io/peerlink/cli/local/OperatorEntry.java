@@ -9,7 +9,13 @@ public final class OperatorEntry {
 
     /** Returns a HOCON line that belongs under {@code peerlink.access}. */
     public static String of(Identity operator) {
+        return of(operator, false);
+    }
+
+    /** Like {@link #of(Identity)}, optionally with the read-only role. */
+    public static String of(Identity operator, boolean readOnly) {
         return "operators += { name = \"" + operator.name() + "\", key = \""
-                + Base64.getEncoder().encodeToString(operator.publicKey()) + "\" }";
+                + Base64.getEncoder().encodeToString(operator.publicKey())
+                + (readOnly ? "\", role = \"read-only\" }" : "\" }");
     }
 }

@@ -186,6 +186,16 @@ public final class ClusterAdmin {
                 .build());
     }
 
+    /**
+     * Replaces a router that has lost its data with the one that now runs with its id and addresses, and with {@code join-when-empty}.
+     * Does nothing if that router is already the member. Blocks like {@link #add}, and returns the members after the change.
+     */
+    public List<RouterAddress> replace(String routerId) {
+        return change(ChangeMembersRequest.newBuilder()
+                .setReplace(Replacement.newBuilder().setOldRouterId(routerId))
+                .build());
+    }
+
     private List<RouterAddress> change(ChangeMembersRequest request) {
         Duration callTimeout = timeout.compareTo(CHANGE_TIMEOUT_MIN) > 0 ? timeout : CHANGE_TIMEOUT_MIN;
         return onLeader(leader -> mutate(leader, callTimeout, router -> router.changeMembers(request)))

@@ -1,21 +1,27 @@
 package io.peerlink.server.backup;
 
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.peerlink.server.backup.RestoreException.Kind;
+import io.peerlink.server.disk.DurableFiles;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/** A backup written by {@code peerlink cluster backup}: the files of a checkpoint and their manifest, {@code backup.json}. */
+/** A backup: the files of a checkpoint and their manifest, {@code backup.json}. */
 record BackupDirectory(
         Path path, String clusterId, LogPosition position, String digest, List<Checkpoint.Content> files) {
     private static final String MANIFEST = "backup.json";
@@ -97,6 +103,36 @@ record BackupDirectory(
                 throw new RestoreException(Kind.DAMAGED, path.resolve(name) + " is damaged");
             }
         }
+    }
+
+    /** Writes the manifest into the directory that holds the files. */
+    void writeManifest(Path target, String routerId, int tableFormat, Instant takenAt) throws IOException {
+        JsonObject manifest = new JsonObject();
+        manifest.addProperty("backup_format", FORMAT);
+        manifest.addProperty("cluster_id", clusterId);
+        manifest.addProperty("router_id", routerId);
+        manifest.addProperty(
+                "version", String.valueOf(BackupDirectory.class.getPackage().getImplementationVersion()));
+        manifest.addProperty("taken_at", takenAt.toString());
+        manifest.addProperty("table_format", tableFormat);
+        manifest.addProperty("term", position.term());
+        manifest.addProperty("index", position.index());
+        manifest.addProperty("digest", digest);
+        JsonArray list = new JsonArray();
+        for (Checkpoint.Content file : files) {
+            JsonObject entry = new JsonObject();
+            entry.addProperty("name", file.name());
+            entry.addProperty("size", file.sizeBytes());
+            entry.addProperty("crc32c", HexFormat.of().toHexDigits(file.crc32c()));
+            list.add(entry);
+        }
+        manifest.add("files", list);
+        String text = new GsonBuilder().setPrettyPrinting().create().toJson(manifest) + "\n";
+        DurableFiles.replace(target.resolve(MANIFEST), StandardCharsets.UTF_8.encode(text), ".tmp");
+    }
+
+    static boolean isComplete(Path path) {
+        return Files.isRegularFile(path.resolve(MANIFEST));
     }
 
     private static int crc(Path file) throws IOException {

@@ -22,16 +22,24 @@ public final class PinnedCheckpoint implements AutoCloseable {
         this.checkpoint = checkpoint;
     }
 
-    /** Pins a checkpoint. Any previous pin in the same data directory must be closed first. */
+    /** Pins a checkpoint for a streamed backup. The previous such pin must be closed first. */
     public static PinnedCheckpoint pin(Path dataDir, Checkpoint checkpoint) {
-        Path directory = dataDir.resolve(StoredData.PINNED_CHECKPOINT);
-        CheckpointFiles.recreate(directory);
-        return new PinnedCheckpoint(directory, checkpoint.linkTo(directory));
+        return in(dataDir.resolve(StoredData.STREAMED_BACKUP), checkpoint);
     }
 
-    /** Removes a pin that was left behind when the router stopped during a backup. */
+    static PinnedCheckpoint in(Path directory, Checkpoint checkpoint) {
+        CheckpointFiles.recreate(directory);
+        try {
+            return new PinnedCheckpoint(directory, checkpoint.linkTo(directory));
+        } catch (RuntimeException e) {
+            CheckpointFiles.delete(directory);
+            throw e;
+        }
+    }
+
+    /** Removes the pins that were left behind when the router stopped during a backup. */
     public static void removeLeftovers(Path dataDir) {
-        CheckpointFiles.delete(dataDir.resolve(StoredData.PINNED_CHECKPOINT));
+        StoredData.PINNED_CHECKPOINTS.stream().map(dataDir::resolve).forEach(CheckpointFiles::delete);
     }
 
     public Checkpoint checkpoint() {

@@ -7,6 +7,7 @@ import io.peerlink.server.config.ServerConfig.HostPort;
 import io.peerlink.server.config.ServerConfig.RouterAddress;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.DataDirectory.Owner;
+import io.peerlink.server.identity.RaftIds;
 import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Member;
@@ -68,11 +69,7 @@ public final class RouterIdentityVerifier {
      * @throws StartRefusedException if any of them rejects this router
      */
     public void verifyBeforeFirstStart() {
-        List<CompletableFuture<IntroduceResponse>> answers = config.routers().stream()
-                .filter(router -> !router.id().equals(config.routerId()))
-                .map(router -> client.introduce(router.client().toString(), self(config, data.owner())))
-                .toList();
-        for (CompletableFuture<IntroduceResponse> answer : answers) {
+        for (CompletableFuture<IntroduceResponse> answer : introduceToConfigured()) {
             IntroduceResponse response =
                     answer.exceptionally(unreachable -> null).join();
             if (response != null && isOfThisCluster(response)) {
@@ -83,10 +80,35 @@ public final class RouterIdentityVerifier {
                     throw new StartRefusedException(
                             response.getSelf().getRouterId() + " belongs to a running cluster that has no router "
                                     + config.routerId(),
-                            "start with --join, then: peerlink cluster add " + config.routerId());
+                            "start with --join, then: peerlink cluster add " + config.routerId()
+                                    + "; if it has lost its data, see: peerlink cluster help replace");
                 }
             }
         }
+    }
+
+    private List<CompletableFuture<IntroduceResponse>> introduceToConfigured() {
+        return config.routers().stream()
+                .filter(router -> !router.id().equals(config.routerId()))
+                .map(router -> client.introduce(router.client().toString(), self(config, data.owner())))
+                .toList();
+    }
+
+    /**
+     * Like {@link #isUnknownToOthers}, but asks the other routers unless that is already known. Ratis can shut down a removed router
+     * before the first poll has its answers. Blocks for up to two seconds.
+     */
+    public boolean confirmUnknownToOthers() {
+        if (isUnknownToOthers()) {
+            return true;
+        }
+        long unknownAt = introduceToConfigured().stream()
+                .filter(answer -> answer.thenApply(response ->
+                                isOfThisCluster(response) && response.getHasEntries() && !response.getMember())
+                        .exceptionally(unreachable -> false)
+                        .join())
+                .count();
+        return IdentityRejectionQuorum.isMajority(unknownAt, config.routers().size() - 1);
     }
 
     /**
@@ -102,7 +124,7 @@ public final class RouterIdentityVerifier {
         } else if (removedPolls.incrementAndGet() >= REMOVED_POLLS) {
             refused.accept(new StartRefusedException(
                     "router " + config.routerId() + " is no longer a member of the cluster",
-                    "to reuse this machine, start it with a new id, an empty data directory and --join, then:"
+                    "to reuse this machine, start it with an empty data directory and join-when-empty = true, then:"
                             + " peerlink cluster add"));
             return;
         }
@@ -122,7 +144,7 @@ public final class RouterIdentityVerifier {
 
     /** Requests the other members' clocks, in epoch ms. A future fails if its member does not report one. Does not block. */
     public List<CompletableFuture<Long>> clocks(RouterStatus now) {
-        if (now.members().stream().noneMatch(member -> member.id().equals(config.routerId()))) {
+        if (!isMember(now)) {
             // This router is waiting to be added. An empty list would mean a single-router cluster, which trusts its
             // own clock.
             return List.of(CompletableFuture.failedFuture(new IllegalStateException("not a member yet")));
@@ -151,7 +173,7 @@ public final class RouterIdentityVerifier {
                 .thenApply(response -> {
                     RouterIdentity other = response.getSelf();
                     if (!other.getClusterId().equals(config.clusterId())
-                            || !other.getRouterId().equals(member.id())) {
+                            || !raftId(other).equals(member.raftId())) {
                         throw new IllegalStateException("another router answers at " + member.clientAddress());
                     }
                     return response;
@@ -170,9 +192,12 @@ public final class RouterIdentityVerifier {
      * even one that already has part of the log.
      */
     private boolean isRemoved(RouterStatus now) {
-        return now.members().stream().anyMatch(member -> member.id().equals(config.routerId()))
-                && now.leaderId().isEmpty()
-                && isUnknownToOthers();
+        return isMember(now) && now.leaderId().isEmpty() && isUnknownToOthers();
+    }
+
+    private boolean isMember(RouterStatus now) {
+        return now.members().stream()
+                .anyMatch(member -> member.raftId().equals(data.owner().raftId()));
     }
 
     /** Returns the client addresses of the other routers. */
@@ -194,7 +219,7 @@ public final class RouterIdentityVerifier {
                 && !notMemberAt.contains(address)
                 && now.members().stream()
                         .filter(member -> member.clientAddress().equals(address))
-                        .allMatch(member -> data.incarnationOf(member.id()).isPresent());
+                        .allMatch(member -> data.incarnationOf(member.raftId()).isPresent());
     }
 
     /**
@@ -228,7 +253,7 @@ public final class RouterIdentityVerifier {
             return votes.refused(address, refusal.get(), others, leader || !knowsMajority());
         }
         votes.withdraw(address);
-        if (!data.recordIncarnation(other.getRouterId(), other.getIncarnation())) {
+        if (!data.recordIncarnation(raftId(other), other.getIncarnation())) {
             logOnce(address, other.getRouterId() + " restarted without its data and must not participate");
         } else if (response.getKnownIncarnation().equals(data.owner().incarnation())) {
             verified.add(address);
@@ -264,7 +289,8 @@ public final class RouterIdentityVerifier {
                 .filter(router -> !router.id().equals(config.routerId()))
                 .toList();
         long known = others.stream()
-                .filter(router -> data.incarnationOf(router.id()).isPresent())
+                .filter(router ->
+                        data.knownRaftIds().stream().map(RaftIds::routerId).anyMatch(router.id()::equals))
                 .count();
         return IdentityRejectionQuorum.isMajority(known + 1, others.size() + 1);
     }
@@ -309,8 +335,8 @@ public final class RouterIdentityVerifier {
             return Optional.of(new StartRefusedException(
                     "the cluster knows router " + owner.routerId()
                             + " with a different data directory; without its original data it must not vote",
-                    "set a new router-id in its configuration, start it with --join, then: peerlink cluster replace "
-                            + owner.routerId() + " NEW_ID --client HOST:PORT --raft HOST:PORT"));
+                    "start it with an empty data directory and join-when-empty = true, then: peerlink cluster replace "
+                            + owner.routerId()));
         }
         boolean otherJoined = new Owner("", "", "", other.getOrigin()).joined();
         if (!owner.joined() && !otherJoined && !other.getOrigin().equals(owner.origin())) {
@@ -322,6 +348,11 @@ public final class RouterIdentityVerifier {
         return Optional.empty();
     }
 
+    /** Returns another router's Raft id. Older versions do not report one. */
+    public static String raftId(RouterIdentity router) {
+        return router.getRaftId().isEmpty() ? router.getRouterId() : router.getRaftId();
+    }
+
     /** Builds the identity that this router presents to other routers. */
     public static RouterIdentity self(ServerConfig config, Owner owner) {
         RouterAddress address = config.self();
@@ -330,6 +361,7 @@ public final class RouterIdentityVerifier {
                 .setRouterId(owner.routerId())
                 .setIncarnation(owner.incarnation())
                 .setOrigin(owner.origin())
+                .setRaftId(owner.raftId())
                 .setClientAddress(address.client().toString())
                 .setRaftAddress(address.raft().toString())
                 .build();

@@ -93,6 +93,8 @@ final class ConfigReader {
                         duration("retention.receipts", Duration.ofSeconds(1), Duration.ofDays(36500)),
                         duration("retention.purge-delay", Duration.ofSeconds(1), Duration.ofDays(30))),
                 webhooks(),
+                backups(),
+                value("join-when-empty", key -> StrictValues.flag(config, key), false, "true or false"),
                 duration("tick", Duration.ofMillis(100), Duration.ofMinutes(1)),
                 tls(),
                 value("insecure", key -> StrictValues.flag(config, key), false, "true or false"),
@@ -134,6 +136,20 @@ final class ConfigReader {
                 addressRanges("webhooks.private-networks"),
                 duration("webhooks.timeout", Duration.ofMillis(100), Duration.ofMinutes(1)),
                 (int) number("webhooks.max", 1, 100_000));
+    }
+
+    private ServerConfig.Backups backups() {
+        Optional<Path> dir = Optional.of(path("backups.dir"))
+                .filter(named -> !named.toString().isEmpty());
+        Path data = path("data-dir").toAbsolutePath().normalize();
+        if (dir.isPresent() && dir.get().toAbsolutePath().normalize().startsWith(data)) {
+            problem("backups.dir", "must be outside data-dir, preferably on another disk");
+        }
+        return new ServerConfig.Backups(
+                dir,
+                duration("backups.interval", Duration.ofSeconds(1), Duration.ofDays(365)),
+                duration("backups.offset", Duration.ZERO, Duration.ofDays(365)),
+                (int) number("backups.keep", 1, 10_000));
     }
 
     /** Browsers omit the default port and the final slash from an origin. */

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** Converts lists of operators to records, and reports invalid and duplicate entries. */
 final class OperatorsReader {
-    private static final List<String> KEYS = List.of("name", "key");
+    private static final List<String> KEYS = List.of("name", "key", "role");
     private static final String LIST = "operators";
     private static final long FILE_BYTES_MAX = 1024 * 1024;
 
@@ -117,6 +117,10 @@ final class OperatorsReader {
                 problems.add(place + "unknown key " + unknown + "; the valid keys of an operator are " + KEYS);
             }
         }
-        return new Operator(name, key);
+        String role = entry.hasPathOrNull("role") ? entry.getString("role") : "admin";
+        if (!role.equals("admin") && !role.equals("read-only")) {
+            problems.add(place + "the role of \"" + name + "\" must be admin or read-only");
+        }
+        return new Operator(name, key, !role.equals("admin"));
     }
 }

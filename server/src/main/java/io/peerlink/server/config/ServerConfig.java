@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @param diskFreeMin the free bytes on the disk of dataDir below which new messages are rejected
  * @param routers all routers, including this one, in configured order
  * @param bindHost the address to listen on; if empty, the host in this router's entry
+ * @param joinWhenEmpty whether a router without data asks all others before it starts, and joins a running cluster
  * @param tls empty if TLS is disabled
  * @param insecure whether the router may listen beyond loopback without TLS
  * @param development whether the web port may accept administrative calls without a key
@@ -35,6 +36,8 @@ public record ServerConfig(
         Access access,
         Retention retention,
         Webhooks webhooks,
+        Backups backups,
+        boolean joinWhenEmpty,
         Duration tick,
         Optional<Tls> tls,
         boolean insecure,
@@ -296,7 +299,7 @@ public record ServerConfig(
      *
      * @param publicKey an Ed25519 key, as a DER-encoded X.509 SubjectPublicKeyInfo
      */
-    public record Operator(String name, ByteString publicKey) {}
+    public record Operator(String name, ByteString publicKey, boolean readOnly) {}
 
     /**
      * Limits on client connections.
@@ -346,4 +349,12 @@ public record ServerConfig(
     public record Webhooks(List<String> allow, List<AddressRange> privateNetworks, Duration timeout, int max) {
         public static final String ANY_PUBLIC = "https://*";
     }
+
+    /**
+     * The schedule of this router's backups.
+     *
+     * @param dir empty if the router takes none
+     * @param offset how long after each multiple of the interval, counted from the Unix epoch, a backup is due
+     */
+    public record Backups(Optional<Path> dir, Duration interval, Duration offset, int keep) {}
 }

@@ -50,8 +50,14 @@ public final class DataDirectory {
      *
      * @param incarnation a random id, generated when the directory is created
      * @param origin how the directory was initialized: {@code new}, {@code joined}, or the name of the restored backup
+     * @param raftId see {@link RaftIds}
      */
-    public record Owner(String clusterId, String routerId, String incarnation, String origin) {
+    public record Owner(String clusterId, String routerId, String incarnation, String origin, String raftId) {
+        /** Creates an identity whose Raft id is its router id. */
+        public Owner(String clusterId, String routerId, String incarnation, String origin) {
+            this(clusterId, routerId, incarnation, origin, routerId);
+        }
+
         /** Returns true if the router first started with {@code --join}, to be added by an existing cluster's leader. */
         public boolean joined() {
             return origin.equals(ORIGIN_JOINED);
@@ -123,8 +129,7 @@ public final class DataDirectory {
         if (!log && values.containsKey(USED)) {
             throw new StartRefusedException(
                     "the log of " + routerId + " is missing from " + directory,
-                    "check that the disk is mounted; if the data is lost, rejoin under a new id: peerlink cluster"
-                            + " help replace");
+                    "check that the disk is mounted; if the data is lost, replace the router: peerlink cluster help replace");
         }
         // The directory stays fresh until it has a log, so that a retried start is checked with the other routers
         // again.
@@ -142,7 +147,8 @@ public final class DataDirectory {
                 values.getOrDefault("cluster-id", ""),
                 values.getOrDefault("router-id", ""),
                 values.getOrDefault("incarnation", ""),
-                values.getOrDefault("origin", ORIGIN_NEW));
+                values.getOrDefault("origin", ORIGIN_NEW),
+                values.getOrDefault("raft-id", values.getOrDefault("router-id", "")));
     }
 
     /** Returns the staging directory of a restore. A restore creates it first and deletes it last. */
@@ -205,6 +211,21 @@ public final class DataDirectory {
         return fresh;
     }
 
+    /** Returns true if the directory has neither a log nor an identity, so that no other router can have met it. */
+    public boolean isUnclaimed() {
+        return fresh && !own.exists();
+    }
+
+    /** Returns this unclaimed directory with the identity of a router that joins under a Raft id of its own. */
+    public DataDirectory asSuccessor() {
+        String raftId = RaftIds.generate(owner.routerId(), owner.incarnation());
+        return new DataDirectory(
+                own,
+                others,
+                new Owner(owner.clusterId(), owner.routerId(), owner.incarnation(), ORIGIN_JOINED, raftId),
+                fresh);
+    }
+
     /** Writes the identity file, unless it exists. */
     public void claim() {
         if (!own.exists()) {
@@ -233,24 +254,35 @@ public final class DataDirectory {
 
     private SortedMap<String, String> values() {
         return new TreeMap<>(Map.of(
-                "cluster-id", owner.clusterId(),
-                "router-id", owner.routerId(),
-                "incarnation", owner.incarnation(),
-                "origin", owner.origin()));
+                "cluster-id",
+                owner.clusterId(),
+                "router-id",
+                owner.routerId(),
+                "incarnation",
+                owner.incarnation(),
+                "origin",
+                owner.origin(),
+                "raft-id",
+                owner.raftId()));
     }
 
     /** Returns the first incarnation that was recorded for another router. */
-    public synchronized Optional<String> incarnationOf(String routerId) {
-        return Optional.ofNullable(known.get(routerId));
+    public synchronized Optional<String> incarnationOf(String raftId) {
+        return Optional.ofNullable(known.get(raftId));
+    }
+
+    /** Returns the Raft ids of all routers that this one has met. */
+    public synchronized List<String> knownRaftIds() {
+        return List.copyOf(known.keySet());
     }
 
     /**
-     * Records another router's incarnation permanently, because an id must not be reused after its disk is lost.
+     * Records another router's incarnation permanently, because a Raft id must not be reused after its disk is lost.
      *
      * @return true if the router is new or its incarnation matches the recorded one
      */
-    public synchronized boolean recordIncarnation(String routerId, String incarnation) {
-        String before = known.putIfAbsent(routerId, incarnation);
+    public synchronized boolean recordIncarnation(String raftId, String incarnation) {
+        String before = known.putIfAbsent(raftId, incarnation);
         if (before == null) {
             others.write(known);
         }

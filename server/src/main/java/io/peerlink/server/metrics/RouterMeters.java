@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.peerlink.server.agreement.AgreedClock;
+import io.peerlink.server.backup.ScheduledBackups;
 import io.peerlink.server.config.OperatorList;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
@@ -58,8 +59,9 @@ public final class RouterMeters implements AutoCloseable {
         this.backlog = new BacklogWatch(raft);
         RaftMeters.register(registry, raft);
         StoreMeters.register(registry, raft, backlog);
-        RatisMetrics measures = new RatisMetrics(() ->
-                raft.status().members().stream().map(RouterStatus.Member::id).toList());
+        RatisMetrics measures = new RatisMetrics(() -> raft.status().members().stream()
+                .map(RouterStatus.Member::raftId)
+                .toList());
         registry.getPrometheusRegistry().register(new RatisCollector(measures));
         registry.getPrometheusRegistry().register(new QueueCollector(raft));
         registry.getPrometheusRegistry().register(new DelayCollector(raft));
@@ -120,6 +122,17 @@ public final class RouterMeters implements AutoCloseable {
 
     public void watch(WebhookDispatcher webhooks) {
         registry.getPrometheusRegistry().register(new WebhookCollector(webhooks));
+    }
+
+    public void watch(ScheduledBackups backups) {
+        gauge(
+                "peerlink.backup.age.seconds",
+                "Age of the newest backup in backups.dir; infinite if there is none",
+                backups::ageSeconds);
+        gauge("peerlink.backup.interval.seconds", "The value of backups.interval", backups::intervalSeconds);
+        FunctionCounter.builder("peerlink.backup.failures", backups, ScheduledBackups::failures)
+                .description("Failed attempts at a scheduled backup")
+                .register(registry);
     }
 
     private void certificate(String port, Credentials credentials) {

@@ -40,6 +40,15 @@ public record RouterStatus(
         STARTING
     }
 
-    /** One router of the cluster. */
-    public record Member(String id, String clientAddress, String raftAddress) {}
+    /**
+     * One router of the cluster.
+     *
+     * @param raftId see {@link io.peerlink.server.identity.RaftIds}
+     */
+    public record Member(String id, String clientAddress, String raftAddress, String raftId) {
+        /** Creates a member whose Raft id is its router id. */
+        public Member(String id, String clientAddress, String raftAddress) {
+            this(id, clientAddress, raftAddress, id);
+        }
+    }
 }

@@ -14,6 +14,7 @@ import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.Distribution;
 import io.peerlink.integration.support.RawSession;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestIssuer;
 import io.peerlink.integration.support.TestPeer;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import java.io.IOException;
@@ -38,8 +39,11 @@ final class JsonLogIT {
     private static final String BODY = "the-body-that-nobody-else-may-see";
     private static final int USAGE = 2;
 
+    private static final TestIssuer ISSUER = new TestIssuer("shop");
+
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofOne().in(Map.of("PEERLINK_LOG_FORMAT", "json"));
+    static final TestCluster CLUSTER =
+            TestCluster.ofOne().with(ISSUER.config()).in(Map.of("PEERLINK_LOG_FORMAT", "json"));
 
     @TempDir
     private Path scratch;
@@ -70,6 +74,27 @@ final class JsonLogIT {
         assertThat(lines).hasSizeGreaterThan(5);
         assertThat(messages(lines)).anyMatch(message -> message.contains("listening for clients"));
         assertThat(String.join("\n", lines)).doesNotContain(secrets);
+    }
+
+    @Test
+    void theLogNamesEachReasonForARefusedJwtOnceAndHasNoRatisLines() throws IOException {
+        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE);
+        List<String> refused =
+                List.of(ISSUER.expired("a"), ISSUER.expired("b"), ISSUER.expired("c"), ISSUER.wrongAudience("a"));
+
+        refused.forEach(jwt -> assertThatThrownBy(() -> admin.peerName(jwt)).hasMessageContaining("JWT"));
+
+        List<String> lines = Files.readAllLines(CLUSTER.leader().log());
+        assertThat(messages(lines))
+                .filteredOn(message -> message.startsWith("refused a JWT from /127.0.0.1:"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("expired"),
+                        second -> assertThat(second).contains("aud"));
+        assertThat(String.join("\n", lines)).doesNotContain(refused);
+        assertThat(lines)
+                .filteredOn(line -> line.contains("\"level\":\"INFO\""))
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("org.apache.ratis"));
     }
 
     private static List<String> messages(List<String> lines) {

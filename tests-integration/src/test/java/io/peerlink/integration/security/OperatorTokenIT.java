@@ -2,6 +2,7 @@ package io.peerlink.integration.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.gson.JsonParser;
 import io.grpc.CallOptions;
@@ -12,6 +13,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.cli.local.OperatorEntry;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.ClusterClient;
@@ -50,8 +52,11 @@ final class OperatorTokenIT {
     private static final Path LAPTOP = temporaryDirectory();
     private static final Identity ANN = Identity.loadOrCreate(LAPTOP.resolve("peerlink/operators"), "ann");
 
+    private static final Identity VIEWER = Identity.generate("viewer");
+
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofThree().operatedBy(ANN);
+    static final TestCluster CLUSTER =
+            TestCluster.ofThree().operatedBy(ANN).with("access { " + OperatorEntry.of(VIEWER, true) + " }");
 
     private final ClusterAdmin withKey =
             new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, RouterTrust.plainText(), Optional.of(ANN));
@@ -127,6 +132,38 @@ final class OperatorTokenIT {
                             call(connection, withKey.createToken(HOUR).secret(), QueriesGrpc.getListGroupsMethod()))
                     .hasMessageContaining("BAD_TOKEN");
         }
+    }
+
+    @Test
+    void aReadOnlyOperatorCanMakeOnlyTheCallsThatChangeNothing(@TempDir Path backup) {
+        ClusterAdmin viewer =
+                new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, RouterTrust.plainText(), Optional.of(VIEWER));
+        String token = viewer.createToken(HOUR).secret();
+        List<MethodDescriptor<?, ?>> calls =
+                new ArrayList<>(AdministrationGrpc.getServiceDescriptor().getMethods());
+        calls.addAll(InspectionGrpc.getServiceDescriptor().getMethods());
+
+        for (LocalRouter router : List.of(CLUSTER.leader(), CLUSTER.follower())) {
+            try (RawSession connection = RawSession.open(router.clientAddress())) {
+                assertThat(call(connection, token, ClusterGrpc.getGetRouterMethod())
+                                .getReadOnly())
+                        .isTrue();
+                for (MethodDescriptor<?, ?> method : calls) {
+                    String outcome = String.valueOf(catchThrowable(() -> call(connection, token, method)));
+                    if (method.getBareMethodName().matches("(Get|List|Trace).*")) {
+                        assertThat(outcome)
+                                .as(method.getFullMethodName())
+                                .doesNotContain("NOT_PERMITTED", "OPERATOR_NEEDED");
+                    } else {
+                        assertThat(outcome)
+                                .as(method.getFullMethodName())
+                                .contains("NOT_PERMITTED", "viewer has the role read-only");
+                    }
+                }
+            }
+        }
+        assertThatThrownBy(() -> viewer.backup(backup)).hasMessageContaining("read-only");
+        assertThatThrownBy(() -> viewer.createInvite(Optional.empty(), HOUR)).hasMessageContaining("read-only");
     }
 
     @Test

@@ -99,6 +99,8 @@ final class Cluster {
                     new ServerConfig.Retention(
                             Duration.ofDays(7), plan.sessionsKept(), Duration.ofDays(30), Duration.ofMinutes(30)),
                     ConfigLoader.load(Optional.empty(), Map.of()).webhooks(),
+                    ConfigLoader.load(Optional.empty(), Map.of()).backups(),
+                    false,
                     tick,
                     Optional.empty(),
                     false,

@@ -31,18 +31,20 @@ public record Scrape(Map<String, Double> series) {
         Map<String, Double> series = new TreeMap<>();
         answer.body().lines().filter(line -> !line.startsWith("#")).forEach(line -> {
             int end = line.lastIndexOf(' ');
-            series.put(line.substring(0, end), Double.parseDouble(line.substring(end + 1)));
+            series.put(
+                    line.substring(0, end),
+                    Double.parseDouble(line.substring(end + 1).replace("Inf", "Infinity")));
         });
         return new Scrape(series);
     }
 
     public static HttpResponse<String> get(LocalRouter router, String path) {
+        return get(URI.create("http://" + router.httpAddress() + path));
+    }
+
+    public static HttpResponse<String> get(URI page) {
         try {
-            return CLIENT.send(
-                    HttpRequest.newBuilder(URI.create("http://" + router.httpAddress() + path))
-                            .timeout(LIMIT)
-                            .build(),
-                    BodyHandlers.ofString());
+            return CLIENT.send(HttpRequest.newBuilder(page).timeout(LIMIT).build(), BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.cli.local.OperatorEntry;
 import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.integration.support.NodeTests;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The web console in Chromium. The tests are in {@code tests-integration/js/browser}. */
 final class ConsoleIT {
     private static final Identity OPERATOR = Identity.generate("olive");
+    private static final Identity VIEWER = Identity.generate("viewer");
     private static final HttpServer ENDPOINT = startEndpoint();
     private static final String WEBHOOK_ORIGIN =
             "http://127.0.0.1:" + ENDPOINT.getAddress().getPort();
@@ -35,6 +37,7 @@ final class ConsoleIT {
     static final TestCluster CLUSTER = TestCluster.ofThree()
             .withWeb()
             .operatedBy(OPERATOR)
+            .with("access { " + OperatorEntry.of(VIEWER, true) + " }")
             .with("limits.registrations-per-second = 10000\nwebhooks.allow = [\"" + WEBHOOK_ORIGIN + "\"]");
 
     @TempDir
@@ -125,6 +128,9 @@ final class ConsoleIT {
                         urls,
                         "OPERATOR_TOKEN",
                         token.secret(),
+                        "READ_ONLY_TOKEN",
+                        OperatorToken.create(VIEWER, CLUSTER.info(leader).clusterId(), Duration.ofHours(1))
+                                .secret(),
                         "WEBHOOK_ORIGIN",
                         WEBHOOK_ORIGIN,
                         "LEADER_PID",

@@ -29,6 +29,9 @@ import picocli.CommandLine.Spec;
             "Pass --operator NAME to such commands. Each router records the calls in its audit.log."
         })
 public final class OperatorCommand implements Runnable {
+    private static final String READ_ONLY =
+            "print an entry for an operator who can inspect the cluster, but not change it";
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -39,14 +42,18 @@ public final class OperatorCommand implements Runnable {
     }
 
     @Command(header = "Create an operator key and print its entry for the router configuration.")
-    int init(@Parameters(paramLabel = "NAME") String name) {
-        print(Identity.loadOrCreate(OperatorClients.keyDirectory(), name));
+    int init(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--read-only", description = READ_ONLY) boolean readOnly) {
+        print(Identity.loadOrCreate(OperatorClients.keyDirectory(), name), readOnly);
         return 0;
     }
 
     @Command(header = "Print the configuration entry of an existing operator key.")
-    int show(@Parameters(paramLabel = "NAME") String name) {
-        print(OperatorClients.loadKey(name));
+    int show(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--read-only", description = READ_ONLY) boolean readOnly) {
+        print(OperatorClients.loadKey(name), readOnly);
         return 0;
     }
 
@@ -79,9 +86,9 @@ public final class OperatorCommand implements Runnable {
         return 0;
     }
 
-    private static void print(Identity operator) {
+    private static void print(Identity operator, boolean readOnly) {
         System.out.println(
                 "# on every router, in the file that access.operators-file names (or under peerlink.access):");
-        System.out.println(OperatorEntry.of(operator));
+        System.out.println(OperatorEntry.of(operator, readOnly));
     }
 }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Spec;
         header = "Remove a running or stopped router from the cluster.",
         description = {
             "Fails if the remaining routers would not have a live majority. A leader transfers leadership before it",
-            "is removed. The removed router shuts down; its data can be deleted, and its id cannot be reused. Prints",
-            "the remaining members."
+            "is removed. The removed router shuts down; its data can be deleted. Only a router with",
+            "join-when-empty can reuse its id. Prints the remaining members."
         })
 final class ClusterRemoveCommand implements Callable<Integer> {
     @Spec

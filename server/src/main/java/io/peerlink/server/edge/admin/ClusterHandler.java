@@ -75,8 +75,9 @@ public final class ClusterHandler {
         if (request.getWithDigest()) {
             return gate.admitReader(call, digests, any -> CompletableFuture.completedFuture(describe(request)));
         }
-        String unused = gate.require(call);
-        return CompletableFuture.completedFuture(describe(request));
+        boolean readOnly = gate.requireOperator(call).readOnly();
+        return CompletableFuture.completedFuture(
+                describe(request).toBuilder().setReadOnly(readOnly).build());
     }
 
     public CompletableFuture<GetStateHashResponse> getStateHash(GetStateHashRequest request) {
@@ -159,10 +160,10 @@ public final class ClusterHandler {
     }
 
     private IntroduceResponse introduction(RouterIdentity caller) {
-        String id = caller.getRouterId();
+        String id = RouterIdentityVerifier.raftId(caller);
         DataDirectory data = cluster.data();
         RouterStatus now = cluster.status().get();
-        boolean member = now.members().stream().anyMatch(known -> known.id().equals(id));
+        boolean member = now.members().stream().anyMatch(known -> known.raftId().equals(id));
         // The caller is unauthenticated, so its identity is not recorded. This router learns identities by calling the
         // others itself.
         return IntroduceResponse.newBuilder()

@@ -35,20 +35,19 @@ final class DeniedCallAuditor {
 
     /**
      * @param from the caller's address
-     * @param why the reason why authentication failed
+     * @param why the reason why the call was denied
      */
-    void write(String from, String call, String why) {
+    void write(String from, String call, String why, ErrorCode code) {
         if (!lines.tryConsume(1)) {
             suppressed.incrementAndGet();
             return;
         }
         long others = suppressed.getAndSet(0);
         String what = "from=" + from + " " + why + (others == 0 ? "" : "; " + others + " others were refused before");
-        audit.write(ServerConfig.UNAUTHENTICATED, call, what, ErrorCode.OPERATOR_NEEDED.name())
-                .whenComplete((written, failure) -> {
-                    if (failure != null) {
-                        LOGGER.error("failed to write denied call {} to the audit log", call, failure);
-                    }
-                });
+        audit.write(ServerConfig.UNAUTHENTICATED, call, what, code.name()).whenComplete((written, failure) -> {
+            if (failure != null) {
+                LOGGER.error("failed to write denied call {} to the audit log", call, failure);
+            }
+        });
     }
 }

@@ -4,15 +4,19 @@ import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.IntroduceResponse;
+import io.peerlink.protocol.v1.Replacement;
 import io.peerlink.protocol.v1.RouterAddress;
 import io.peerlink.server.cluster.RouterIdentityVerifier;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.format.ClusterFormat;
+import io.peerlink.server.identity.RaftIds;
 import io.peerlink.server.raft.MembershipChange;
 import io.peerlink.server.raft.MembershipOutcome;
 import io.peerlink.server.raft.RouterStatus.Member;
+import io.peerlink.statemachine.Formats;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -45,7 +49,7 @@ final class MembershipAdministration {
             case ADD -> admit(request.getAdd(), MembershipChange.Add::new);
             case REPLACE ->
                 admit(
-                        request.getReplace().getReplacement(),
+                        replacement(request.getReplace()),
                         router -> new MembershipChange.Replace(
                                 request.getReplace().getOldRouterId(), router));
             case REMOVE -> cluster.membership().change(new MembershipChange.Remove(request.getRemove()));
@@ -61,6 +65,20 @@ final class MembershipAdministration {
         });
     }
 
+    private RouterAddress replacement(Replacement request) {
+        if (request.hasReplacement()) {
+            return request.getReplacement();
+        }
+        return cluster.status().get().members().stream()
+                .filter(member -> member.id().equals(request.getOldRouterId()))
+                .map(ClusterHandler::address)
+                .findFirst()
+                .orElseThrow(() -> new RouterException(
+                        ErrorCode.UNKNOWN_ROUTER,
+                        "no router " + ErrorMapper.printable(request.getOldRouterId()) + " in this cluster",
+                        "list the routers with: peerlink cluster members"));
+    }
+
     /** Verifies the new router, then makes the change. */
     private CompletableFuture<MembershipOutcome> admit(
             RouterAddress router, Function<Member, MembershipChange> change) {
@@ -70,14 +88,17 @@ final class MembershipAdministration {
                 .exceptionallyCompose(unreachable -> CompletableFuture.failedFuture(new RouterException(
                         ErrorCode.ROUTER_UNREACHABLE,
                         "no router answers at " + router.getClientAddress(),
-                        "start it first: peerlink-server -c FILE --join")))
+                        "start it first, with --join or with join-when-empty = true")))
                 .thenComposeAsync(
                         answer -> {
                             checkIdentity(router, answer);
                             checkFormat(router, answer);
                             return cluster.membership()
                                     .change(change.apply(new Member(
-                                            router.getRouterId(), router.getClientAddress(), router.getRaftAddress())));
+                                            router.getRouterId(),
+                                            router.getClientAddress(),
+                                            router.getRaftAddress(),
+                                            RouterIdentityVerifier.raftId(answer.getSelf()))));
                         },
                         work);
     }
@@ -108,15 +129,23 @@ final class MembershipAdministration {
             throw badRouter(router.getRouterId() + " is configured as client = " + other.getClientAddress()
                     + ", raft = " + other.getRaftAddress());
         }
-        Optional<String> known = cluster.data().incarnationOf(other.getRouterId());
+        String raftId = RouterIdentityVerifier.raftId(other);
+        if (!RaftIds.routerId(raftId).equals(other.getRouterId())) {
+            throw badRouter(router.getRouterId() + " reports the Raft id of another router");
+        }
+        if (!raftId.equals(other.getRouterId())) {
+            // Older versions would take the Raft id for the router id.
+            UnaryAdmission.requireFormat(format, Formats.APPLICATIONS);
+        }
+        Optional<String> known = cluster.data().incarnationOf(raftId);
         if (known.isPresent() && !known.get().equals(other.getIncarnation())) {
             throw new RouterException(
                     ErrorCode.ROUTER_EXISTS,
                     "the id " + other.getRouterId() + " was used before with another data directory",
-                    "give the router an id that this cluster has never used");
+                    "start it with an empty data directory and join-when-empty = true, or give it a new id");
         }
         boolean member = cluster.status().get().members().stream()
-                .anyMatch(now -> now.id().equals(other.getRouterId()));
+                .anyMatch(now -> now.raftId().equals(raftId));
         if (!member && !other.getOrigin().equals("joined")) {
             throw badRouter(router.getRouterId() + " was not started with --join and has its own data");
         }

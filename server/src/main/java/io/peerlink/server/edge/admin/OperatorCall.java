@@ -12,6 +12,7 @@ import com.google.protobuf.Message;
  * @param channelBinding the SHA-256 hash of the router's certificate on this connection; empty without TLS
  * @param from the client's address, for the audit log
  * @param relayedBy the router that issued and redeemed the proof's challenge, if it is not this one; otherwise empty
+ * @param readOnly whether the call changes nothing and reveals no message bodies, so that a read-only operator may make it
  */
 public record OperatorCall<Q extends Message>(
         String method,
@@ -20,7 +21,8 @@ public record OperatorCall<Q extends Message>(
         String bearerToken,
         ByteString channelBinding,
         String from,
-        String relayedBy) {
+        String relayedBy,
+        boolean readOnly) {
 
     /** Omits the credentials. */
     @Override

@@ -166,15 +166,29 @@ public final class OperatorGate {
         try {
             return require(call);
         } catch (RouterException e) {
-            refused.write(call.from(), call.name(), String.valueOf(e.getMessage()));
+            refused.write(
+                    call.from(),
+                    call.name(),
+                    String.valueOf(e.getMessage()),
+                    ErrorMapper.error(e).getCode());
             throw e;
         }
     }
 
-    /** Authenticates the call and returns the operator's name, without auditing. */
+    /** Authenticates and authorizes the call and returns the operator's name, without auditing. */
     public String require(OperatorCall<?> call) {
+        return requireOperator(call).name();
+    }
+
+    Operator requireOperator(OperatorCall<?> call) {
         try {
-            String operator = authenticate(call);
+            Operator operator = authenticate(call);
+            if (operator.readOnly() && !call.readOnly()) {
+                throw new RouterException(
+                        ErrorCode.NOT_PERMITTED,
+                        "operator " + operator.name() + " has the role read-only",
+                        "ask an operator with the role admin");
+            }
             observer.operatorCalled(true);
             return operator;
         } catch (RouterException e) {
@@ -183,13 +197,13 @@ public final class OperatorGate {
         }
     }
 
-    private String authenticate(OperatorCall<?> call) {
+    private Operator authenticate(OperatorCall<?> call) {
         // Verify a token even if none is required, so that a client cannot mistake a bad token for a valid one.
         if (call.proof().isEmpty() && !call.bearerToken().isEmpty()) {
             return tokens.verify(call.bearerToken(), System.currentTimeMillis());
         }
         if (!proofNeeded) {
-            return ServerConfig.NO_OPERATOR;
+            return new Operator(ServerConfig.NO_OPERATOR, ByteString.EMPTY, false);
         }
         if (call.proof().isEmpty()) {
             throw refusal("this call needs an operator's key or token");
@@ -222,7 +236,7 @@ public final class OperatorGate {
         if (!relayed && !challenges.use(proof.getNonce())) {
             throw refusal(STALE);
         }
-        return operator.get().name();
+        return operator.get();
     }
 
     private static RouterException refusal(String message) {

@@ -23,8 +23,8 @@ record OperatorTokens(ServerConfig config, OperatorList operators) {
     private static final long CLOCK_SKEW_MS = 60_000;
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-operator-token-v1");
 
-    /** Returns the operator's name, or throws {@code OPERATOR_NEEDED}. Verifies a signature, so do not call it on an event loop. */
-    String verify(String text, long nowMs) {
+    /** Returns the operator, or throws {@code OPERATOR_NEEDED}. Verifies a signature, so do not call it on an event loop. */
+    Operator verify(String text, long nowMs) {
         OperatorToken token = parse(text);
         Operator operator = operators
                 .withKey(token.getPublicKey())
@@ -52,7 +52,7 @@ record OperatorTokens(ServerConfig config, OperatorList operators) {
             throw refusal("the token's lifetime in seconds is too long"
                     + ErrorMapper.limit(ttlMax.toSeconds(), "access.operator-token-ttl"));
         }
-        return operator.name();
+        return operator;
     }
 
     private static OperatorToken parse(String text) {

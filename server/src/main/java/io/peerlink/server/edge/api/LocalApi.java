@@ -379,7 +379,10 @@ public final class LocalApi implements ClientApi, BackupApi {
                 call.bearerToken(),
                 call.channelBinding(),
                 String.valueOf(call.remote()),
-                call.relayedBy());
+                call.relayedBy(),
+                Operations.named(method)
+                        .filter(operation -> operation.is(Operation.Trait.READ_ONLY))
+                        .isPresent());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
 import io.peerlink.server.format.ClusterFormat;
+import io.peerlink.server.logging.RepeatLimiter;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
@@ -25,6 +26,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Authenticates calls and attaches by JWT. On first use, it registers the JWT's name and binds it to its subject. Thread-safe.
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The leader checks the name's owner here, for queries. The state machine checks the issuer again for every command.
  */
 public final class JwtLogin {
+    private static final Logger LOGGER = LoggerFactory.getLogger(JwtLogin.class);
     private static final Error NOT_OWNED = ErrorMapper.error(
             ErrorCode.BAD_TOKEN,
             "the JWT's name does not belong to its issuer, or an operator locked it",
@@ -44,6 +48,9 @@ public final class JwtLogin {
     private final ClusterFormat format;
     private final Registration registration;
     private final Executor work;
+
+    /** Anyone can present a bad JWT, so each reason is logged at most once per minute. */
+    private final RepeatLimiter refusals = new RepeatLimiter(1, System::nanoTime);
 
     public JwtLogin(
             JwtIssuers issuers,
@@ -86,9 +93,22 @@ public final class JwtLogin {
                                     ErrorCode.BAD_TOKEN, "the JWT is for another name", "attach with the name " + name);
                         }
                         return requireOwner(verified, unlockCode, remote).thenApply(owned -> verified.holder());
-                    });
+                    })
+                    .whenComplete((holder, failure) -> logRefusal(failure, remote));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void logRefusal(@Nullable Throwable failure, @Nullable SocketAddress remote) {
+        if (failure == null) {
+            return;
+        }
+        Error error = ErrorMapper.error(failure);
+        if (error.getCode() == ErrorCode.BAD_TOKEN || error.getCode() == ErrorCode.REGISTRATION_CLOSED) {
+            refusals.admit(error.getMessage())
+                    .ifPresent(suppressed -> LOGGER.warn(
+                            "refused a JWT from {}: {}{}", remote, error.getMessage(), RepeatLimiter.note(suppressed)));
         }
     }
 

@@ -96,7 +96,9 @@ final class FilePurge {
         if (inLog) {
             purgeLog.accept(segmentEnd.getAsLong());
         } else if (stateMachine.getStateMachineStorage().hasNoTemporaryFiles()
-                && !Files.exists(dataDirectory.resolve(StoredData.PINNED_CHECKPOINT))) {
+                && StoredData.PINNED_CHECKPOINTS.stream()
+                        .map(dataDirectory::resolve)
+                        .noneMatch(Files::exists)) {
             progress = new Progress(index, progress.opening(), progress.rewrittenAt(), true);
         }
         return false;

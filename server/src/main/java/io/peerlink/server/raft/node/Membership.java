@@ -12,6 +12,7 @@ import io.peerlink.server.raft.transport.RaftMembers;
 import io.peerlink.server.raft.transport.RouterAddresses;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -104,7 +106,7 @@ public final class Membership {
         if (change instanceof MembershipChange.Add add) {
             Member router = add.router();
             if (current.stream().anyMatch(peer -> addresses.isSame(peer, router))) {
-                return done(new MembershipOutcome.Done(server.getId().toString()));
+                return done(new MembershipOutcome.Done(ownId()));
             }
             return conflict(current, router)
                     .map(Membership::done)
@@ -119,18 +121,22 @@ public final class Membership {
 
     private CompletableFuture<MembershipOutcome> without(
             List<RaftPeer> current, String leaving, Optional<Member> joining) {
-        boolean known = current.stream().anyMatch(RaftMembers.hasId(leaving));
-        boolean alreadyJoined = joining.filter(
-                        router -> current.stream().anyMatch(peer -> addresses.isSame(peer, router)))
-                .isPresent();
-        if (!known && alreadyJoined) {
-            return done(new MembershipOutcome.Done(server.getId().toString()));
+        Predicate<RaftPeer> isJoining =
+                peer -> joining.filter(router -> addresses.isSame(peer, router)).isPresent();
+        Optional<RaftPeer> old = current.stream()
+                .filter(RaftMembers.hasId(leaving).and(isJoining.negate()))
+                .findFirst();
+
+        boolean alreadyJoined = current.stream().anyMatch(isJoining);
+        if (old.isEmpty() && alreadyJoined) {
+            return done(new MembershipOutcome.Done(ownId()));
         }
-        if (!known) {
+        if (old.isEmpty()) {
             return done(new MembershipOutcome.Refused(
                     Reason.UNKNOWN_ROUTER,
                     "no router " + leaving + " in the cluster of " + RaftMembers.names(current)));
         }
+        RaftPeerId leavingId = old.get().getId();
         List<RaftPeer> staying =
                 current.stream().filter(RaftMembers.hasId(leaving).negate()).toList();
         Optional<MembershipOutcome> conflict =
@@ -146,7 +152,7 @@ public final class Membership {
                 return done(new MembershipOutcome.Refused(
                         Reason.NO_MAJORITY, "no majority of " + RaftMembers.names(next) + " is reachable"));
             }
-            if (leaving.equals(server.getId().toString())) {
+            if (leaving.equals(ownId())) {
                 // A leader that removes itself would stop during its clients' sends. Transfer leadership and let the
                 // successor remove it.
                 return transfer(Optional.empty())
@@ -157,7 +163,7 @@ public final class Membership {
             // changes at a time or the leaving router is dead.
             return joining.isPresent()
                             && !alreadyJoined
-                            && reachable(missedBeatsMs).contains(RaftPeerId.valueOf(leaving))
+                            && reachable(missedBeatsMs).contains(leavingId)
                     ? inTwoSteps(current, RaftMembers.with(current, joining.get()), next)
                     : set(current, next);
         });
@@ -195,14 +201,14 @@ public final class Membership {
 
     private Optional<MembershipOutcome> conflict(List<RaftPeer> staying, Member router) {
         return staying.stream()
-                .filter(peer -> peer.getId().toString().equals(router.id())
+                .filter(peer -> RaftMembers.routerId(peer.getId()).equals(router.id())
                         || addresses.raft(peer).equals(router.raftAddress())
                         || addresses.client(peer).equals(router.clientAddress()))
                 .findFirst()
                 .map(peer -> new MembershipOutcome.Refused(
                         Reason.ROUTER_EXISTS,
-                        "the cluster has " + peer.getId() + " at " + addresses.client(peer) + " and "
-                                + addresses.raft(peer)));
+                        "the cluster has " + RaftMembers.routerId(peer.getId()) + " at " + addresses.client(peer)
+                                + " and " + addresses.raft(peer)));
     }
 
     private CompletableFuture<MembershipOutcome> set(List<RaftPeer> current, List<RaftPeer> next) {
@@ -213,8 +219,7 @@ public final class Membership {
                 .build();
         SetConfigurationRequest request =
                 new SetConfigurationRequest(clientId, server.getId(), groupId, callIds.incrementAndGet(), arguments);
-        return invoke(
-                () -> server.setConfigurationAsync(request), server.getId().toString());
+        return invoke(() -> server.setConfigurationAsync(request), ownId());
     }
 
     /**
@@ -231,22 +236,25 @@ public final class Membership {
         if (!division().getInfo().isLeader()) {
             return done(notLeader());
         }
+        Collection<RaftPeer> current = division().getRaftConf().getCurrentPeers();
         Optional<RaftPeerId> target = to.isPresent()
-                ? to.map(RaftPeerId::valueOf)
+                ? current.stream()
+                        .filter(RaftMembers.hasId(to.get()))
+                        .map(RaftPeer::getId)
+                        .findFirst()
                 : followers().stream().filter(reachable()::contains).findFirst();
         if (target.isEmpty()) {
-            return done(new MembershipOutcome.Refused(Reason.NO_PROGRESS, "no follower is reachable"));
+            return done(
+                    to.isPresent()
+                            ? new MembershipOutcome.Refused(
+                                    Reason.UNKNOWN_ROUTER,
+                                    "no router " + to.get() + " in the cluster of " + RaftMembers.names(current))
+                            : new MembershipOutcome.Refused(Reason.NO_PROGRESS, "no follower is reachable"));
         }
         RaftPeerId next = target.get();
-        if (division().getRaftConf().getCurrentPeers().stream().noneMatch(RaftMembers.hasId(next.toString()))) {
-            return done(new MembershipOutcome.Refused(
-                    Reason.UNKNOWN_ROUTER,
-                    "no router " + next + " in the cluster of "
-                            + RaftMembers.names(division().getRaftConf().getCurrentPeers().stream()
-                                    .toList())));
-        }
         if (!reachable().contains(next)) {
-            return done(new MembershipOutcome.Refused(Reason.NO_PROGRESS, next + " is not reachable"));
+            return done(new MembershipOutcome.Refused(
+                    Reason.NO_PROGRESS, RaftMembers.routerId(next) + " is not reachable"));
         }
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), next, limit.toMillis());
@@ -254,7 +262,7 @@ public final class Membership {
         boolean first = successor.compareAndSet(null, next);
         return invoke(
                         () -> server.transferLeadershipAsync(request).whenCompleteAsync(this::stepDownIfStuck),
-                        next.toString())
+                        RaftMembers.routerId(next))
                 .whenComplete((outcome, error) -> {
                     if (first) {
                         successor.set(null);
@@ -278,7 +286,7 @@ public final class Membership {
     void stepDown() {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), null, TRANSFER_TIMEOUT.toMillis());
-        invoke(() -> server.transferLeadershipAsync(request), server.getId().toString());
+        invoke(() -> server.transferLeadershipAsync(request), ownId());
     }
 
     /** Returns the target of the leadership transfer in progress, if any. */
@@ -334,9 +342,7 @@ public final class Membership {
     private CompletableFuture<MembershipOutcome> takeCheckpoint(long sinceNanos) {
         SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
                 clientId, server.getId(), groupId, callIds.incrementAndGet(), CHECKPOINT_TIMEOUT_MS, 1);
-        return invoke(
-                        () -> server.snapshotManagementAsync(request),
-                        server.getId().toString())
+        return invoke(() -> server.snapshotManagementAsync(request), ownId())
                 .thenComposeAsync(outcome -> outcome.equals(TIMED_OUT)
                                 && System.nanoTime() - sinceNanos < TimeUnit.MILLISECONDS.toNanos(CHECKPOINT_TIMEOUT_MS)
                         ? takeCheckpoint(sinceNanos)
@@ -396,6 +402,10 @@ public final class Membership {
             return new MembershipOutcome.Unknown("leadership changed during the operation");
         }
         return new MembershipOutcome.Unknown(String.valueOf(cause.getMessage()));
+    }
+
+    private String ownId() {
+        return RaftMembers.routerId(server.getId());
     }
 
     private MembershipOutcome notLeader() {

@@ -1,6 +1,7 @@
 package io.peerlink.server.raft.node;
 
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.ElectionTimeouts;
 import io.peerlink.server.raft.Halt;
@@ -48,6 +49,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -111,13 +113,13 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     /**
      * Builds the Ratis server. Refuses a log with any damage other than an unfinished last entry.
      *
-     * @param joins whether this router first started with {@code --join}
+     * @param data the identities of this router and of those that it has met
      * @param unknownToOthers returns true if most other routers report that this router is not a member
      * @param tls empty for plain text
      */
     public RaftNode(
             ServerConfig config,
-            boolean joins,
+            DataDirectory data,
             RaftListener listener,
             BooleanSupplier unknownToOthers,
             Optional<RouterTls> tls,
@@ -128,7 +130,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         RaftGroup configured = RaftMembers.group(config);
         // A joining router gets its configuration from the leader that adds it. With its own configuration, it would
         // vote.
-        this.group = joins ? RaftGroup.valueOf(configured.getGroupId()) : configured;
+        this.group = data.owner().joined() ? RaftGroup.valueOf(configured.getGroupId()) : configured;
         this.addresses = new RouterAddresses(config.routers());
         this.stored = StoredData.of(config);
         stored.refuseInUse();
@@ -141,17 +143,25 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         this.tunnelClient = new TunnelClient(tls.map(RaftSettings::mutualTls).orElse(null));
         FollowerPositions positions = new FollowerPositions();
         this.server = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(config.routerId()))
+                .setServerId(RaftPeerId.valueOf(data.owner().raftId()))
                 .setGroup(group)
                 .setStateMachine(stateMachine)
                 .setProperties(RaftSettings.properties(config, stored.log().corruptionPolicy()))
                 .setParameters(RaftSettings.parameters(
-                        config, this::confirmableIndex, leaderContact, proof, positions, tunnelService, tls))
+                        config,
+                        data.owner().raftId(),
+                        this::confirmableIndex,
+                        leaderContact,
+                        proof,
+                        positions,
+                        tunnelService,
+                        tls))
                 .setOption(StartupOption.RECOVER)
                 .build();
         // Ratis keeps the first addresses that it learns. A router that joined would otherwise use the stale addresses
         // in the log.
         server.getServerRpc().addRaftPeers(configured.getPeers());
+        server.getServerRpc().addRaftPeers(RaftMembers.configured(config, data.knownRaftIds()));
         this.electionTimeoutMax = config.raft().electionTimeoutMax();
         this.membership = new Membership(
                 server,
@@ -256,6 +266,14 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         return stateMachine.newestCheckpoint();
     }
 
+    /** Takes a checkpoint of everything that this router has applied, and returns it. Blocks. */
+    public Checkpoint takeCheckpoint() {
+        MembershipOutcome outcome = membership.checkpoint().join();
+        return newestCheckpoint()
+                .filter(checkpoint -> outcome instanceof MembershipOutcome.Done)
+                .orElseThrow(() -> new LogUnavailableException("the checkpoint failed: " + outcome));
+    }
+
     /** Returns the counters since startup. */
     public RaftCounts counts() {
         return stateMachine.counts();
@@ -332,14 +350,38 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     @Override
     public Optional<Member> member(String id) {
         // RaftPeerId.valueOf would cache every id that a client asks for.
-        return division().getRaftConf().getAllPeers().stream()
+        return peers(division()).stream()
                 .filter(RaftMembers.hasId(id))
                 .findFirst()
                 .map(this::member);
     }
 
     private Member member(RaftPeer peer) {
-        return new Member(peer.getId().toString(), addresses.client(peer), addresses.raft(peer));
+        return new Member(
+                RaftMembers.routerId(peer.getId()),
+                addresses.client(peer),
+                addresses.raft(peer),
+                peer.getId().toString());
+    }
+
+    /** Returns one peer for each router id. During a replacement under the same id, that is the successor. */
+    private static List<RaftPeer> peers(RaftServer.Division division) {
+        RaftConfiguration routers = division.getRaftConf();
+        Collection<RaftPeer> current = routers.getCurrentPeers();
+        Stream<RaftPeer> leaving = routers.getPreviousPeers().stream()
+                .filter(peer -> current.stream().noneMatch(RaftMembers.hasId(RaftMembers.routerId(peer.getId()))));
+        return Stream.concat(current.stream(), leaving).toList();
+    }
+
+    /** Returns the ids of the members that do not respond to this router. The list is empty unless it is the leader. */
+    public List<String> unreachableMembers() {
+        RaftServer.Division division = division();
+        Set<RaftPeerId> reachable = membership.reachable();
+        return peers(division).stream()
+                .filter(peer ->
+                        !reachable.contains(peer.getId()) && division.getInfo().isLeader())
+                .map(peer -> RaftMembers.routerId(peer.getId()))
+                .toList();
     }
 
     /** Accepts tunnels from other routers. */
@@ -354,23 +396,21 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
 
     /** Returns the client addresses of all routers in the current configuration. */
     public List<String> clientAddresses() {
-        return division().getRaftConf().getAllPeers().stream()
-                .map(addresses::client)
-                .toList();
+        return peers(division()).stream().map(addresses::client).toList();
     }
 
     /** Returns the current role, term and indexes. */
     public RouterStatus status() {
         RaftServer.Division division = division();
         Optional<RaftPeer> leader = leader();
-        List<Member> members = division.getRaftConf().getAllPeers().stream()
+        List<Member> members = peers(division).stream()
                 .map(this::member)
                 .sorted((a, b) -> a.id().compareTo(b.id()))
                 .toList();
         return new RouterStatus(
                 role(division),
                 division.getInfo().getCurrentTerm(),
-                leader.map(peer -> peer.getId().toString()),
+                leader.map(peer -> RaftMembers.routerId(peer.getId())),
                 leader.map(addresses::client),
                 division.getRaftLog().getLastCommittedIndex(),
                 division.getCommitInfos().stream()
@@ -429,7 +469,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         }
         for (RaftPeerId next : membership.followers()) {
             MembershipOutcome outcome = membership
-                    .transfer(Optional.of(next.toString()), HAND_OVER_LIMIT)
+                    .transfer(Optional.of(RaftMembers.routerId(next)), HAND_OVER_LIMIT)
                     .join();
             LOGGER.info("leadership transfer to {}: {}", next, outcome);
             if (outcome instanceof MembershipOutcome.Done) {

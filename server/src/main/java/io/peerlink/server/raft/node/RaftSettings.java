@@ -52,6 +52,7 @@ public final class RaftSettings {
      */
     static Parameters parameters(
             ServerConfig config,
+            String raftId,
             LongSupplier syncedIndex,
             LeaderContactTracker leaderContact,
             LeadershipProof proof,
@@ -70,7 +71,7 @@ public final class RaftSettings {
                 (builder, types) -> tunnels.addTo(builder)
                         .intercept(new ReplyInterceptor(leaderContact::onReply))
                         .intercept(new ReplyInterceptor(syncedOnly::onReply))
-                        .intercept(new TargetIdInterceptor(config.routerId()))
+                        .intercept(new TargetIdInterceptor(raftId))
                         .intercept(new ServerProtocolFilter()));
         return parameters;
     }

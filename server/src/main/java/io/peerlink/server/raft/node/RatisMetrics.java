@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.node;
 
+import io.peerlink.server.identity.RaftIds;
 import io.peerlink.server.raft.RatisMetric;
 import io.peerlink.server.raft.RatisMetric.Reading;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public final class RatisMetrics {
 
     private final Supplier<List<String>> routerIds;
 
-    /** @param routerIds supplies the ids to extract from Ratis' metric names, so that they can be exported as labels */
+    /** @param routerIds supplies the Raft ids to extract from Ratis' metric names, so that they can be exported as labels */
     public RatisMetrics(Supplier<List<String>> routerIds) {
         this.routerIds = routerIds;
     }
@@ -104,7 +105,7 @@ public final class RatisMetrics {
                 String rest = name.substring(0, found.start())
                         + (found.start() == 0 || found.end() == name.length() ? "" : "_")
                         + name.substring(found.end());
-                return new RatisMetric(component, rest, Optional.of(id), reading);
+                return new RatisMetric(component, rest, Optional.of(RaftIds.routerId(id)), reading);
             }
         }
         return new RatisMetric(component, name, Optional.empty(), reading);

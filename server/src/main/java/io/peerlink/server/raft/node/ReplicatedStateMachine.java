@@ -30,6 +30,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -49,6 +50,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Adapts PeerLink's state machine to Ratis. Applying, reinitializing, closing and publishing checkpoints run on Ratis' apply thread. Any
@@ -59,6 +61,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicatedStateMachine extends BaseStateMachine implements Checkpoints {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplicatedStateMachine.class);
+
+    private static final long SLOW_CHECKPOINT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Path liveDirectory;
     private final Path nextDirectory;
@@ -185,7 +189,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             backUpConfiguration(checkpoint.position().index());
             long nanos = System.nanoTime() - start;
             counts.checkpointed(nanos);
-            LOGGER.info("checkpoint {} taken; apply paused for {} ms", checkpoint.position(), nanos / 1_000_000);
+            LOGGER.atLevel(nanos > SLOW_CHECKPOINT_NANOS ? Level.INFO : Level.DEBUG)
+                    .log("checkpoint {} taken; apply paused for {} ms", checkpoint.position(), nanos / 1_000_000);
             return -1;
         } catch (RuntimeException e) {
             throw new IOException("no checkpoint at " + applied, e);

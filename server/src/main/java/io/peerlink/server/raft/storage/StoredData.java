@@ -29,7 +29,12 @@ import org.slf4j.LoggerFactory;
 /** Inspects and repairs a stopped router's log and checkpoints. */
 public final class StoredData {
     /** The subdirectory of the data directory that links a checkpoint while a backup is streamed. */
-    public static final String PINNED_CHECKPOINT = "backup";
+    public static final String STREAMED_BACKUP = "backup";
+
+    /** The same for a scheduled backup, which can run at the same time. */
+    public static final String SCHEDULED_BACKUP = "scheduled-backup";
+
+    public static final List<String> PINNED_CHECKPOINTS = List.of(STREAMED_BACKUP, SCHEDULED_BACKUP);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(StoredData.class);
     /** The prefix of the name to which Ratis renames the checkpoint directory that it replaces. A date follows it. */

@@ -2,6 +2,7 @@ package io.peerlink.server.raft.transport;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.config.ServerConfig.RouterAddress;
+import io.peerlink.server.identity.RaftIds;
 import io.peerlink.server.raft.RouterStatus.Member;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -24,13 +25,29 @@ public final class RaftMembers {
     /** Returns the configured routers, all with equal priority: a candidate would wait for a dead router of higher priority. */
     public static RaftGroup group(ServerConfig config) {
         UUID id = UUID.nameUUIDFromBytes(("peerlink/" + config.clusterId()).getBytes(StandardCharsets.UTF_8));
-        List<RaftPeer> peers = config.routers().stream().map(RaftMembers::peer).toList();
+        List<RaftPeer> peers = config.routers().stream()
+                .map(router -> peer(router.id(), router))
+                .toList();
         return RaftGroup.valueOf(RaftGroupId.valueOf(id), peers);
     }
 
-    private static RaftPeer peer(RouterAddress router) {
+    /** Returns those of the Raft ids that belong to a configured router, with that router's addresses. */
+    public static List<RaftPeer> configured(ServerConfig config, List<String> raftIds) {
+        return raftIds.stream()
+                .flatMap(raftId -> config.routers().stream()
+                        .filter(router -> router.id().equals(RaftIds.routerId(raftId)))
+                        .map(router -> peer(raftId, router)))
+                .toList();
+    }
+
+    /** Returns the id under which operators and clients know the peer. */
+    public static String routerId(RaftPeerId peer) {
+        return RaftIds.routerId(peer.toString());
+    }
+
+    private static RaftPeer peer(String raftId, RouterAddress router) {
         return RaftPeer.newBuilder()
-                .setId(router.id())
+                .setId(raftId)
                 .setAddress(router.raft().toString())
                 .setClientAddress(router.client().toString())
                 .build();
@@ -38,7 +55,7 @@ public final class RaftMembers {
 
     public static List<RaftPeer> with(Collection<RaftPeer> peers, Member router) {
         RaftPeer added = RaftPeer.newBuilder()
-                .setId(router.id())
+                .setId(router.raftId())
                 .setAddress(router.raftAddress())
                 .setClientAddress(router.clientAddress())
                 .build();
@@ -54,10 +71,10 @@ public final class RaftMembers {
     }
 
     public static Predicate<RaftPeer> hasId(String id) {
-        return peer -> peer.getId().toString().equals(id);
+        return peer -> routerId(peer.getId()).equals(id);
     }
 
     public static String names(Collection<RaftPeer> peers) {
-        return peers.stream().map(peer -> peer.getId().toString()).sorted().collect(Collectors.joining(", "));
+        return peers.stream().map(peer -> routerId(peer.getId())).sorted().collect(Collectors.joining(", "));
     }
 }

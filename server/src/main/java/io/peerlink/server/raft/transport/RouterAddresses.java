@@ -14,7 +14,7 @@ import org.apache.ratis.protocol.RaftPeer;
 public record RouterAddresses(List<RouterAddress> routers) {
     private Optional<RouterAddress> inFile(RaftPeer peer) {
         return routers.stream()
-                .filter(router -> router.id().equals(peer.getId().toString()))
+                .filter(router -> router.id().equals(RaftMembers.routerId(peer.getId())))
                 .findFirst();
     }
 
@@ -28,9 +28,9 @@ public record RouterAddresses(List<RouterAddress> routers) {
         return inFile(peer).map(router -> router.raft().toString()).orElse(peer.getAddress());
     }
 
-    /** Returns true if the peer and the router have the same id and addresses. */
+    /** Returns true if the peer and the router have the same Raft id and addresses. */
     public boolean isSame(RaftPeer peer, Member router) {
-        return peer.getId().toString().equals(router.id())
+        return peer.getId().toString().equals(router.raftId())
                 && raft(peer).equals(router.raftAddress())
                 && client(peer).equals(router.clientAddress());
     }

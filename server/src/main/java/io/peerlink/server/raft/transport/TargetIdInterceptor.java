@@ -17,15 +17,15 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects Raft calls that are addressed to another router id. Ratis does not check this, so a new router at the address
+ * Rejects Raft calls that are addressed to another Raft id. Ratis does not check this, so a new router at the address
  * of one that lost its disk would vote and acknowledge in its name.
  */
 // Ratis workaround: wrong-target
 public final class TargetIdInterceptor implements ServerInterceptor {
     private final ByteString ownId;
 
-    public TargetIdInterceptor(String routerId) {
-        this.ownId = RaftPeerId.valueOf(routerId).toByteString();
+    public TargetIdInterceptor(String raftId) {
+        this.ownId = RaftPeerId.valueOf(raftId).toByteString();
     }
 
     @Override

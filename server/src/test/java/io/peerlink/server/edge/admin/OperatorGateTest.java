@@ -130,7 +130,8 @@ final class OperatorGateTest {
                         "",
                         ByteString.copyFromUtf8("another certificate"),
                         FROM,
-                        ""),
+                        "",
+                        false),
                 "does not match the call");
     }
 
@@ -382,15 +383,16 @@ final class OperatorGateTest {
     }
 
     private static OperatorCall<?> call(LockPeerRequest request, ByteString proof) {
-        return new OperatorCall<>(LOCK.getFullMethodName(), request, proof, "", CERTIFICATE, FROM, "");
+        return new OperatorCall<>(LOCK.getFullMethodName(), request, proof, "", CERTIFICATE, FROM, "", false);
     }
 
     private static OperatorCall<?> relayed(ByteString proof, String by) {
-        return new OperatorCall<>(LOCK.getFullMethodName(), REQUEST, proof, "", CERTIFICATE, FROM, by);
+        return new OperatorCall<>(LOCK.getFullMethodName(), REQUEST, proof, "", CERTIFICATE, FROM, by, false);
     }
 
     private static OperatorCall<?> bearing(String token) {
-        return new OperatorCall<>(LOCK.getFullMethodName(), REQUEST, ByteString.EMPTY, token, CERTIFICATE, FROM, "");
+        return new OperatorCall<>(
+                LOCK.getFullMethodName(), REQUEST, ByteString.EMPTY, token, CERTIFICATE, FROM, "", false);
     }
 
     /** Signs a token as cluster.proto describes it. The times are relative to now. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.RaftListener;
 import io.peerlink.server.raft.Stubs;
@@ -104,7 +105,13 @@ final class LogTruncationTest {
 
     private RaftNode follower() throws IOException {
         RaftListener listener = Stubs.of(RaftListener.class, Map.of("onLeaderKnown", none -> true));
-        return new RaftNode(config, false, listener, () -> false, Optional.empty(), FatalFault::halt);
+        return new RaftNode(
+                config,
+                DataDirectory.open(config.dataDir(), config.clusterId(), config.routerId(), false),
+                listener,
+                () -> false,
+                Optional.empty(),
+                FatalFault::halt);
     }
 
     private static long confirmed(CompletableFuture<AppendEntriesReplyProto> reply) {

@@ -129,6 +129,7 @@ final class LostReplyTest {
         RaftGroup group = RaftMembers.group(config);
         Parameters parameters = RaftSettings.parameters(
                 config,
+                config.routerId(),
                 () -> Long.MAX_VALUE,
                 new LeaderContactTracker(),
                 new LeadershipProof(others -> true, System::nanoTime),

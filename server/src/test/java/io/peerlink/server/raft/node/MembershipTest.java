@@ -206,6 +206,17 @@ final class MembershipTest {
                 .containsExactly("n1, n4");
     }
 
+    @Test
+    void aSuccessorReplacesTheRouterWithItsIdInOneStep() {
+        MembershipChange replace = new MembershipChange.Replace("n2", new Member("n2", "n2:1", "n2:11", "n2~0a1b2c3d"));
+        MembershipChange same = new MembershipChange.Replace("n2", new Member("n2", "n2:1", "n2:11"));
+
+        assertThat(membersAfterEachStep(60_000, replace)).containsExactly("n1, n2");
+        assertThat(membersAfterEachStep(1, same))
+                .as("the router is already the member")
+                .isEmpty();
+    }
+
     private static Membership membership(Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
         return membership(1, onRequest);
     }

@@ -30,10 +30,16 @@ final class RouterOverview {
                     .toList();
             return CompletableFuture.allOf(entries.toArray(CompletableFuture<?>[]::new))
                     .thenApply(all -> Reply.ok(Json.object(
-                            "cluster", self.getClusterId(),
-                            "router", self.getRouterId(),
-                            "leader", Json.orNull(self.getLeaderId()),
-                            "routers", Json.array(entries, CompletableFuture::join))));
+                            "cluster",
+                            self.getClusterId(),
+                            "router",
+                            self.getRouterId(),
+                            "leader",
+                            Json.orNull(self.getLeaderId()),
+                            "read_only",
+                            self.getReadOnly(),
+                            "routers",
+                            Json.array(entries, CompletableFuture::join))));
         });
     }
 

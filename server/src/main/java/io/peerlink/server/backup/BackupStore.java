@@ -1,0 +1,123 @@
+package io.peerlink.server.backup;
+
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.disk.DurableFiles;
+import io.peerlink.server.raft.storage.StoredData;
+import io.peerlink.statemachine.snapshot.Checkpoint;
+import io.peerlink.statemachine.snapshot.CheckpointFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The directory of a cluster's scheduled backups, which several routers may share. A backup gets its name {@code CLUSTER-TIME} only
+ * when it is complete and verified, and loses it before it is deleted. Entries with other names are never touched.
+ */
+final class BackupStore {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final Path directory;
+    private final ServerConfig config;
+    private final String prefix;
+
+    /** Holds this router's backup while it is written or deleted. */
+    private final Path partial;
+
+    BackupStore(Path directory, ServerConfig config) {
+        this.directory = directory;
+        this.config = config;
+        this.prefix = config.clusterId() + "-";
+        this.partial = directory.resolve(prefix + config.routerId() + ".partial");
+    }
+
+    /** Returns the times of the complete backups, newest first. */
+    List<Instant> list() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            // Creating it could hide that a disk is not mounted.
+            throw new IOException(directory + " is not a directory; create or mount it (backups.dir)");
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.flatMap(entry -> timeOf(entry).stream())
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
+        }
+    }
+
+    private Optional<Instant> timeOf(Path entry) {
+        String name = entry.getFileName().toString();
+        try {
+            return name.startsWith(prefix) && BackupDirectory.isComplete(entry)
+                    ? Optional.of(Instant.from(TIME.parse(name.substring(prefix.length()))))
+                    : Optional.empty();
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Path pathOf(Instant time) {
+        return directory.resolve(prefix + TIME.format(time));
+    }
+
+    /**
+     * Verifies the checkpoint, reads all of its rows, copies it and verifies the copy.
+     *
+     * @param reserveBytes the space that must stay free, because the directory may be on the disk of the data
+     */
+    Path add(Checkpoint newest, Instant time, long reserveBytes) throws IOException {
+        Path pin = config.dataDir().resolve(StoredData.SCHEDULED_BACKUP);
+        try (PinnedCheckpoint pinned = PinnedCheckpoint.in(pin, newest)) {
+            Checkpoint checkpoint = pinned.checkpoint();
+            CheckpointFiles.recreate(partial);
+            requireSpace(checkpoint, reserveBytes);
+            checkpoint.verify();
+            BackupDirectory backup = BackupDirectory.of(config.clusterId(), checkpoint, pin.resolve("live"));
+            backup.copyTo(partial);
+            backup.files().forEach(file -> CheckpointFiles.sync(partial.resolve(file.name())));
+            backup.writeManifest(partial, config.routerId(), checkpoint.format(), time);
+            Path target = pathOf(time);
+            // A router that shares the directory may have started in the same second.
+            if (!BackupDirectory.isComplete(target)) {
+                DurableFiles.move(partial, target);
+            }
+            return target;
+        } finally {
+            CheckpointFiles.delete(partial);
+        }
+    }
+
+    private void requireSpace(Checkpoint checkpoint, long reserveBytes) throws IOException {
+        long needed = reserveBytes
+                + checkpoint.tables().stream()
+                        .mapToLong(Checkpoint.Content::sizeBytes)
+                        .sum();
+        long free = Files.getFileStore(directory).getUsableSpace();
+        if (free < needed) {
+            throw new IOException(directory + " has " + (free >> 20)
+                    + " MiB free, but the backup and disk-free-min need " + (needed >> 20) + " MiB");
+        }
+    }
+
+    /** Deletes all but {@code keep} of the backups up to this time. Later ones come from a wrong clock or from another router. */
+    void prune(Instant upTo, int keep) throws IOException {
+        for (Instant old :
+                list().stream().filter(time -> !time.isAfter(upTo)).skip(keep).toList()) {
+            try {
+                DurableFiles.move(pathOf(old), partial);
+                CheckpointFiles.delete(partial);
+            } catch (NoSuchFileException e) {
+                // Another router has deleted it.
+            }
+        }
+    }
+}

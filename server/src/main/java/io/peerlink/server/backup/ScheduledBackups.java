@@ -1,0 +1,131 @@
+package io.peerlink.server.backup;
+
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.statemachine.snapshot.Checkpoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a backup of this router's state whenever the directory has none from the current interval. The directory is the only record,
+ * so the schedule survives restarts, and a router stands in for another that shares the directory.
+ *
+ * <p>Run it periodically on a thread of its own, because it blocks during a backup. The other methods are thread-safe.
+ */
+public final class ScheduledBackups implements Runnable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ScheduledBackups.class);
+
+    /** Each router is due a twentieth of the interval after the previous one in {@code routers}, or this long if that is less. */
+    private static final Duration STAGGER_MAX = Duration.ofMinutes(30);
+
+    private static final int STAGGERS_PER_INTERVAL = 20;
+    private static final Duration RETRY_MAX = Duration.ofMinutes(10);
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    private final ServerConfig.Backups schedule;
+    private final BackupStore store;
+    private final Source source;
+    private final InstantSource clock;
+    private final Duration stagger;
+    private final AtomicLong failures = new AtomicLong();
+    private volatile @Nullable Instant newest;
+    private Instant retryAt = Instant.MIN;
+
+    /**
+     * The router to back up.
+     *
+     * @param current returns true if the router follows a leader and has caught up; otherwise its state could be arbitrarily old
+     * @param checkpoint takes a checkpoint of everything that the router has applied
+     * @param reserveBytes the disk space that a backup must leave free
+     */
+    public record Source(BooleanSupplier current, Supplier<Checkpoint> checkpoint, LongSupplier reserveBytes) {}
+
+    public ScheduledBackups(ServerConfig config, Path directory, Source source, InstantSource clock) {
+        this.schedule = config.backups();
+        this.store = new BackupStore(directory, config);
+        this.source = source;
+        this.clock = clock;
+        this.stagger = Collections.min(List.of(STAGGER_MAX, schedule.interval().dividedBy(STAGGERS_PER_INTERVAL)))
+                .multipliedBy(config.routers().indexOf(config.self()));
+    }
+
+    @Override
+    public void run() {
+        Instant now = clock.instant();
+        if (now.isBefore(retryAt) && !now.plus(RETRY_MAX).isBefore(retryAt)) {
+            return;
+        }
+        try {
+            Optional<Instant> last = store.list().stream()
+                    .filter(time -> time.isBefore(now.plus(CLOCK_SKEW)))
+                    .findFirst();
+            newest = last.orElse(null);
+            if (last.map(time -> isDue(time, now)).orElse(true)
+                    && source.current().getAsBoolean()) {
+                take(now);
+            }
+        } catch (IOException | RuntimeException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            failures.incrementAndGet();
+            Duration pause = Collections.min(List.of(RETRY_MAX, schedule.interval()));
+            retryAt = clock.instant().plus(pause);
+            LOGGER.error("the scheduled backup failed, and is retried in {} s: {}", pause.toSeconds(), describe(e));
+        }
+    }
+
+    private static String describe(Exception failure) {
+        return failure.getCause() == null ? failure.toString() : failure.getMessage() + ": " + failure.getCause();
+    }
+
+    private boolean isDue(Instant last, Instant now) {
+        return intervalOf(now.minus(stagger)) > intervalOf(last);
+    }
+
+    private long intervalOf(Instant time) {
+        return Math.floorDiv(
+                time.minus(schedule.offset()).getEpochSecond(),
+                schedule.interval().toSeconds());
+    }
+
+    private void take(Instant now) throws IOException {
+        Path backup =
+                store.add(source.checkpoint().get(), now, source.reserveBytes().getAsLong());
+        newest = now;
+        LOGGER.info(
+                "wrote and verified the backup {} in {} s",
+                backup,
+                Duration.between(now, clock.instant()).toSeconds());
+        store.prune(now, schedule.keep());
+    }
+
+    /** Returns the age of the newest backup in the directory, which is infinite if there is none. */
+    public double ageSeconds() {
+        Instant time = newest;
+        return time == null
+                ? Double.POSITIVE_INFINITY
+                : Math.max(0, Duration.between(time, clock.instant()).toSeconds());
+    }
+
+    public long intervalSeconds() {
+        return schedule.interval().toSeconds();
+    }
+
+    /** Returns the number of failed attempts since startup. */
+    public long failures() {
+        return failures.get();
+    }
+}

@@ -1,0 +1,174 @@
+package io.peerlink.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Batch;
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.RegisterPeer;
+import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.engine.StateMachine;
+import io.peerlink.statemachine.snapshot.Checkpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ScheduledBackupsTest {
+    private static final LogPosition POSITION = new LogPosition(3, 7);
+
+    @TempDir
+    private Path directory;
+
+    private Path backups;
+    private Checkpoint checkpoint;
+    private Instant now = Instant.parse("2030-01-01T12:00:00Z");
+    private boolean current = true;
+    private long reserveBytes;
+
+    @BeforeEach
+    void takeACheckpoint() throws IOException {
+        backups = Files.createDirectory(directory.resolve("backups"));
+        try (StateMachine machine = StateMachine.open(directory.resolve("live"), null)) {
+            machine.apply(
+                    POSITION,
+                    Batch.newBuilder()
+                            .setFormat(Formats.BASELINE)
+                            .addCommands(Command.newBuilder()
+                                    .setRegisterPeer(RegisterPeer.newBuilder()
+                                            .setName("alice")
+                                            .setPublicKey(ByteString.copyFrom(new byte[32]))))
+                            .build());
+            checkpoint = machine.checkpoint(Files.createDirectory(directory.resolve("checkpoints")), POSITION);
+        }
+    }
+
+    private ServerConfig config(String routerId) {
+        return ConfigLoader.load(
+                Optional.empty(),
+                Map.of(
+                        "PEERLINK_CLUSTER_ID", "acme",
+                        "PEERLINK_ROUTER_ID", routerId,
+                        "PEERLINK_DATA_DIR", directory.resolve(routerId).toString(),
+                        "PEERLINK_ROUTERS",
+                                "[{id = n1, client = \"127.0.0.1:1\", raft = \"127.0.0.1:11\"}, {id = n2, client = \"127.0.0.1:2\", raft = \"127.0.0.1:12\"}]",
+                        "PEERLINK_BACKUPS_OFFSET", "3h",
+                        "PEERLINK_BACKUPS_KEEP", "2"));
+    }
+
+    private ScheduledBackups router(String id) {
+        return new ScheduledBackups(
+                config(id),
+                backups,
+                new ScheduledBackups.Source(() -> current, () -> checkpoint, () -> reserveBytes),
+                () -> now);
+    }
+
+    private void runAt(String time, ScheduledBackups router) {
+        now = Instant.parse("2030-01-" + time + ":00Z");
+        router.run();
+    }
+
+    private String[] entries() {
+        return backups.toFile().list();
+    }
+
+    @Test
+    void takesOneBackupPerIntervalAcrossRestartsAndKeepsTheNewest() throws IOException {
+        Files.createDirectory(backups.resolve("acme-monday"));
+        for (String time : List.of("01T12:00", "02T02:59", "02T03:00", "02T23:00", "05T09:00")) {
+            runAt(time, router("n1"));
+        }
+
+        assertThat(entries())
+                .containsExactlyInAnyOrder("acme-monday", "acme-20300102T030000Z", "acme-20300105T090000Z");
+        assertThat(Restore.run(config("n2"), backups.resolve("acme-20300105T090000Z"), false)
+                        .position())
+                .isEqualTo(POSITION);
+        assertThat(directory.resolve("n1")).as("no pinned checkpoint is left").isEmptyDirectory();
+    }
+
+    @Test
+    void aRouterThatSharesTheDirectoryStandsInOnlyIfTheBackupIsMissing() {
+        ScheduledBackups second = router("n2");
+        runAt("01T03:00", router("n1"));
+        runAt("01T03:30", second);
+        assertThat(second.ageSeconds()).isEqualTo(1_800);
+        runAt("02T03:29", second);
+        runAt("02T03:30", second);
+
+        assertThat(entries()).containsExactlyInAnyOrder("acme-20300101T030000Z", "acme-20300102T033000Z");
+    }
+
+    @Test
+    void aRouterWithoutALeaderTakesNoBackup() {
+        current = false;
+        ScheduledBackups router = router("n1");
+        router.run();
+
+        assertThat(entries()).isEmpty();
+        assertThat(router.ageSeconds()).isInfinite();
+    }
+
+    @Test
+    void aDamagedCheckpointNeverDisplacesAGoodBackup() throws IOException {
+        ScheduledBackups router = router("n1");
+        runAt("01T03:00", router);
+        runAt("02T03:00", router);
+        Path table = checkpoint.directory().resolve(checkpoint.tables().get(0).name());
+        byte[] bytes = Files.readAllBytes(table);
+        bytes[0] ^= 1;
+        Files.write(table, bytes);
+
+        for (String time : List.of("03T03:00", "03T03:09", "03T03:10")) {
+            runAt(time, router);
+        }
+
+        assertThat(router.failures()).isEqualTo(2);
+        assertThat(router.ageSeconds()).isEqualTo(87_000);
+        assertThat(entries()).containsExactlyInAnyOrder("acme-20300101T030000Z", "acme-20300102T030000Z");
+    }
+
+    @Test
+    void failsWithoutTheDirectoryOrWithoutSpaceAndThenRecovers() throws IOException {
+        ScheduledBackups router = router("n1");
+        Files.delete(backups);
+        runAt("01T03:00", router);
+        assertThat(backups).doesNotExist();
+
+        Files.createDirectories(backups.resolve("acme-n1.partial/left-by-a-crash"));
+        reserveBytes = 1L << 60;
+        runAt("01T04:00", router);
+        assertThat(entries()).isEmpty();
+
+        reserveBytes = 0;
+        runAt("01T05:00", router);
+        assertThat(router.failures()).isEqualTo(2);
+        assertThat(entries()).containsExactly("acme-20300101T050000Z");
+    }
+
+    @Test
+    void aBackupFromAWrongClockDoesNotStopTheSchedule() {
+        ScheduledBackups router = router("n1");
+        runAt("30T03:00", router);
+        runAt("01T03:00", router);
+
+        assertThat(entries()).containsExactlyInAnyOrder("acme-20300130T030000Z", "acme-20300101T030000Z");
+    }
+
+    @Test
+    void theDirectoryMustBeOutsideTheData() {
+        assertThatThrownBy(() -> ConfigLoader.load(Optional.empty(), Map.of("PEERLINK_BACKUPS_DIR", "data/n1/backup")))
+                .hasMessageContaining("must be outside data-dir");
+    }
+}
