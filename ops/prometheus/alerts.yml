@@ -18,7 +18,7 @@ groups:
           summary: "{{ $labels.job }}: no leader has a majority"
           description: Sends and reads wait. Check that a majority of routers are up and can reach each other.
 
-      # The leader writes an entry each second, also when nobody sends. Heartbeats need no disk, so a leader whose entries reach no majority's stays.
+      # The leader writes an entry every second, even when idle. Heartbeats need no disk, so a leader stays although nothing commits.
       - alert: PeerLinkStandsStill
         expr: sum by (job) (rate(peerlink_applied_commands_total[3m])) == 0
         for: 30s
@@ -27,7 +27,7 @@ groups:
           summary: "{{ $labels.job }}: nothing is committed although routers are up"
           description: Sends and reads wait. Check the disks. If a majority can write, restart the leader.
 
-      # Its heartbeats go on, so nothing else tells of a disk that hangs without an error.
+      # Heartbeats continue, so no other rule detects a disk that hangs without an error.
       - alert: PeerLinkRouterStandsStill
         expr: rate(peerlink_applied_commands_total[3m]) == 0 and on (job) sum by (job) (rate(peerlink_applied_commands_total[3m])) > 0
         for: 2m
@@ -153,3 +153,76 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: many sessions are not reading pushed messages"
           description: Their messages wait in their inboxes; the router keeps a page of memory for each.
+
+      # Every router reports the queues, so the rules take the maximum.
+      - alert: PeerLinkQueueWaits
+        expr: max by (job, queue) (peerlink_queue_oldest_ready_seconds) > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: a job has waited {{ $value | humanizeDuration }} in the queue {{ $labels.queue }}"
+          description: The queue is paused, or its workers are absent or too slow. The console's queue view shows which.
+
+      - alert: PeerLinkDeadLetters
+        expr: max by (job, queue) (peerlink_queue_jobs{state="dead"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: the queue {{ $labels.queue }} has {{ $value }} dead letters"
+          description: Read their reasons in the console, then retry or purge them. They count towards the queue's size limit.
+
+      - alert: PeerLinkSchedulesLate
+        expr: min by (job) (peerlink_schedule_overdue_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: scheduled messages are {{ $value | humanizeDuration }} late"
+          description: More messages are due than the leader can release. Spread their due times, or reduce other load.
+
+      - alert: PeerLinkWebhookFails
+        expr: max by (job, owner) (peerlink_webhook_failures) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: the webhook of {{ $labels.owner }} fails"
+          description: Its messages wait until they expire. The console's peers view shows the last error.
+
+      - alert: PeerLinkWebhookPaused
+        expr: max by (job, owner) (peerlink_webhook_paused) == 1 and max by (job, owner) (peerlink_webhook_backlog) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: the webhook of {{ $labels.owner }} is paused and has a backlog"
+          description: The endpoint responded with HTTP 410. The owner must set the webhook again or remove it.
+
+      - alert: PeerLinkTrimmingLags
+        expr: max by (job) (peerlink_sweep_lag_seconds) > 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: history trimming is {{ $value | humanizeDuration }} behind"
+          description: Messages stay longer than retention.history, and the disks fill. Reduce the load, or give the leader more CPU.
+
+      - alert: PeerLinkPurgeStuck
+        expr: min by (job) (peerlink_purge_pending_seconds) > 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: erased content has not been purged after {{ $value | humanizeDuration }}"
+          description: A purge needs every router, and free disk space on each. "peerlink admin erasure NAME" names the routers that it waits for.
+
+      # The age is infinite until the first backup. Raise "for" if a backup takes longer than that.
+      - alert: PeerLinkBackupOld
+        expr: min by (job) (peerlink_backup_age_seconds / peerlink_backup_interval_seconds) > 1.25
+        for: 1h
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has no recent backup"
+          description: Check backups.dir and its free space. The log of a router with that setting gives the reason.
+
+      - alert: PeerLinkBackupFails
+        expr: increase(peerlink_backup_failures_total[30m]) > 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} fails to write scheduled backups"
+          description: Its log gives the reason.

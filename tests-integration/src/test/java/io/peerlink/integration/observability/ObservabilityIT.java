@@ -45,7 +45,8 @@ final class ObservabilityIT {
     private static final long CALL_SECONDS = 60;
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofThree().with("raft.checkpoint-entries = 100");
+    static final TestCluster CLUSTER =
+            TestCluster.ofThree().with("raft.checkpoint-entries = 100").with(OptionalMetrics.CONFIG);
 
     /** Counters that must increase on every router under load. */
     private static final List<String> GROWING = List.of(
@@ -198,11 +199,13 @@ final class ObservabilityIT {
     }
 
     private static void everyMetricThatOpsNamesExists() {
-        Set<String> names = new HashSet<>();
-        CLUSTER.routers().forEach(router -> names.addAll(Scrape.of(router).names()));
+        OptionalMetrics.create(CLUSTER);
         // TlsIT covers this metric.
-        names.add(OpsFiles.TLS_METRIC);
-        assertThat(names).containsAll(OpsFiles.metrics());
+        Set<String> names = new HashSet<>(Set.of(OpsFiles.TLS_METRIC));
+        await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+            CLUSTER.routers().forEach(router -> names.addAll(Scrape.of(router).names()));
+            assertThat(names).containsAll(OpsFiles.metrics());
+        });
     }
 
     private void topShowsTheLoad() {

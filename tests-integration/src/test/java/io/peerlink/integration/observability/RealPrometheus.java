@@ -43,7 +43,7 @@ final class RealPrometheus {
     private static final String OTHER_JOB = "peerlink-staging";
 
     @RegisterExtension
-    static final TestCluster CLUSTER = TestCluster.ofThree().withTls();
+    static final TestCluster CLUSTER = TestCluster.ofThree().withTls().with(OptionalMetrics.CONFIG);
 
     @TempDir
     private Path directory = Path.of("");
@@ -132,6 +132,7 @@ final class RealPrometheus {
 
     @Test
     void scrapesThreeRoutersAndEvaluatesTheRules() throws Exception {
+        OptionalMetrics.create(CLUSTER);
         try (SteadyLoad load = SteadyLoad.start(CLUSTER, "prom")) {
             await("three routers are up")
                     .atMost(TestCluster.PATIENCE)
@@ -153,6 +154,7 @@ final class RealPrometheus {
             });
             assertThat(stateOf("PeerLinkRouterDown")).isEqualTo("inactive");
             assertThat(stateOf("PeerLinkStandsStill")).isEqualTo("inactive");
+            assertThat(stateOf("PeerLinkBackupOld")).as("there is no backup").isNotEqualTo("inactive");
             assertThat(stateOf("PeerLinkCertificateEnds"))
                     .as("the certificates expire within a day")
                     .isNotEqualTo("inactive");
