@@ -1,0 +1,7 @@
+apiVersion: v2
+name: peerlink
+description: A replicated message router
+type: application
+version: 0.3.0
+appVersion: "0.3.0"
+kubeVersion: ">=1.25.0-0"

@@ -1,0 +1,57 @@
+{{/* The StatefulSet controller appends 11 characters to this name in a label of at most 63. */}}
+{{- define "peerlink.name" -}}
+{{- $name := ternary .Release.Name (printf "%s-peerlink" .Release.Name) (contains "peerlink" .Release.Name) -}}
+{{- if gt (len $name) 52 }}{{ fail (printf "the name %s has more than 52 characters; use a shorter release name" $name) }}{{ end -}}
+{{- $name -}}
+{{- end }}
+
+{{/* The DNS domain of the pods. */}}
+{{- define "peerlink.domain" -}}
+{{ include "peerlink.name" . }}-routers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{- define "peerlink.selector" -}}
+app.kubernetes.io/name: peerlink
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "peerlink.labels" -}}
+{{ include "peerlink.selector" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{/* The configuration of all routers. Each gets its router-id from the pod's name. */}}
+{{- define "peerlink.config" -}}
+{{- $name := include "peerlink.name" . -}}
+{{- $domain := include "peerlink.domain" . -}}
+peerlink {
+  cluster-id = {{ .Values.clusterId | default $name | quote }}
+  data-dir = "/var/lib/peerlink/data"
+  join-when-empty = true
+  bind-host = "0.0.0.0"
+  web.port = 7421
+  http { bind = "0.0.0.0", port = 7481 }
+  routers = [
+    {{- range until (int .Values.replicas) }}
+    {{- $pod := printf "%s-%d" $name . }}
+    { id = "{{ $pod }}", client = "{{ $pod }}.{{ $domain }}:7401", raft = "{{ $pod }}.{{ $domain }}:7411" }
+    {{- end }}
+  ]
+  access.operators-file = "/etc/peerlink/operators/operators.conf"
+  tls {
+    certificate = "/etc/peerlink/tls/router.pem"
+    key = "/etc/peerlink/tls/router.key"
+    ca = "/etc/peerlink/tls/ca.pem"
+    raft { certificate = "/etc/peerlink/tls/raft.pem", key = "/etc/peerlink/tls/raft.key", ca = "/etc/peerlink/tls/raft-ca.pem" }
+  }
+  {{- with .Values.backups }}
+  {{- if .existingClaim }}
+  backups { dir = "/var/backups/peerlink", interval = {{ .interval | quote }}, offset = {{ .offset | quote }}, keep = {{ int .keep }} }
+  {{- end }}
+  {{- end }}
+  {{- with .Values.config }}
+  {{- . | trim | nindent 2 }}
+  {{- end }}
+}
+{{- end }}

@@ -1,0 +1,12 @@
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ include "peerlink.name" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "peerlink.labels" . | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      {{- include "peerlink.selector" . | nindent 6 }}
