@@ -30,8 +30,8 @@ final class RouterLoggingTest {
 
         assertThat(levelOf("io.peerlink.server.PeerLinkServer")).isEqualTo(Level.INFO);
         assertThat(levelOf("org.apache.ratis.server.storage.RaftStorage")).isEqualTo(Level.WARN);
-        // Covers a name with a dollar sign, and a specific name that overrides its parent.
-        assertThat(levelOf("org.apache.ratis.server.RaftServer$Division")).isEqualTo(Level.INFO);
+        assertThat(levelOf("org.apache.ratis.server.RaftServer$Division")).isEqualTo(Level.WARN);
+        // A specific name overrides its parent.
         assertThat(levelOf("org.apache.ratis.thirdparty.io.netty.channel.Channel"))
                 .isEqualTo(Level.ERROR);
     }

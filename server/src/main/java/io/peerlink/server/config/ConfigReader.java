@@ -74,10 +74,12 @@ final class ConfigReader {
                 && routers.stream().noneMatch(router -> router.id().equals(routerId))) {
             problem("router-id", "\"" + routerId + "\" is not listed in routers");
         }
+        String clusterId = id("cluster-id");
+        Path dataDir = directory("data-dir");
         ServerConfig read = new ServerConfig(
                 routerId,
-                id("cluster-id"),
-                directory("data-dir"),
+                clusterId,
+                dataDir,
                 bytes("disk-free-min", 0, 1024L * 1024 * 1024 * MIB),
                 routers,
                 host("bind-host", true),
@@ -93,7 +95,7 @@ final class ConfigReader {
                         duration("retention.receipts", Duration.ofSeconds(1), Duration.ofDays(36500)),
                         duration("retention.purge-delay", Duration.ofSeconds(1), Duration.ofDays(30))),
                 webhooks(),
-                backups(),
+                backups(dataDir),
                 value("join-when-empty", key -> StrictValues.flag(config, key), false, "true or false"),
                 duration("tick", Duration.ofMillis(100), Duration.ofMinutes(1)),
                 tls(),
@@ -138,10 +140,10 @@ final class ConfigReader {
                 (int) number("webhooks.max", 1, 100_000));
     }
 
-    private ServerConfig.Backups backups() {
+    private ServerConfig.Backups backups(Path dataDir) {
         Optional<Path> dir = Optional.of(path("backups.dir"))
                 .filter(named -> !named.toString().isEmpty());
-        Path data = path("data-dir").toAbsolutePath().normalize();
+        Path data = dataDir.toAbsolutePath().normalize();
         if (dir.isPresent() && dir.get().toAbsolutePath().normalize().startsWith(data)) {
             problem("backups.dir", "must be outside data-dir, preferably on another disk");
         }

@@ -44,7 +44,7 @@ record Range<T extends Comparable<T>>(T min, T max, Function<T, String> text) {
         if (duration.toMillisPart() != 0) {
             return duration.toMillis() + "ms";
         }
-        if (duration.toSecondsPart() != 0) {
+        if (duration.toSecondsPart() != 0 || duration.isZero()) {
             return duration.toSeconds() + "s";
         }
         if (duration.toMinutesPart() != 0) {
