@@ -24,7 +24,9 @@ enum Row {
     SCATTER("Sends to 2,000 offline peers", "/s", Load.rate("scatter")),
     FAILOVER("Gap when the leader is killed", "s", null),
     TRIMMED_MESH("The mesh while trimming", "/s", MESH.load),
-    TRIMMED_MESH_PACED("The mesh at 1,000/s while trimming, p99", "ms", MESH_PACED.load);
+    TRIMMED_MESH_PACED("The mesh at 1,000/s while trimming, p99", "ms", MESH_PACED.load),
+    /** Unconfirmed messages are never trimmed, but every pass over the history examines their conversations. */
+    TRIMMED_SCATTER("Sends to 2,000 offline peers while trimming", "/s", SCATTER.load);
 
     final String title;
     final String unit;
