@@ -30,7 +30,8 @@ final class ReadmeTest {
                 Checkout.root().resolve("tests-integration/src/test/java/io/peerlink/integration/docs/SdkExample.java");
         String example = Files.readString(source).split("// \\[example]\n", 3)[1];
 
-        assertThat(readme()).contains("```java\n" + example.stripIndent().stripTrailing() + "\n```");
+        assertThat(Files.readString(Checkout.root().resolve("docs/quick-start.md")))
+                .contains("```java\n" + example.stripIndent().stripTrailing() + "\n```");
     }
 
     @Test

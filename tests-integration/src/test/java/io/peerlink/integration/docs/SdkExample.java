@@ -6,7 +6,7 @@ import io.peerlink.client.SendReceipt;
 import io.peerlink.client.identity.Identity;
 import java.nio.file.Path;
 
-/** The README's SDK example; a test runs it and checks that the README shows exactly this. */
+/** The quick start's SDK example. A test runs it, and checks that the page shows exactly this. */
 public final class SdkExample {
     private SdkExample() {}
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's Java example against a real router. */
+/** The quick start's Java example against a real router. */
 @Tag("parallel")
 final class SdkExampleIT {
     @RegisterExtension
