@@ -20,4 +20,18 @@
       <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The model tests run more seeds. -->
+      <id>long</id>
+      <build>
+        <plugins>
+          <plugin><artifactId>maven-surefire-plugin</artifactId>
+            <configuration><systemPropertyVariables><peerlink.long>true</peerlink.long></systemPropertyVariables></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

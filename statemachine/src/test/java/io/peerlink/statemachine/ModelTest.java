@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs random command sequences against the model, and then replays the same log. {@code -Dpeerlink.seed=N} repeats one sequence. */
 final class ModelTest {
-    private static final long SEEDS = 40;
+
     private static final int BATCHES = 300;
     private static final int BATCHES_BETWEEN_COMPARISONS = 40;
     private static final int BATCHES_BETWEEN_FLUSHES = 7;
@@ -37,9 +36,8 @@ final class ModelTest {
 
     @TestFactory
     List<DynamicTest> behavesAsTheModelAndReplaysToTheSameTables() {
-        Long only = Long.getLong("peerlink.seed");
-        LongStream seeds = only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only);
-        return seeds.mapToObj(seed -> DynamicTest.dynamicTest("-Dpeerlink.seed=" + seed, () -> runSeed(seed)))
+        return Seeds.first(12, 40)
+                .mapToObj(seed -> DynamicTest.dynamicTest("-Dpeerlink.seed=" + seed, () -> runSeed(seed)))
                 .toList();
     }
 

@@ -60,8 +60,7 @@ final class OutboxModelTest {
     }
 
     static LongStream seeds() {
-        Long only = Long.getLong("peerlink.seed");
-        return only == null ? LongStream.rangeClosed(1, Long.getLong("peerlink.seeds", 6)) : LongStream.of(only);
+        return Seeds.first(3, 6);
     }
 
     @ParameterizedTest(name = "-Dpeerlink.seed={0}")

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dpeerlink.seed=N} repeats one sequence.
  */
 final class QueueModelTest {
-    private static final long SEEDS = 20;
+
     private static final int BATCHES = 400;
     private static final String QUEUE = "jobs";
     private static final List<String> WORKERS = List.of("w1", "w2", "w3");
@@ -52,8 +52,7 @@ final class QueueModelTest {
 
     @TestFactory
     List<DynamicTest> behavesAsTheModelAcrossRestarts() {
-        Long only = Long.getLong("peerlink.seed");
-        return (only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only))
+        return Seeds.first(6, 20)
                 .mapToObj(seed -> DynamicTest.dynamicTest(
                         "-Dpeerlink.seed=" + seed, () -> new RandomRun(seed, directory.resolve("s" + seed)).run()))
                 .toList();

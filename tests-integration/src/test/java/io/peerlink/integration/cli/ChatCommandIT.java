@@ -47,6 +47,7 @@ final class ChatCommandIT {
     }
 
     @Test
+    @Tag("long")
     void listsConversationsProfilesAndPresence() {
         Terminal cli = new Terminal(CLUSTER, data).register("ann", "ben");
         cli.run("ben send ann", "lunch\n?");
@@ -65,6 +66,7 @@ final class ChatCommandIT {
     }
 
     @Test
+    @Tag("long")
     void theShellHandlesRequestsQueuesAndOtherDevices() {
         Terminal cli = new Terminal(CLUSTER, data).register("sam", "tia");
         try (ShellProcess sam = cli.start("sam shell --activity --timeout 60s");

@@ -40,6 +40,7 @@ final class ListenExecIT {
     }
 
     @Test
+    @Tag("long")
     void sigtermConfirmsTheRunningMessageAndLeavesTheNext() {
         Terminal cli = new Terminal(CLUSTER, data).register("cat", "dan");
         Stream.of("first", "second").forEach(text -> cli.run("cat send dan " + text));

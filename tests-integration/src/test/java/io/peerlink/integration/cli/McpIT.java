@@ -27,6 +27,7 @@ final class McpIT {
     }
 
     @Test
+    @Tag("long")
     void agentsWorkOnJobs() throws Exception {
         assertThat(run("jobs.test.js")).contains("the lease is extended");
     }

@@ -35,6 +35,7 @@ final class QueueCommandIT {
     }
 
     @Test
+    @Tag("long")
     void nineJobsOnThreeWorkersRunNineTimes() throws IOException {
         Terminal cli = withQueue("boss", "nine").register("w1", "w2", "w3");
         Path log = data.resolve("runs");
@@ -137,6 +138,7 @@ final class QueueCommandIT {
     }
 
     @Test
+    @Tag("long")
     void sigtermLetsTheRunningJobFinish() {
         Terminal cli = withQueue("tom", "slow");
         cli.run("tom send slow first");
@@ -148,6 +150,7 @@ final class QueueCommandIT {
     }
 
     @Test
+    @Tag("long")
     void aPeerChangesItsMindAndLeaves() {
         Terminal cli = withQueue("una", "drafts");
         assertThat(cli.run("una queue pause drafts")).containsExactly("Paused drafts");

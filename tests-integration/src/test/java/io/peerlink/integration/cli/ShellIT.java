@@ -164,6 +164,7 @@ final class ShellIT {
     }
 
     @Test
+    @Tag("long")
     void listenWaitingReturnsOnlyTheBacklog() {
         assertThat(exitCodeOf("--id", "pol", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("--id", "pol", "send", "pol", "one")).isEqualTo(OK);
@@ -236,6 +237,7 @@ final class ShellIT {
     }
 
     @Test
+    @Tag("long")
     void exitCodesIdentifyTheFailure() {
         assertThat(exitCodeOf("--id", "eve", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("--no-such-option")).isEqualTo(USAGE);

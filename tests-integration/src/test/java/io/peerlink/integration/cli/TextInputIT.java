@@ -48,6 +48,7 @@ final class TextInputIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    @Tag("long")
     void anInviteFileAndAScriptWithAByteOrderMarkWork(Charset charset) throws Exception {
         Files.writeString(scratch.resolve("invite"), "\uFEFF" + invite() + "\r\n", charset);
         peerlink(NO_INPUT, "register", "--invite-file", "invite").assertStatus(OK);

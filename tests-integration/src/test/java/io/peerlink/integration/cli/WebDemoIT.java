@@ -26,10 +26,12 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code peerlink demo --web}, as a visitor sees it. */
+@Tag("long")
 final class WebDemoIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String LEADER = "kill -9 (\\d+)";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How long-running commands start without a cluster, and how they stop their programs. */
 @Tag("parallel")
+@Tag("long")
 final class WorkerLifecycleIT {
     /** A script that ignores SIGTERM, as does its child. The child writes its process id to the file {@code $0}. */
     private static final String HANGS =

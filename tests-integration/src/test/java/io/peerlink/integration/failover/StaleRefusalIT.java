@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * leader, so it must not refuse them with a final error.
  */
 @Tag("parallel")
+@Tag("long")
 final class StaleRefusalIT {
     private static final TestIssuer ISSUER = new TestIssuer("app");
 

@@ -285,6 +285,7 @@ final class LoadBalancerIT {
     }
 
     @Test
+    @Tag("long")
     void theCommandLineAdministersTheClusterThroughOneAddress() throws Exception {
         String leader = CLUSTER.leader().id();
 

@@ -129,6 +129,7 @@ final class EncryptionIT {
     }
 
     @Test
+    @Tag("long")
     void shellMarksSealedMessagesAndReportsAChangedKeyUntilAccepted() {
         try (ShellProcess ida = peerlink("i", "shell", "--id", "ida");
                 ShellProcess max = peerlink("m", "shell", "--id", "max", "--encrypt")) {
@@ -172,6 +173,7 @@ final class EncryptionIT {
     }
 
     @Test
+    @Tag("long")
     void oneShotCommandsSealAndOpen() {
         assertThat(exitCodeOf("one-a", "--id", "una", "register")).isEqualTo(OK);
         assertThat(exitCodeOf("one-b", "--id", "bea", "register")).isEqualTo(OK);

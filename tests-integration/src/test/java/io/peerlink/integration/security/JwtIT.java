@@ -197,6 +197,7 @@ final class JwtIT {
     }
 
     @Test
+    @Tag("long")
     void theSdkResumesWithAFreshJwtAndLosesNothing() {
         AtomicInteger calls = new AtomicInteger();
         Supplier<String> supplier = () -> switch (calls.incrementAndGet()) {

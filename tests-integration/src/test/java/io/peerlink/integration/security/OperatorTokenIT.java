@@ -193,6 +193,7 @@ final class OperatorTokenIT {
     }
 
     @Test
+    @Tag("long")
     void theConsoleCommandPrintsASignInLink() throws Exception {
         String base = "https://peerlink.example.com";
         String link = console("--operator", "ann", "--ttl", "10m", "--url", base + "/")

@@ -70,6 +70,7 @@ final class TortureIT {
      */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("long")
     void leaderRecoversFromLostAppendResponses() {
         Trial trial = run(Duration.ofSeconds(15), 1, List.of("lost-answers"), Optional.empty());
         trial.deleteFiles();

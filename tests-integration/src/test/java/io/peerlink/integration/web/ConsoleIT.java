@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,21 +66,25 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void usersScheduleCancelRetractAndErase() throws Exception {
         run("withdrawing.js", CLUSTER.leader());
     }
 
     @Test
+    @Tag("long")
     void peersUseRoomsAndOperatorsSeeWebhooks() throws Exception {
         run("applications.js", CLUSTER.leader());
     }
 
     @Test
+    @Tag("long")
     void waitingCallsDoNotExhaustTheBrowsersConnections() throws Exception {
         run("connections.js", CLUSTER.leader());
     }
 
     @Test
+    @Tag("long")
     void longListsStayResponsive() throws Exception {
         run("scale.js", CLUSTER.leader())
                 .lines()
@@ -88,6 +93,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void theChatSurvivesALeaderKill() throws Exception {
         LocalRouter leader = CLUSTER.leader();
 

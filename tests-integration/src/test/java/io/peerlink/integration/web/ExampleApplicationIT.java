@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The application of docs/application.md, compiled and run against the packed npm package. */
 @Tag("parallel")
+@Tag("long")
 final class ExampleApplicationIT {
     private static final Path PACKAGE = Distribution.checkout().resolve("client/js");
     private static final Path SECRET_FILE = writeSecret();

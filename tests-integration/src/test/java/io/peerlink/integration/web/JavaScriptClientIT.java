@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The JavaScript client: its own tests, a failover, and the README example with the packed tarball. */
 @Tag("parallel")
+@Order(1)
 final class JavaScriptClientIT {
     @RegisterExtension
     static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();
@@ -57,6 +59,7 @@ final class JavaScriptClientIT {
     }
 
     @Test
+    @Tag("long")
     void theClientMakesProgressOnASlowLink() throws Exception {
         assertThat(run("exec node --experimental-websocket --test-reporter=tap \"$PACKAGE/test/slow-link.js\" "
                         + url(CLUSTER.follower()) + " quick"))
@@ -81,6 +84,7 @@ final class JavaScriptClientIT {
     }
 
     @Test
+    @Tag("long")
     void theReadmeExampleWorksWithTheInstalledTarball() throws Exception {
         String example = Pattern.compile("(?s)```js\n(.*?)```")
                 .matcher(Files.readString(PACKAGE.resolve("README.md")))

@@ -59,6 +59,7 @@ final class NginxIT {
     }
 
     @Test
+    @Tag("long")
     void theConsoleWorksOrNamesTheWrongSetting() throws Exception {
         NodeTests.require();
         Tools.require("chromium");

@@ -97,6 +97,7 @@ final class WebLimitsIT {
     }
 
     @Test
+    @Tag("long")
     void slowReadersHoldLittleAndLoseNothing() throws IOException {
         WebClient cat = web.register("cat");
         double before = closed("half_requests");
@@ -126,6 +127,7 @@ final class WebLimitsIT {
     }
 
     @Test
+    @Tag("long")
     void pipelinedResponsesWaitForTheReader() throws IOException {
         double before = closed("half_requests");
         int requests = 400;

@@ -146,6 +146,7 @@ final class WebOutboxIT {
     }
 
     @Test
+    @Tag("long")
     void afterAnErasureAcrossAFailoverNoFileHoldsThePeersContent() throws IOException {
         String secret = "secret-" + UUID.randomUUID();
         String kept = "kept-" + UUID.randomUUID();
