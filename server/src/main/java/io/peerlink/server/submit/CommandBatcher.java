@@ -322,8 +322,8 @@ public final class CommandBatcher implements AutoCloseable {
     }
 
     /**
-     * Adds all queued commands to those of a failed entry. A queued command may depend on a failed one, as a read mark does on a
-     * confirmation. It must not enter the log alone if this router immediately becomes the leader again.
+     * Adds all queued commands to those of a failed entry. A queued command may depend on a failed one of the same
+     * session. It must not enter the log alone if this router immediately becomes the leader again.
      */
     private List<Pending> withQueued(List<Pending> lost) {
         List<Pending> all = new ArrayList<>(lost);

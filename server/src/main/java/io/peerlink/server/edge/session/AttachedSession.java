@@ -203,7 +203,7 @@ final class AttachedSession implements DeliverySink {
                             + ErrorMapper.limit(
                                     context.config().limits().unsettledRequests(), "limits.unsettled-requests"));
         } else if (frame.getRequestsList().stream().anyMatch(Request::hasMarkRead)) {
-            // The mark may only cover what was confirmed before it in stream order.
+            // The mark must cover exactly what was confirmed before it in stream order.
             acks.runAfterAcks(() -> execute(frame, counts));
         } else {
             execute(frame, counts);
@@ -365,32 +365,32 @@ final class AttachedSession implements DeliverySink {
         }
     }
 
-    private void submitAck(CursorAcks.Ack ack) {
-        Command confirmation = mapper.advanceCursor(key.peer(), ack.sequence(), receiptsOnly);
-        context.batcher().submit(key.peer(), confirmation, new AckOutcome(ack));
+    private void submitAck(long sequence) {
+        Command confirmation = mapper.advanceCursor(key.peer(), sequence, receiptsOnly);
+        context.batcher().submit(key.peer(), confirmation, new AckOutcome(sequence));
     }
 
     private final class AckOutcome extends SessionOutcome {
-        private final CursorAcks.Ack ack;
+        private final long sequence;
 
-        private AckOutcome(CursorAcks.Ack ack) {
-            this.ack = ack;
+        private AckOutcome(long sequence) {
+            this.sequence = sequence;
         }
 
         @Override
         public void onOutcome(Outcome outcome) {
             if (outcome instanceof Outcome.CursorAdvanced advanced) {
-                if (advanced.cursor() < ack.sequence()) {
+                if (advanced.cursor() < sequence) {
                     // Send an empty frame as a heartbeat: the client's frames, including pings, may have to wait until
                     // the ack completes.
                     writer.write(RouterFrame.newBuilder()
                             .setOutcomes(Outcomes.getDefaultInstance())
                             .build());
                 }
-                acks.advanced(ack, advanced.cursor());
+                acks.advanced(sequence, advanced.cursor());
             } else if (outcome instanceof Outcome.Refused refused) {
                 sendError(mapper.error(refused.rejection()));
-                acks.ended(ack);
+                acks.ended();
             }
         }
 

@@ -1,7 +1,6 @@
 package io.peerlink.server.edge.session;
 
-import io.peerlink.statemachine.Outcome.CursorAdvanced;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * highest. A command confirms a bounded number of entries, so one ack may need several commands. Thread-safe.
  */
 final class CursorAcks {
-    private final Consumer<Ack> log;
+    private final LongConsumer log;
     private boolean inFlight;
     /** The highest pending ack within what this session was pushed; 0 if there is none. */
     private long pending;
@@ -21,20 +20,12 @@ final class CursorAcks {
     /** A lower bound of the committed cursor; 0 until the first outcome. */
     private long confirmed;
 
-    private int longAcks;
     private @Nullable Runnable deferred;
 
-    /** @param log submits a command for an ack; a call to {@link #advanced} or {@link #ended} must follow */
-    CursorAcks(Consumer<Ack> log) {
+    /** @param log submits a command that confirms up to a sequence; a call to {@link #advanced} or {@link #ended} must follow */
+    CursorAcks(LongConsumer log) {
         this.log = log;
     }
-
-    /**
-     * An ack in flight.
-     *
-     * @param isLong whether it may need several commands
-     */
-    record Ack(long sequence, boolean isLong) {}
 
     /**
      * Adds a confirmation from the client.
@@ -42,7 +33,6 @@ final class CursorAcks {
      * @param pushed whether the entries were pushed to this session
      */
     void add(long sequence, boolean pushed) {
-        @Nullable Ack ack;
         synchronized (this) {
             if (pushed) {
                 pending = Math.max(pending, sequence);
@@ -52,21 +42,18 @@ final class CursorAcks {
             if (inFlight) {
                 return;
             }
-            ack = nextPending();
-            inFlight = ack != null;
+            inFlight = true;
         }
-        submit(ack);
+        submitNext();
     }
 
-    /** Runs a task whose commands must follow all of the client's acks in the log. Do not add acks until it has run. */
+    /**
+     * Runs a task once all of the client's acks have an outcome. Submitting it behind them would not suffice: a leader change can lose an
+     * entry and keep a later one. If an ack's outcome is unknown, the task never runs. Do not add acks until it has run.
+     */
     void runAfterAcks(Runnable task) {
-        Ack ack = nextPending();
-        while (ack != null) {
-            log.accept(ack);
-            ack = nextPending();
-        }
         synchronized (this) {
-            if (longAcks > 0) {
+            if (inFlight) {
                 deferred = task;
                 return;
             }
@@ -74,61 +61,48 @@ final class CursorAcks {
         task.run();
     }
 
-    /** Handles the outcome of one of an ack's commands, which advanced the cursor to {@code cursor}. */
-    void advanced(Ack ack, long cursor) {
+    /** Handles the outcome of a command for the ack of {@code sequence}, which advanced the cursor to {@code cursor}. */
+    void advanced(long sequence, long cursor) {
         boolean continues;
         synchronized (this) {
             // Stop if the cursor did not move: a receipts-only session cannot advance it past an unconfirmed message.
-            continues = cursor < ack.sequence() && cursor > confirmed;
+            continues = cursor < sequence && cursor > confirmed;
             confirmed = Math.max(confirmed, cursor);
         }
         if (continues) {
-            log.accept(ack);
+            log.accept(sequence);
         } else {
-            ended(ack);
+            ended();
         }
     }
 
-    /** Handles an ack that is fully confirmed or refused. */
-    void ended(Ack ack) {
+    /** Handles the end of the ack in flight, which is fully confirmed or refused. */
+    void ended() {
+        submitNext();
+    }
+
+    /** Submits the next pending ack. If there is none, it runs the deferred task. */
+    private void submitNext() {
+        long next;
         @Nullable Runnable task = null;
         synchronized (this) {
-            longAcks -= ack.isLong() ? 1 : 0;
-            if (longAcks == 0) {
+            next = pending;
+            if (next > 0) {
+                pending = 0;
+            } else {
+                next = unverified;
+                unverified = 0;
+            }
+            inFlight = next > 0;
+            if (!inFlight) {
                 task = deferred;
                 deferred = null;
             }
-            Ack next = nextPending();
-            inFlight = next != null;
-            // Submit under the lock: if a read mark finds no pending ack, that ack must already be ahead of it in the
-            // log.
-            submit(next);
         }
-        if (task != null) {
+        if (next > 0) {
+            log.accept(next);
+        } else if (task != null) {
             task.run();
         }
-    }
-
-    private void submit(@Nullable Ack ack) {
-        if (ack != null) {
-            log.accept(ack);
-        }
-    }
-
-    /** Removes and returns the next pending ack, or null if there is none. */
-    private synchronized @Nullable Ack nextPending() {
-        long next = pending;
-        if (next > 0) {
-            pending = 0;
-        } else {
-            next = unverified;
-            unverified = 0;
-        }
-        if (next == 0) {
-            return null;
-        }
-        boolean isLong = next - confirmed > CursorAdvanced.ENTRIES_GUARANTEED;
-        longAcks += isLong ? 1 : 0;
-        return new Ack(next, isLong);
     }
 }
