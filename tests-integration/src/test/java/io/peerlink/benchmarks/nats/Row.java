@@ -19,14 +19,11 @@ enum Row {
     DELIVERED("Delivered and confirmed", "/s", Load.rate("deliver", "--own-connections")),
     JOBS("Jobs confirmed by 8 workers", "/s", Load.rate("queue")),
     LARGE("Sends of 1 KiB, 1,000 in flight", "/s", Load.rate("send", "--size", "1024")),
-    MESH("100 peers write to each other", "/s", Load.rate("mesh")),
-    MESH_PACED("The mesh at 1,000/s, p99", "ms", new Load("mesh", List.of("--rate", "1000"), "p99_us")),
-    SCATTER("Sends to 2,000 offline peers", "/s", Load.rate("scatter")),
     FAILOVER("Gap when the leader is killed", "s", null),
-    TRIMMED_MESH("The mesh while trimming", "/s", MESH.load),
-    TRIMMED_MESH_PACED("The mesh at 1,000/s while trimming, p99", "ms", MESH_PACED.load),
+    MESH("Mesh of 100 peers, trimming", "/s", Load.rate("mesh")),
+    MESH_PACED("Mesh at 1,000/s, trimming, p99", "ms", new Load("mesh", List.of("--rate", "1000"), "p99_us")),
     /** Unconfirmed messages are never trimmed, but every pass over the history examines their conversations. */
-    TRIMMED_SCATTER("Sends to 2,000 offline peers while trimming", "/s", SCATTER.load);
+    SCATTER("Scatter to 2,000 offline peers, trimming", "/s", Load.rate("scatter"));
 
     final String title;
     final String unit;
