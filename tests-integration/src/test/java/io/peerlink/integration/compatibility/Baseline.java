@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 
 /** The files that record each release, and the program that writes them. See {@code docs/compatibility.md}. */
 public final class Baseline {
-    static final String JAVA_API = "java-api.txt";
+    /** Compressed, because the members that protoc generates take about a megabyte. */
+    static final String JAVA_API = "java-api.txt.gz";
+
     static final String PROTO_SCHEMA = "proto-schema.txt";
     static final String HTTP_API = "http-api.txt";
     static final String JAVASCRIPT_API = "javascript-api.txt";

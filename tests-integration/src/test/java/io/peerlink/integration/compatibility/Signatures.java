@@ -1,6 +1,9 @@
 package io.peerlink.integration.compatibility;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +14,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /** Types and their members as text. In a file, each type is a line, and its members follow as indented lines. */
 final class Signatures {
@@ -21,7 +26,7 @@ final class Signatures {
     static Signatures read(Path file) throws IOException {
         Signatures signatures = new Signatures();
         String type = "";
-        for (String line : Files.readAllLines(file)) {
+        for (String line : lines(file)) {
             if (line.startsWith(INDENT)) {
                 signatures.add(type, line.strip());
             } else {
@@ -37,7 +42,21 @@ final class Signatures {
             lines.add(type);
             members.forEach(member -> lines.add(INDENT + member));
         });
-        Files.write(file, lines);
+        try (OutputStream stored = Files.newOutputStream(file);
+                OutputStream out = isCompressed(file) ? new GZIPOutputStream(stored) : stored) {
+            out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static List<String> lines(Path file) throws IOException {
+        try (InputStream stored = Files.newInputStream(file);
+                InputStream in = isCompressed(file) ? new GZIPInputStream(stored) : stored) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
+    }
+
+    private static boolean isCompressed(Path file) {
+        return file.toString().endsWith(".gz");
     }
 
     void add(String type, String member) {

@@ -59,12 +59,13 @@ final class StoredApiData {
         Files.writeString(directory.resolve(FILE), kept.toString());
     }
 
-    private String keep(String name, JsonObject response, String field) {
+    /** Saves a field of the response in {@link #FILE}, and returns it. */
+    String keep(String name, JsonObject response, String field) {
         kept.add(name, response.get(field));
         return response.get(field).getAsString();
     }
 
-    private JsonObject call(String operation, String token, String body) {
+    JsonObject call(String operation, String token, String body) {
         String[] parts = operation.split(" ", 2);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + "/v1" + parts[1]))
                 .method(parts[0], HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));

@@ -28,13 +28,13 @@ final class StoredDataFixture {
     private StoredDataFixture() {}
 
     /** A router that keeps everything for 100 years, so that the fixture does not expire. */
-    static LocalCluster router(Path distribution, Path directory) {
+    static LocalCluster router(Path distribution, Path directory, String webhookOrigin) {
         return LocalCluster.prepare(
                         distribution,
                         directory,
                         1,
                         "limits.ttl = 36500d, retention { history = 36500d, incarnations = 36500d, receipts = 36500d }\n"
-                                + StoredApiData.ISSUER.config())
+                                + "webhooks.allow = [\"" + webhookOrigin + "\"]\n" + StoredApiData.ISSUER.config())
                 .withWeb();
     }
 
@@ -49,10 +49,12 @@ final class StoredDataFixture {
 
     static void write(Path distribution, Path archive) throws IOException {
         Path directory = Files.createTempDirectory("peerlink-fixture");
-        LocalCluster cluster = router(distribution, directory);
-        try (cluster) {
+        StoredApplicationData application = new StoredApplicationData();
+        LocalCluster cluster = router(distribution, directory, application.origin());
+        try (application;
+                cluster) {
             cluster.start();
-            run(cluster, cluster.awaitLeader(TIMEOUT));
+            run(cluster, cluster.awaitLeader(TIMEOUT), application);
         }
         // RocksDB's LOG files are diagnostics that describe the host.
         Archive.pack(
@@ -63,7 +65,8 @@ final class StoredDataFixture {
         cluster.delete();
     }
 
-    private static void run(LocalCluster cluster, LocalRouter router) throws IOException {
+    private static void run(LocalCluster cluster, LocalRouter router, StoredApplicationData application)
+            throws IOException {
         StoredApiData api = new StoredApiData(cluster.webUrls().get(0));
         try (PeerLinkClient alice = client(cluster, "alice").build().connect();
                 PeerLinkClient carol = client(cluster, "carol").build().connect();
@@ -91,9 +94,11 @@ final class StoredDataFixture {
             alice.send(OutgoingMessage.text("carol", "sealed").sealed());
             api.writeBeforeCheckpoint();
             ClusterAdmin admin = new ClusterAdmin(cluster.servers(), TIMEOUT);
+            application.writeBeforeCheckpoint(api, admin);
             admin.backup(cluster.directory().resolve(BACKUP));
             admin.checkpoint(router.clientAddress());
 
+            application.writeAfterCheckpoint(api);
             api.writeAfterCheckpoint(cluster.directory());
             alice.send(OutgoingMessage.text("carol", "after the checkpoint"));
             alice.sendAsync(OutgoingMessage.text("bob", "handled, not confirmed"));

@@ -24,6 +24,7 @@ import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.integration.structure.Checkout;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
+import io.peerlink.integration.support.web.WebhookEndpoint;
 import io.peerlink.server.audit.AuditCheck;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,13 @@ final class StoredDataIT {
     @TempDir
     private Path directory;
 
+    private final WebhookEndpoint endpoint = new WebhookEndpoint();
+
+    @AfterEach
+    void closeEndpoint() {
+        endpoint.close();
+    }
+
     static List<Path> archives() throws IOException {
         return Baseline.all(Baseline.STORED_DATA);
     }
@@ -52,7 +61,7 @@ final class StoredDataIT {
     @MethodSource("archives")
     void theDataDirectoryKeysCursorAndAuditLogOpen(Path archive) throws IOException {
         Archive.unpack(archive, directory);
-        try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory)) {
+        try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory, endpoint.origin())) {
             cluster.start();
             LocalRouter router = cluster.awaitLeader(TIMEOUT);
 
@@ -76,7 +85,7 @@ final class StoredDataIT {
     void theBackupRestores(Path archive) throws Exception {
         Archive.unpack(archive, directory);
         Files.move(directory.resolve(StoredDataFixture.DATA), directory.resolve("unused"));
-        try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory)) {
+        try (LocalCluster cluster = StoredDataFixture.router(DISTRIBUTION, directory, endpoint.origin())) {
             Process restore = new ProcessBuilder(
                             DISTRIBUTION.resolve("bin/peerlink-server").toString(),
                             "restore",
@@ -129,6 +138,11 @@ final class StoredDataIT {
         owner.post("/v1/queues/builds/dead/retry", "").expect(200);
         assertThat(worker.post("/v1/queues/builds/leases?max=3", "").column("jobs", "text"))
                 .contains("dead");
+        // Since release 0.3.0.
+        if (kept.has("author")) {
+            assertThat(directory.resolve(StoredDataFixture.BACKUP)).isDirectoryContaining("glob:**.blob");
+            new StoredApplicationCheck(router, kept, restored).run(endpoint);
+        }
     }
 
     private static List<String> attempts(WebClient owner, int job) {
