@@ -73,6 +73,12 @@ public final class StateMachine implements AutoCloseable {
         }
     }
 
+    /** Reads the {@linkplain StateView#epoch epoch} from the files of a checkpoint or a backup, without modifying them. */
+    public static long epochOf(Path directory) {
+        var applied = RocksStore.peek(directory, Tables.APPLIED, Tables.appliedKey());
+        return applied == null ? 0 : applied.getEpoch();
+    }
+
     /** Creates a state machine on an open database, and takes ownership of the database. */
     public static StateMachine wrap(RocksStore store) {
         checkFormat(store);
