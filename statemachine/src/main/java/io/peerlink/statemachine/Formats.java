@@ -1,5 +1,7 @@
 package io.peerlink.statemachine;
 
+import io.peerlink.log.v1.Command;
+
 /**
  * The log and table formats that this version supports.
  *
@@ -49,6 +51,25 @@ public final class Formats {
         }
         throw new UnsupportedFormatException(
                 entry + ", but the newest supported format is " + NEWEST + "; upgrade this router");
+    }
+
+    /** Returns the log format that introduced this kind of command. A router of an older format halts on it. */
+    public static int of(Command command) {
+        return switch (command.getKindCase()) {
+            case REGISTER_PEER, OPEN_SESSION, CLOSE_SESSION, SESSION_REQUESTS, ADVANCE_CURSOR, TICK, COMPARE_STATE ->
+                BASELINE;
+            case ROTATE_KEY, CREATE_INVITE, REVOKE_INVITE, LOCK_PEER, KIND_NOT_SET -> BASELINE;
+            // The entry that carries this command has the new format.
+            case RAISE_FORMAT -> BASELINE;
+            case CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST -> TOKENS_AND_HEADERS;
+            case QUEUE_COMMAND ->
+                switch (command.getQueueCommand().getKindCase()) {
+                    case LEASE, EXTEND, SETTLE, CHANGE_DEAD, KIND_NOT_SET -> QUEUES_AND_CHAT;
+                    case UPDATE, PURGE_WAITING -> APPLICATIONS;
+                };
+            case FREE_NAME, ASSIGN_PEER, TRIM, WITHDRAW, CANCEL_SCHEDULE, ERASE_PEER, COMPLETE_PURGE -> APPLICATIONS;
+            case PADDING, GRANT_BACK_END, BACK_END_COMMAND, WEBHOOK_COMMAND, WEBHOOK_PROGRESS -> APPLICATIONS;
+        };
     }
 
     /** Returns the table format that corresponds to a cluster format. */

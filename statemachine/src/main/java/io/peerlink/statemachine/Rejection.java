@@ -149,7 +149,9 @@ public enum Rejection {
     /** The caller is not the back end of this issuer. */
     NOT_A_BACK_END(91),
     /** No such webhook exists. */
-    UNKNOWN_WEBHOOK(92);
+    UNKNOWN_WEBHOOK(92),
+    /** Rejected before replication: the cluster format cannot carry the command yet. */
+    UPGRADE_PENDING(93);
 
     private final int number;
 

@@ -3,9 +3,10 @@ package io.peerlink.server.format;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
 import io.peerlink.server.raft.CommandLog;
+import io.peerlink.statemachine.Formats;
 import java.util.concurrent.CompletableFuture;
 
-/** Writes each entry in the cluster format, so that every member can apply it. Only the submit thread may use it. */
+/** Writes each entry in the cluster format, so that every member can apply it. Only the submit thread may append. */
 public final class ClusterFormatLog implements CommandLog {
     private final CommandLog log;
     private final ClusterFormat format;
@@ -25,5 +26,11 @@ public final class ClusterFormatLog implements CommandLog {
             written = Math.max(written, command.getRaiseFormat().getFormat());
         }
         return log.append(batch.toBuilder().setFormat(written).build());
+    }
+
+    @Override
+    public boolean accepts(Command command) {
+        int needed = Formats.of(command);
+        return needed == Formats.BASELINE || needed <= format.inForce();
     }
 }

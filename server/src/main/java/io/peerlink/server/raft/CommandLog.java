@@ -1,6 +1,7 @@
 package io.peerlink.server.raft;
 
 import io.peerlink.log.v1.Batch;
+import io.peerlink.log.v1.Command;
 import io.peerlink.statemachine.Outcome;
 import java.util.List;
 import java.util.Optional;
@@ -42,5 +43,10 @@ public interface CommandLog {
                 return CompletableFuture.completedFuture(null);
             }
         }
+    }
+
+    /** Returns true if every member can apply the command. Any thread may call it. */
+    default boolean accepts(Command command) {
+        return true;
     }
 }

@@ -10,6 +10,7 @@ import io.peerlink.server.raft.Halt;
 import io.peerlink.server.submit.FairQueue.Pending;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
+import io.peerlink.statemachine.Rejection;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -122,8 +123,14 @@ public final class CommandBatcher implements AutoCloseable {
         submit(source, List.of(new Submission(command, listener)));
     }
 
-    /** Queues a few commands for the same entry, so that they enter the log atomically and in order. */
+    /** Queues a few commands for the same entry, so that they enter the log atomically and in order. Refuses all of them if the cluster format lacks one. */
     public void submit(String source, List<Submission> together) {
+        for (Submission submission : together) {
+            if (!log.accepts(submission.command())) {
+                together.forEach(each -> refuse(each.listener()));
+                return;
+            }
+        }
         lock.lock();
         try {
             if (!closed) {
@@ -196,6 +203,10 @@ public final class CommandBatcher implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    private static void refuse(OutcomeListener listener) {
+        listener.executor().execute(() -> listener.onOutcome(new Outcome.Refused(Rejection.UPGRADE_PENDING)));
     }
 
     private void run() {

@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.ErasePeer;
 import io.peerlink.log.v1.Tick;
 import io.peerlink.server.config.ConfigLoader;
+import io.peerlink.server.edge.protocol.CommandFuture;
+import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.Outcome;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +60,23 @@ final class FormatRaiserTest {
         log.append(TICK);
 
         assertThat(written).extracting(Batch::getFormat).containsExactly(Formats.BASELINE, Formats.NEWEST);
+    }
+
+    @Test
+    void aCommandOfANewerFormatDoesNotEnterTheLogBeforeTheRaise() {
+        Command erase = Command.newBuilder()
+                .setErasePeer(ErasePeer.getDefaultInstance())
+                .build();
+
+        assertThat(new CommandFuture<>(Outcome.Done.class, ErrorMapper::error, "").submit(batcher, "alice", erase))
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("newer log format");
+        assertThat(batcher.appendNext()).isFalse();
+
+        applied.set(Formats.APPLICATIONS);
+        new CommandFuture<>(Outcome.Done.class, ErrorMapper::error, "").submit(batcher, "alice", erase);
+        assertThat(batcher.appendNext()).isTrue();
     }
 
     @Test

@@ -37,6 +37,9 @@ final class ArchitectureTest {
     private static final String APPLY = "io.peerlink.statemachine.apply..";
     private static final String CLIENT = "io.peerlink.client";
 
+    /** It reads the names and message types of the RPCs from the generated method descriptors. */
+    private static final String OPERATIONS = "io.peerlink.server.edge.api.Operations";
+
     /** One package for each client protocol. Everything else below {@code server.edge} is the core. */
     private static final String[] ADAPTERS = {"io.peerlink.server.edge.grpc..", "io.peerlink.server.edge.web.."};
 
@@ -154,6 +157,8 @@ final class ArchitectureTest {
                         "io.peerlink.client.session..",
                         "io.peerlink.client.admin..",
                         "io.peerlink.protocol..")
+                .and()
+                .doNotHaveFullyQualifiedName(OPERATIONS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.grpc.."));
@@ -166,6 +171,8 @@ final class ArchitectureTest {
                 .resideInAPackage("io.peerlink.server.edge..")
                 .and()
                 .resideOutsideOfPackages(ADAPTERS)
+                .and()
+                .doNotHaveFullyQualifiedName(OPERATIONS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(ADAPTERS)

@@ -22,9 +22,7 @@ import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.raft.LinearizableReads;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView.InviteView;
 import java.time.Duration;
@@ -80,7 +78,6 @@ final class AccessAdministration {
 
     CompletableFuture<FreeNameResponse> freeName(FreeNameRequest request) {
         String name = name(request.getName());
-        UnaryAdmission.requireFormat(context.format(), Formats.APPLICATIONS);
         return changes.free(name).thenApply(done -> FreeNameResponse.getDefaultInstance());
     }
 
@@ -94,7 +91,6 @@ final class AccessAdministration {
                     "no issuer is named \"" + ErrorMapper.printable(request.getIssuer()) + "\"",
                     issuers.isEmpty() ? "add it to access.issuers" : "use one of: " + String.join(", ", issuers));
         }
-        UnaryAdmission.requireFormat(context.format(), Formats.APPLICATIONS);
         ByteString subject =
                 request.getSubject().isEmpty() ? ByteString.EMPTY : JwtIssuers.hashSubject(request.getSubject());
         return changes.assign(peer, request.getIssuer(), subject).thenApply(done -> {

@@ -24,6 +24,7 @@ import io.peerlink.protocol.v1.TransferLeadershipResponse;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.raft.MembershipOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -184,7 +185,7 @@ public final class AdminHandler {
             OperatorCall<?> call, Function<String, CompletableFuture<T>> task) {
         return CompletableFuture.supplyAsync(() -> gate.requireAndAuditDenial(call), context.work())
                 .thenCompose(operator -> {
-                    context.leadership().requireServing();
+                    requireReadyFor(call);
                     return task.apply(operator);
                 });
     }
@@ -192,9 +193,14 @@ public final class AdminHandler {
     /** Runs and audits a task, which gets the operator's name. A follower refuses it, because its view may be stale. */
     public <T> CompletableFuture<T> onLeader(OperatorCall<?> call, Function<String, CompletableFuture<T>> task) {
         return asOperator(call, operator -> {
-            context.leadership().requireServing();
+            requireReadyFor(call);
             return task.apply(operator);
         });
+    }
+
+    private void requireReadyFor(OperatorCall<?> call) {
+        context.leadership().requireServing();
+        UnaryAdmission.requireFormat(context.format(), call.format());
     }
 
     private <T> CompletableFuture<T> asOperator(OperatorCall<?> call, Function<String, CompletableFuture<T>> task) {

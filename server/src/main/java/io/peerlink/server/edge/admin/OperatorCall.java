@@ -13,6 +13,7 @@ import com.google.protobuf.Message;
  * @param from the client's address, for the audit log
  * @param relayedBy the router that issued and redeemed the proof's challenge, if it is not this one; otherwise empty
  * @param readOnly whether the call changes nothing and reveals no message bodies, so that a read-only operator may make it
+ * @param format the cluster format that the call needs
  */
 public record OperatorCall<Q extends Message>(
         String method,
@@ -22,7 +23,8 @@ public record OperatorCall<Q extends Message>(
         ByteString channelBinding,
         String from,
         String relayedBy,
-        boolean readOnly) {
+        boolean readOnly,
+        int format) {
 
     /** Omits the credentials. */
     @Override

@@ -40,6 +40,7 @@ import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.edge.webhook.WebhookHandler;
 import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.StateView;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -114,11 +116,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         this.queries = new QueryHandler(reads, context.queries());
 
         TokenHandler tokens = new TokenHandler(
-                writes,
-                context.leadership(),
-                context.sessions(),
-                context.random(),
-                config.limits().tokensPerPeer());
+                writes, context.sessions(), context.random(), config.limits().tokensPerPeer());
         QueueHandler queues = new QueueHandler(writes, polls, queries, context.observer(), context.random());
         bindPeerOperations(
                 new SubmitHandler(
@@ -183,7 +181,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(
                 Operations.ROTATE_KEY,
                 (caller, request, call) -> accounts.rotateKey(caller, call.sessionToken(), request));
-        bind(Operations.REGISTER, (request, call) -> tokens.register(request, call.remote()));
+        open(Operations.REGISTER, (request, call) -> tokens.register(request, call.remote()));
         peer(
                 Operations.GET_SELF,
                 (caller, request, call) -> CompletableFuture.completedFuture(PeerQueries.getSelf(caller)));
@@ -228,12 +226,12 @@ public final class LocalApi implements ClientApi, BackupApi {
     }
 
     private void bindClusterOperations(ClusterHandler cluster, AdminHandler admin) {
-        bind(Operations.GET_LEADER, (request, call) -> cluster.getLeader());
+        open(Operations.GET_LEADER, (request, call) -> cluster.getLeader());
         operator(Operations.GET_ROUTER, cluster::getRouter);
-        bind(Operations.INTRODUCE, (request, call) -> cluster.introduce(request));
-        bind(Operations.GET_STATE_HASH, (request, call) -> cluster.getStateHash(request));
+        open(Operations.INTRODUCE, (request, call) -> cluster.introduce(request));
+        open(Operations.GET_STATE_HASH, (request, call) -> cluster.getStateHash(request));
 
-        bind(Operations.GET_CHALLENGE, (request, call) -> CompletableFuture.completedFuture(admin.challenge()));
+        open(Operations.GET_CHALLENGE, (request, call) -> CompletableFuture.completedFuture(admin.challenge()));
         operator(Operations.CHANGE_MEMBERS, admin::changeMembers);
         operator(Operations.TRANSFER_LEADERSHIP, admin::transferLeadership);
         operator(Operations.CREATE_CHECKPOINT, admin::createCheckpoint);
@@ -314,7 +312,29 @@ public final class LocalApi implements ClientApi, BackupApi {
     }
 
     /** Binds an operation that needs no credential. */
-    private <Q extends Message, R extends Message> void bind(Operation<Q, R> operation, Handler<Q, R> handler) {
+    private <Q extends Message, R extends Message> void open(Operation<Q, R> operation, Handler<Q, R> handler) {
+        bind(operation, Access.ANYONE::equals, (request, call) -> {
+            if (operation.is(Operation.Trait.LEADER_ONLY)) {
+                context.leadership().requireServing();
+            }
+            requireFormat(operation);
+            return handler.handle(request, call);
+        });
+    }
+
+    private void requireFormat(Operation<?, ?> operation) {
+        if (operation.format() > Formats.BASELINE) {
+            UnaryAdmission.requireFormat(context.format(), operation.format());
+        }
+    }
+
+    /** @param enforced the kinds of access that the handler checks */
+    private <Q extends Message, R extends Message> void bind(
+            Operation<Q, R> operation, Predicate<Access> enforced, Handler<Q, R> handler) {
+        if (!enforced.test(operation.access())) {
+            throw new IllegalArgumentException(
+                    "the binding of " + operation.method() + " does not enforce " + operation.access());
+        }
         Handler<Message, R> untyped = (request, call) -> handler.handle(operation.asRequest(request), call);
         handlers.put(operation.method(), untyped);
     }
@@ -323,8 +343,11 @@ public final class LocalApi implements ClientApi, BackupApi {
     private <Q extends Message, R extends Message> void peer(Operation<Q, R> operation, PeerHandler<Q, R> handler) {
         bind(
                 operation,
+                Access::isForPeers,
                 (request, call) -> authenticate(call).thenCompose(caller -> {
                     call.onAuthenticated().accept(caller.peer());
+                    operation.access().require(caller);
+                    requireFormat(operation);
                     return whileOnline(caller.peer(), () -> handler.handle(caller, request, call));
                 }));
     }
@@ -357,7 +380,10 @@ public final class LocalApi implements ClientApi, BackupApi {
     /** Binds an operation whose handler passes the {@link OperatorGate}. */
     private <Q extends Message, R extends Message> void operator(
             Operation<Q, R> operation, Function<OperatorCall<Q>, CompletableFuture<R>> handler) {
-        bind(operation, (request, call) -> handler.apply(operatorCall(operation.method(), request, call)));
+        bind(
+                operation,
+                Access.OPERATOR::equals,
+                (request, call) -> handler.apply(operatorCall(operation.method(), request, call)));
     }
 
     /** Binds a linearizable read for operators. Each operator has the query limits of a peer, under a name that no peer can have. */
@@ -365,6 +391,7 @@ public final class LocalApi implements ClientApi, BackupApi {
             Operation<Q, R> operation, OperatorAdmission<R> admission, BiFunction<StateView, Q, R> query) {
         bind(
                 operation,
+                Access.OPERATOR::equals,
                 (request, call) -> admission.admit(
                         operatorCall(operation.method(), request, call),
                         operator -> queries.run(
@@ -382,7 +409,8 @@ public final class LocalApi implements ClientApi, BackupApi {
                 call.relayedBy(),
                 Operations.named(method)
                         .filter(operation -> operation.is(Operation.Trait.READ_ONLY))
-                        .isPresent());
+                        .isPresent(),
+                Operations.named(method).map(Operation::format).orElse(Formats.BASELINE));
     }
 
     @Override

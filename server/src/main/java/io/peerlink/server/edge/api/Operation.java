@@ -9,16 +9,16 @@ import java.util.Set;
  * @param method the full gRPC method name, such as {@code peerlink.v1.Router/Submit}
  * @param request the default instance of the request type
  * @param response the default instance of the response type
+ * @param format the lowest cluster format in which the operation is available
  */
-public record Operation<Q extends Message, R extends Message>(String method, Q request, R response, Set<Trait> traits) {
+public record Operation<Q extends Message, R extends Message>(
+        String method, Q request, R response, Access access, int format, Set<Trait> traits) {
     /** The properties of an operation that the relay depends on. */
     public enum Trait {
         /** Only the leader executes it. */
         LEADER_ONLY,
         /** It changes nothing, so an interrupted call has no unknown outcome. */
-        READ_ONLY,
-        /** The caller must be an operator. */
-        OPERATOR
+        READ_ONLY
     }
 
     public Operation {

@@ -1,20 +1,29 @@
 package io.peerlink.server.edge.api;
 
 import static io.peerlink.server.edge.api.Operation.Trait.LEADER_ONLY;
-import static io.peerlink.server.edge.api.Operation.Trait.OPERATOR;
 import static io.peerlink.server.edge.api.Operation.Trait.READ_ONLY;
+import static io.peerlink.statemachine.Formats.APPLICATIONS;
+import static io.peerlink.statemachine.Formats.BASELINE;
+import static io.peerlink.statemachine.Formats.QUEUES_AND_CHAT;
+import static io.peerlink.statemachine.Formats.TOKENS_AND_HEADERS;
 
 import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.AcknowledgeRequest;
 import io.peerlink.protocol.v1.AcknowledgeResponse;
 import io.peerlink.protocol.v1.AddMembersRequest;
 import io.peerlink.protocol.v1.AddMembersResponse;
+import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.AssignPeerRequest;
 import io.peerlink.protocol.v1.AssignPeerResponse;
 import io.peerlink.protocol.v1.AwaitReplyRequest;
 import io.peerlink.protocol.v1.AwaitReplyResponse;
+import io.peerlink.protocol.v1.BackEndsGrpc;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
+import io.peerlink.protocol.v1.ChatGrpc;
+import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
 import io.peerlink.protocol.v1.CreateCheckpointResponse;
 import io.peerlink.protocol.v1.CreateInviteRequest;
@@ -58,6 +67,8 @@ import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.GrantBackEndRequest;
 import io.peerlink.protocol.v1.GrantBackEndResponse;
 import io.peerlink.protocol.v1.GroupInfo;
+import io.peerlink.protocol.v1.GroupsGrpc;
+import io.peerlink.protocol.v1.InspectionGrpc;
 import io.peerlink.protocol.v1.IntroduceRequest;
 import io.peerlink.protocol.v1.IntroduceResponse;
 import io.peerlink.protocol.v1.LeaseJobsRequest;
@@ -97,10 +108,13 @@ import io.peerlink.protocol.v1.ListWebhooksResponse;
 import io.peerlink.protocol.v1.LockPeerRequest;
 import io.peerlink.protocol.v1.LockPeerResponse;
 import io.peerlink.protocol.v1.MessageSelection;
+import io.peerlink.protocol.v1.OutboxGrpc;
 import io.peerlink.protocol.v1.PurgeJobsRequest;
 import io.peerlink.protocol.v1.PurgeJobsResponse;
 import io.peerlink.protocol.v1.PutUserRequest;
+import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.QueueInfo;
+import io.peerlink.protocol.v1.QueuesGrpc;
 import io.peerlink.protocol.v1.ReceiveRequest;
 import io.peerlink.protocol.v1.ReceiveResponse;
 import io.peerlink.protocol.v1.RegisterRequest;
@@ -114,6 +128,7 @@ import io.peerlink.protocol.v1.RevokeTokenRequest;
 import io.peerlink.protocol.v1.RevokeTokenResponse;
 import io.peerlink.protocol.v1.RotateKeyRequest;
 import io.peerlink.protocol.v1.RotateKeyResponse;
+import io.peerlink.protocol.v1.RouterGrpc;
 import io.peerlink.protocol.v1.ScheduleSelection;
 import io.peerlink.protocol.v1.ScheduledMessage;
 import io.peerlink.protocol.v1.SearchPeersRequest;
@@ -134,489 +149,200 @@ import io.peerlink.protocol.v1.WebhookInfo;
 import io.peerlink.protocol.v1.WebhookSecret;
 import io.peerlink.protocol.v1.WebhookSelection;
 import io.peerlink.protocol.v1.WebhookTestResult;
+import io.peerlink.protocol.v1.WebhooksGrpc;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Every unary RPC of the public protocol. To add one, declare it here and bind it in {@link LocalApi}. */
+/**
+ * Every unary RPC of the public protocol, with the credential and the log format that it needs. {@link LocalApi} binds each to its handler,
+ * and checks both before the handler runs. A handler checks only what depends on the request's content.
+ */
 public final class Operations {
     private static final Map<String, Operation<?, ?>> BY_METHOD = new LinkedHashMap<>();
 
-    public static final Operation<SubmitRequest, SubmitResponse> SUBMIT = define(
-            "Router/Submit", SubmitRequest.getDefaultInstance(), SubmitResponse.getDefaultInstance(), LEADER_ONLY);
-    public static final Operation<ReceiveRequest, ReceiveResponse> RECEIVE = define(
-            "Router/Receive",
-            ReceiveRequest.getDefaultInstance(),
-            ReceiveResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE = define(
-            "Router/Acknowledge",
-            AcknowledgeRequest.getDefaultInstance(),
-            AcknowledgeResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<RejectRequest, RejectResponse> REJECT = define(
-            "Router/Reject", RejectRequest.getDefaultInstance(), RejectResponse.getDefaultInstance(), LEADER_ONLY);
-    public static final Operation<AwaitReplyRequest, AwaitReplyResponse> AWAIT_REPLY = define(
-            "Router/AwaitReply",
-            AwaitReplyRequest.getDefaultInstance(),
-            AwaitReplyResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE_REPLY = define(
-            "Router/AcknowledgeReply",
-            AcknowledgeRequest.getDefaultInstance(),
-            AcknowledgeResponse.getDefaultInstance(),
-            LEADER_ONLY);
+    public static final Operation<SubmitRequest, SubmitResponse> SUBMIT =
+            change(RouterGrpc.getSubmitMethod(), Access.ANY_PEER, TOKENS_AND_HEADERS);
+    public static final Operation<ReceiveRequest, ReceiveResponse> RECEIVE =
+            read(RouterGrpc.getReceiveMethod(), Access.RECEIVE_OR_SEND, BASELINE);
+    public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE =
+            change(RouterGrpc.getAcknowledgeMethod(), Access.RECEIVE_OR_SEND, TOKENS_AND_HEADERS);
+    public static final Operation<RejectRequest, RejectResponse> REJECT =
+            change(RouterGrpc.getRejectMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
+    public static final Operation<AwaitReplyRequest, AwaitReplyResponse> AWAIT_REPLY =
+            read(RouterGrpc.getAwaitReplyMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
+    public static final Operation<AcknowledgeRequest, AcknowledgeResponse> ACKNOWLEDGE_REPLY =
+            change(RouterGrpc.getAcknowledgeReplyMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
 
-    public static final Operation<LeaseJobsRequest, LeaseJobsResponse> LEASE_JOBS = define(
-            "Queues/LeaseJobs",
-            LeaseJobsRequest.getDefaultInstance(),
-            LeaseJobsResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<ExtendLeaseRequest, ExtendLeaseResponse> EXTEND_LEASE = define(
-            "Queues/ExtendLease",
-            ExtendLeaseRequest.getDefaultInstance(),
-            ExtendLeaseResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<SettleJobsRequest, SettleJobsResponse> SETTLE_JOBS = define(
-            "Queues/SettleJobs",
-            SettleJobsRequest.getDefaultInstance(),
-            SettleJobsResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<GetQueueRequest, QueueInfo> GET_QUEUE = define(
-            "Queues/GetQueue",
-            GetQueueRequest.getDefaultInstance(),
-            QueueInfo.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_QUEUES = define(
-            "Queues/ListQueues",
-            ListQueuesRequest.getDefaultInstance(),
-            ListQueuesResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ListDeadLettersRequest, ListDeadLettersResponse> LIST_DEAD_LETTERS = define(
-            "Queues/ListDeadLetters",
-            ListDeadLettersRequest.getDefaultInstance(),
-            ListDeadLettersResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<DeadLetterSelection, DeadLetterChange> RETRY_DEAD_LETTERS = define(
-            "Queues/RetryDeadLetters",
-            DeadLetterSelection.getDefaultInstance(),
-            DeadLetterChange.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<DeadLetterSelection, DeadLetterChange> PURGE_DEAD_LETTERS = define(
-            "Queues/PurgeDeadLetters",
-            DeadLetterSelection.getDefaultInstance(),
-            DeadLetterChange.getDefaultInstance(),
-            LEADER_ONLY);
+    public static final Operation<LeaseJobsRequest, LeaseJobsResponse> LEASE_JOBS =
+            change(QueuesGrpc.getLeaseJobsMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
+    public static final Operation<ExtendLeaseRequest, ExtendLeaseResponse> EXTEND_LEASE =
+            change(QueuesGrpc.getExtendLeaseMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
+    public static final Operation<SettleJobsRequest, SettleJobsResponse> SETTLE_JOBS =
+            change(QueuesGrpc.getSettleJobsMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
+    public static final Operation<GetQueueRequest, QueueInfo> GET_QUEUE =
+            read(QueuesGrpc.getGetQueueMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_QUEUES =
+            read(QueuesGrpc.getListQueuesMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<ListDeadLettersRequest, ListDeadLettersResponse> LIST_DEAD_LETTERS =
+            read(QueuesGrpc.getListDeadLettersMethod(), Access.RECEIVE, BASELINE);
+    public static final Operation<DeadLetterSelection, DeadLetterChange> RETRY_DEAD_LETTERS =
+            change(QueuesGrpc.getRetryDeadLettersMethod(), Access.MANAGE, QUEUES_AND_CHAT);
+    public static final Operation<DeadLetterSelection, DeadLetterChange> PURGE_DEAD_LETTERS =
+            change(QueuesGrpc.getPurgeDeadLettersMethod(), Access.MANAGE, QUEUES_AND_CHAT);
+    public static final Operation<UpdateQueueRequest, QueueInfo> UPDATE_QUEUE =
+            change(QueuesGrpc.getUpdateQueueMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<ListJobsRequest, ListJobsResponse> LIST_JOBS =
+            read(QueuesGrpc.getListJobsMethod(), Access.RECEIVE, APPLICATIONS);
+    public static final Operation<PurgeJobsRequest, PurgeJobsResponse> PURGE_JOBS =
+            change(QueuesGrpc.getPurgeJobsMethod(), Access.MANAGE, APPLICATIONS);
 
-    public static final Operation<ListConversationsRequest, ListConversationsResponse> LIST_CONVERSATIONS = define(
-            "Chat/ListConversations",
-            ListConversationsRequest.getDefaultInstance(),
-            ListConversationsResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<GetPresenceRequest, GetPresenceResponse> GET_PRESENCE = define(
-            "Chat/GetPresence",
-            GetPresenceRequest.getDefaultInstance(),
-            GetPresenceResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<SendTypingRequest, SendTypingResponse> SEND_TYPING = define(
-            "Chat/SendTyping",
-            SendTypingRequest.getDefaultInstance(),
-            SendTypingResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<SearchPeersRequest, SearchPeersResponse> SEARCH_PEERS = define(
-            "Chat/SearchPeers",
-            SearchPeersRequest.getDefaultInstance(),
-            SearchPeersResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<GetProfileRequest, GetProfileResponse> GET_PROFILE = define(
-            "Chat/GetProfile",
-            GetProfileRequest.getDefaultInstance(),
-            GetProfileResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
+    public static final Operation<ListConversationsRequest, ListConversationsResponse> LIST_CONVERSATIONS =
+            read(ChatGrpc.getListConversationsMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
+    public static final Operation<GetPresenceRequest, GetPresenceResponse> GET_PRESENCE =
+            read(ChatGrpc.getGetPresenceMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<SendTypingRequest, SendTypingResponse> SEND_TYPING =
+            read(ChatGrpc.getSendTypingMethod(), Access.SEND, BASELINE);
+    public static final Operation<SearchPeersRequest, SearchPeersResponse> SEARCH_PEERS =
+            read(ChatGrpc.getSearchPeersMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<GetProfileRequest, GetProfileResponse> GET_PROFILE =
+            read(ChatGrpc.getGetProfileMethod(), Access.ANY_PEER, BASELINE);
 
-    public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS = define(
-            "Queries/GetStatus",
-            GetStatusRequest.getDefaultInstance(),
-            GetStatusResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ListPendingRequest, ListPendingResponse> LIST_PENDING = define(
-            "Queries/ListPending",
-            ListPendingRequest.getDefaultInstance(),
-            ListPendingResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<GetHistoryRequest, GetHistoryResponse> GET_HISTORY = define(
-            "Queries/GetHistory",
-            GetHistoryRequest.getDefaultInstance(),
-            GetHistoryResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ListGroupsRequest, ListGroupsResponse> LIST_GROUPS = define(
-            "Queries/ListGroups",
-            ListGroupsRequest.getDefaultInstance(),
-            ListGroupsResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ListMembersRequest, ListMembersResponse> LIST_MEMBERS = define(
-            "Queries/ListMembers",
-            ListMembersRequest.getDefaultInstance(),
-            ListMembersResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ListInvitationsRequest, ListInvitationsResponse> LIST_INVITATIONS = define(
-            "Queries/ListInvitations",
-            ListInvitationsRequest.getDefaultInstance(),
-            ListInvitationsResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ListBlockedRequest, ListBlockedResponse> LIST_BLOCKED = define(
-            "Queries/ListBlocked",
-            ListBlockedRequest.getDefaultInstance(),
-            ListBlockedResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<GetPeerKeysRequest, GetPeerKeysResponse> GET_PEER_KEYS = define(
-            "Queries/GetPeerKeys",
-            GetPeerKeysRequest.getDefaultInstance(),
-            GetPeerKeysResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY = define(
-            "Accounts/RotateKey",
-            RotateKeyRequest.getDefaultInstance(),
-            RotateKeyResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<RegisterRequest, CreateTokenResponse> REGISTER = define(
-            "Accounts/Register",
-            RegisterRequest.getDefaultInstance(),
-            CreateTokenResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<GetSelfRequest, GetSelfResponse> GET_SELF = define(
-            "Accounts/GetSelf",
-            GetSelfRequest.getDefaultInstance(),
-            GetSelfResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<CreateTokenRequest, CreateTokenResponse> CREATE_TOKEN = define(
-            "Accounts/CreateToken",
-            CreateTokenRequest.getDefaultInstance(),
-            CreateTokenResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<ListTokensRequest, ListTokensResponse> LIST_TOKENS = define(
-            "Accounts/ListTokens",
-            ListTokensRequest.getDefaultInstance(),
-            ListTokensResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<RevokeTokenRequest, RevokeTokenResponse> REVOKE_TOKEN = define(
-            "Accounts/RevokeToken",
-            RevokeTokenRequest.getDefaultInstance(),
-            RevokeTokenResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<GetLeaderRequest, GetLeaderResponse> GET_LEADER = define(
-            "Cluster/GetLeader",
-            GetLeaderRequest.getDefaultInstance(),
-            GetLeaderResponse.getDefaultInstance(),
-            READ_ONLY);
-    public static final Operation<GetRouterRequest, GetRouterResponse> GET_ROUTER = define(
-            "Cluster/GetRouter",
-            GetRouterRequest.getDefaultInstance(),
-            GetRouterResponse.getDefaultInstance(),
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<IntroduceRequest, IntroduceResponse> INTRODUCE = define(
-            "Cluster/Introduce",
-            IntroduceRequest.getDefaultInstance(),
-            IntroduceResponse.getDefaultInstance(),
-            READ_ONLY);
-    public static final Operation<GetStateHashRequest, GetStateHashResponse> GET_STATE_HASH = define(
-            "Cluster/GetStateHash",
-            GetStateHashRequest.getDefaultInstance(),
-            GetStateHashResponse.getDefaultInstance(),
-            READ_ONLY);
-    public static final Operation<GetChallengeRequest, GetChallengeResponse> GET_CHALLENGE = define(
-            "Administration/GetChallenge",
-            GetChallengeRequest.getDefaultInstance(),
-            GetChallengeResponse.getDefaultInstance(),
-            READ_ONLY);
-    public static final Operation<ChangeMembersRequest, ChangeMembersResponse> CHANGE_MEMBERS = define(
-            "Administration/ChangeMembers",
-            ChangeMembersRequest.getDefaultInstance(),
-            ChangeMembersResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<TransferLeadershipRequest, TransferLeadershipResponse> TRANSFER_LEADERSHIP = define(
-            "Administration/TransferLeadership",
-            TransferLeadershipRequest.getDefaultInstance(),
-            TransferLeadershipResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<CreateCheckpointRequest, CreateCheckpointResponse> CREATE_CHECKPOINT = define(
-            "Administration/CreateCheckpoint",
-            CreateCheckpointRequest.getDefaultInstance(),
-            CreateCheckpointResponse.getDefaultInstance(),
-            OPERATOR);
-    public static final Operation<CreateInviteRequest, CreateInviteResponse> CREATE_INVITE = define(
-            "Administration/CreateInvite",
-            CreateInviteRequest.getDefaultInstance(),
-            CreateInviteResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<ListInvitesRequest, ListInvitesResponse> LIST_INVITES = define(
-            "Administration/ListInvites",
-            ListInvitesRequest.getDefaultInstance(),
-            ListInvitesResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<RevokeInviteRequest, RevokeInviteResponse> REVOKE_INVITE = define(
-            "Administration/RevokeInvite",
-            RevokeInviteRequest.getDefaultInstance(),
-            RevokeInviteResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<LockPeerRequest, LockPeerResponse> LOCK_PEER = define(
-            "Administration/LockPeer",
-            LockPeerRequest.getDefaultInstance(),
-            LockPeerResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<FreeNameRequest, FreeNameResponse> FREE_NAME = define(
-            "Administration/FreeName",
-            FreeNameRequest.getDefaultInstance(),
-            FreeNameResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<AssignPeerRequest, AssignPeerResponse> ASSIGN_PEER = define(
-            "Administration/AssignPeer",
-            AssignPeerRequest.getDefaultInstance(),
-            AssignPeerResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
+    public static final Operation<GetStatusRequest, GetStatusResponse> GET_STATUS =
+            read(QueriesGrpc.getGetStatusMethod(), Access.RECEIVE_OR_SEND, BASELINE);
+    public static final Operation<ListPendingRequest, ListPendingResponse> LIST_PENDING =
+            read(QueriesGrpc.getListPendingMethod(), Access.RECEIVE, BASELINE);
+    public static final Operation<GetHistoryRequest, GetHistoryResponse> GET_HISTORY =
+            read(QueriesGrpc.getGetHistoryMethod(), Access.RECEIVE, BASELINE);
+    public static final Operation<ListGroupsRequest, ListGroupsResponse> LIST_GROUPS =
+            read(QueriesGrpc.getListGroupsMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<ListMembersRequest, ListMembersResponse> LIST_MEMBERS =
+            read(QueriesGrpc.getListMembersMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<ListInvitationsRequest, ListInvitationsResponse> LIST_INVITATIONS =
+            read(QueriesGrpc.getListInvitationsMethod(), Access.MANAGE, BASELINE);
+    public static final Operation<ListBlockedRequest, ListBlockedResponse> LIST_BLOCKED =
+            read(QueriesGrpc.getListBlockedMethod(), Access.MANAGE, BASELINE);
+    public static final Operation<GetPeerKeysRequest, GetPeerKeysResponse> GET_PEER_KEYS =
+            read(QueriesGrpc.getGetPeerKeysMethod(), Access.ANY_PEER, BASELINE);
 
-    public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_ALL_QUEUES = define(
-            "Inspection/ListAllQueues",
-            ListQueuesRequest.getDefaultInstance(),
-            ListQueuesResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<ListDeadLettersRequest, ListDeadJobsResponse> LIST_DEAD_JOBS = define(
-            "Inspection/ListDeadJobs",
-            ListDeadLettersRequest.getDefaultInstance(),
-            ListDeadJobsResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<DeadLetterSelection, DeadLetterChange> RETRY_DEAD_JOBS = define(
-            "Inspection/RetryDeadJobs",
-            DeadLetterSelection.getDefaultInstance(),
-            DeadLetterChange.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<DeadLetterSelection, DeadLetterChange> PURGE_DEAD_JOBS = define(
-            "Inspection/PurgeDeadJobs",
-            DeadLetterSelection.getDefaultInstance(),
-            DeadLetterChange.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<GetStatusRequest, GetStatusResponse> TRACE_MESSAGE = define(
-            "Inspection/TraceMessage",
-            GetStatusRequest.getDefaultInstance(),
-            GetStatusResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<ListPeersRequest, ListPeersResponse> LIST_PEERS = define(
-            "Inspection/ListPeers",
-            ListPeersRequest.getDefaultInstance(),
-            ListPeersResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<ListPendingRequest, ListPendingResponse> LIST_PEER_PENDING = define(
-            "Inspection/ListPeerPending",
-            ListPendingRequest.getDefaultInstance(),
-            ListPendingResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<ListPeerTokensRequest, ListTokensResponse> LIST_PEER_TOKENS = define(
-            "Inspection/ListPeerTokens",
-            ListPeerTokensRequest.getDefaultInstance(),
-            ListTokensResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<RevokePeerTokenRequest, RevokeTokenResponse> REVOKE_PEER_TOKEN = define(
-            "Inspection/RevokePeerToken",
-            RevokePeerTokenRequest.getDefaultInstance(),
-            RevokeTokenResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
+    public static final Operation<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY =
+            change(AccountsGrpc.getRotateKeyMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<RegisterRequest, CreateTokenResponse> REGISTER =
+            change(AccountsGrpc.getRegisterMethod(), Access.ANYONE, TOKENS_AND_HEADERS);
+    public static final Operation<GetSelfRequest, GetSelfResponse> GET_SELF =
+            read(AccountsGrpc.getGetSelfMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<CreateTokenRequest, CreateTokenResponse> CREATE_TOKEN =
+            change(AccountsGrpc.getCreateTokenMethod(), Access.MANAGE, TOKENS_AND_HEADERS);
+    public static final Operation<ListTokensRequest, ListTokensResponse> LIST_TOKENS =
+            read(AccountsGrpc.getListTokensMethod(), Access.MANAGE, BASELINE);
+    public static final Operation<RevokeTokenRequest, RevokeTokenResponse> REVOKE_TOKEN =
+            change(AccountsGrpc.getRevokeTokenMethod(), Access.MANAGE, TOKENS_AND_HEADERS);
+    public static final Operation<EraseSelfRequest, EraseSelfResponse> ERASE_SELF =
+            change(AccountsGrpc.getEraseSelfMethod(), Access.MANAGE, APPLICATIONS);
 
-    public static final Operation<MessageSelection, GetStatusResponse> CANCEL_MESSAGE = define(
-            "Outbox/CancelMessage",
-            MessageSelection.getDefaultInstance(),
-            GetStatusResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<MessageSelection, GetStatusResponse> RETRACT_MESSAGE = define(
-            "Outbox/RetractMessage",
-            MessageSelection.getDefaultInstance(),
-            GetStatusResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<ListScheduledRequest, ListScheduledResponse> LIST_SCHEDULED = define(
-            "Outbox/ListScheduled",
-            ListScheduledRequest.getDefaultInstance(),
-            ListScheduledResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ScheduleSelection, ScheduledMessage> GET_SCHEDULED = define(
-            "Outbox/GetScheduled",
-            ScheduleSelection.getDefaultInstance(),
-            ScheduledMessage.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ScheduleSelection, ScheduledMessage> CANCEL_SCHEDULED = define(
-            "Outbox/CancelScheduled",
-            ScheduleSelection.getDefaultInstance(),
-            ScheduledMessage.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<UpdateQueueRequest, QueueInfo> UPDATE_QUEUE = define(
-            "Queues/UpdateQueue", UpdateQueueRequest.getDefaultInstance(), QueueInfo.getDefaultInstance(), LEADER_ONLY);
-    public static final Operation<ListJobsRequest, ListJobsResponse> LIST_JOBS = define(
-            "Queues/ListJobs",
-            ListJobsRequest.getDefaultInstance(),
-            ListJobsResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<PurgeJobsRequest, PurgeJobsResponse> PURGE_JOBS = define(
-            "Queues/PurgeJobs",
-            PurgeJobsRequest.getDefaultInstance(),
-            PurgeJobsResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<EraseSelfRequest, EraseSelfResponse> ERASE_SELF = define(
-            "Accounts/EraseSelf",
-            EraseSelfRequest.getDefaultInstance(),
-            EraseSelfResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<ErasePeerRequest, Erasure> ERASE_PEER = define(
-            "Administration/ErasePeer",
-            ErasePeerRequest.getDefaultInstance(),
-            Erasure.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<GetErasureRequest, Erasure> GET_ERASURE = define(
-            "Administration/GetErasure",
-            GetErasureRequest.getDefaultInstance(),
-            Erasure.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<UpdateQueueRequest, QueueInfo> UPDATE_ANY_QUEUE = define(
-            "Inspection/UpdateAnyQueue",
-            UpdateQueueRequest.getDefaultInstance(),
-            QueueInfo.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<ListJobsRequest, ListJobsResponse> LIST_ANY_JOBS = define(
-            "Inspection/ListAnyJobs",
-            ListJobsRequest.getDefaultInstance(),
-            ListJobsResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
-    public static final Operation<PurgeJobsRequest, PurgeJobsResponse> PURGE_ANY_JOBS = define(
-            "Inspection/PurgeAnyJobs",
-            PurgeJobsRequest.getDefaultInstance(),
-            PurgeJobsResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<MessageSelection, GetStatusResponse> CANCEL_ANY_JOB = define(
-            "Inspection/CancelAnyJob",
-            MessageSelection.getDefaultInstance(),
-            GetStatusResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
+    public static final Operation<GetLeaderRequest, GetLeaderResponse> GET_LEADER =
+            define(ClusterGrpc.getGetLeaderMethod(), Access.ANYONE, BASELINE, READ_ONLY);
+    public static final Operation<GetRouterRequest, GetRouterResponse> GET_ROUTER =
+            define(ClusterGrpc.getGetRouterMethod(), Access.OPERATOR, BASELINE, READ_ONLY);
+    public static final Operation<IntroduceRequest, IntroduceResponse> INTRODUCE =
+            define(ClusterGrpc.getIntroduceMethod(), Access.ANYONE, BASELINE, READ_ONLY);
+    public static final Operation<GetStateHashRequest, GetStateHashResponse> GET_STATE_HASH =
+            define(ClusterGrpc.getGetStateHashMethod(), Access.ANYONE, BASELINE, READ_ONLY);
 
-    public static final Operation<GetGroupRequest, GroupInfo> GET_GROUP = define(
-            "Groups/GetGroup",
-            GetGroupRequest.getDefaultInstance(),
-            GroupInfo.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<ListPublicGroupsRequest, ListPublicGroupsResponse> LIST_PUBLIC_GROUPS = define(
-            "Groups/ListPublicGroups",
-            ListPublicGroupsRequest.getDefaultInstance(),
-            ListPublicGroupsResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<UpdateGroupRequest, GroupInfo> UPDATE_GROUP = define(
-            "Groups/UpdateGroup", UpdateGroupRequest.getDefaultInstance(), GroupInfo.getDefaultInstance(), LEADER_ONLY);
-    public static final Operation<PutUserRequest, UserResponse> PUT_USER = define(
-            "BackEnds/PutUser", PutUserRequest.getDefaultInstance(), UserResponse.getDefaultInstance(), LEADER_ONLY);
-    public static final Operation<EraseUserRequest, UserResponse> ERASE_USER = define(
-            "BackEnds/EraseUser",
-            EraseUserRequest.getDefaultInstance(),
-            UserResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<AddMembersRequest, AddMembersResponse> ADD_MEMBERS = define(
-            "BackEnds/AddMembers",
-            AddMembersRequest.getDefaultInstance(),
-            AddMembersResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<SetWebhookRequest, WebhookSecret> SET_WEBHOOK = define(
-            "Webhooks/SetWebhook",
-            SetWebhookRequest.getDefaultInstance(),
-            WebhookSecret.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<WebhookSelection, WebhookInfo> GET_WEBHOOK = define(
-            "Webhooks/GetWebhook",
-            WebhookSelection.getDefaultInstance(),
-            WebhookInfo.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY);
-    public static final Operation<WebhookSelection, WebhookSecret> ROTATE_WEBHOOK_SECRET = define(
-            "Webhooks/RotateWebhookSecret",
-            WebhookSelection.getDefaultInstance(),
-            WebhookSecret.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<WebhookSelection, WebhookTestResult> TEST_WEBHOOK = define(
-            "Webhooks/TestWebhook",
-            WebhookSelection.getDefaultInstance(),
-            WebhookTestResult.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<WebhookSelection, RemoveWebhookResponse> REMOVE_WEBHOOK = define(
-            "Webhooks/RemoveWebhook",
-            WebhookSelection.getDefaultInstance(),
-            RemoveWebhookResponse.getDefaultInstance(),
-            LEADER_ONLY);
-    public static final Operation<GrantBackEndRequest, GrantBackEndResponse> GRANT_BACK_END = define(
-            "Administration/GrantBackEnd",
-            GrantBackEndRequest.getDefaultInstance(),
-            GrantBackEndResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            OPERATOR);
-    public static final Operation<ListWebhooksRequest, ListWebhooksResponse> LIST_WEBHOOKS = define(
-            "Inspection/ListWebhooks",
-            ListWebhooksRequest.getDefaultInstance(),
-            ListWebhooksResponse.getDefaultInstance(),
-            LEADER_ONLY,
-            READ_ONLY,
-            OPERATOR);
+    public static final Operation<GetChallengeRequest, GetChallengeResponse> GET_CHALLENGE =
+            define(AdministrationGrpc.getGetChallengeMethod(), Access.ANYONE, BASELINE, READ_ONLY);
+    public static final Operation<ChangeMembersRequest, ChangeMembersResponse> CHANGE_MEMBERS =
+            change(AdministrationGrpc.getChangeMembersMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<TransferLeadershipRequest, TransferLeadershipResponse> TRANSFER_LEADERSHIP =
+            change(AdministrationGrpc.getTransferLeadershipMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<CreateCheckpointRequest, CreateCheckpointResponse> CREATE_CHECKPOINT =
+            define(AdministrationGrpc.getCreateCheckpointMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<CreateInviteRequest, CreateInviteResponse> CREATE_INVITE =
+            change(AdministrationGrpc.getCreateInviteMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<ListInvitesRequest, ListInvitesResponse> LIST_INVITES =
+            read(AdministrationGrpc.getListInvitesMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<RevokeInviteRequest, RevokeInviteResponse> REVOKE_INVITE =
+            change(AdministrationGrpc.getRevokeInviteMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<LockPeerRequest, LockPeerResponse> LOCK_PEER =
+            change(AdministrationGrpc.getLockPeerMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<FreeNameRequest, FreeNameResponse> FREE_NAME =
+            change(AdministrationGrpc.getFreeNameMethod(), Access.OPERATOR, APPLICATIONS);
+    public static final Operation<AssignPeerRequest, AssignPeerResponse> ASSIGN_PEER =
+            change(AdministrationGrpc.getAssignPeerMethod(), Access.OPERATOR, APPLICATIONS);
+    public static final Operation<ErasePeerRequest, Erasure> ERASE_PEER =
+            change(AdministrationGrpc.getErasePeerMethod(), Access.OPERATOR, APPLICATIONS);
+    public static final Operation<GetErasureRequest, Erasure> GET_ERASURE =
+            read(AdministrationGrpc.getGetErasureMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<GrantBackEndRequest, GrantBackEndResponse> GRANT_BACK_END =
+            change(AdministrationGrpc.getGrantBackEndMethod(), Access.OPERATOR, APPLICATIONS);
+
+    public static final Operation<ListQueuesRequest, ListQueuesResponse> LIST_ALL_QUEUES =
+            read(InspectionGrpc.getListAllQueuesMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<ListDeadLettersRequest, ListDeadJobsResponse> LIST_DEAD_JOBS =
+            read(InspectionGrpc.getListDeadJobsMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<DeadLetterSelection, DeadLetterChange> RETRY_DEAD_JOBS =
+            change(InspectionGrpc.getRetryDeadJobsMethod(), Access.OPERATOR, QUEUES_AND_CHAT);
+    public static final Operation<DeadLetterSelection, DeadLetterChange> PURGE_DEAD_JOBS =
+            change(InspectionGrpc.getPurgeDeadJobsMethod(), Access.OPERATOR, QUEUES_AND_CHAT);
+    public static final Operation<GetStatusRequest, GetStatusResponse> TRACE_MESSAGE =
+            read(InspectionGrpc.getTraceMessageMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<ListPeersRequest, ListPeersResponse> LIST_PEERS =
+            read(InspectionGrpc.getListPeersMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<ListPendingRequest, ListPendingResponse> LIST_PEER_PENDING =
+            read(InspectionGrpc.getListPeerPendingMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<ListPeerTokensRequest, ListTokensResponse> LIST_PEER_TOKENS =
+            read(InspectionGrpc.getListPeerTokensMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<RevokePeerTokenRequest, RevokeTokenResponse> REVOKE_PEER_TOKEN =
+            change(InspectionGrpc.getRevokePeerTokenMethod(), Access.OPERATOR, QUEUES_AND_CHAT);
+    public static final Operation<UpdateQueueRequest, QueueInfo> UPDATE_ANY_QUEUE =
+            change(InspectionGrpc.getUpdateAnyQueueMethod(), Access.OPERATOR, APPLICATIONS);
+    public static final Operation<ListJobsRequest, ListJobsResponse> LIST_ANY_JOBS =
+            read(InspectionGrpc.getListAnyJobsMethod(), Access.OPERATOR, APPLICATIONS);
+    public static final Operation<PurgeJobsRequest, PurgeJobsResponse> PURGE_ANY_JOBS =
+            change(InspectionGrpc.getPurgeAnyJobsMethod(), Access.OPERATOR, APPLICATIONS);
+    public static final Operation<MessageSelection, GetStatusResponse> CANCEL_ANY_JOB =
+            change(InspectionGrpc.getCancelAnyJobMethod(), Access.OPERATOR, APPLICATIONS);
+    public static final Operation<ListWebhooksRequest, ListWebhooksResponse> LIST_WEBHOOKS =
+            read(InspectionGrpc.getListWebhooksMethod(), Access.OPERATOR, BASELINE);
+
+    public static final Operation<MessageSelection, GetStatusResponse> CANCEL_MESSAGE =
+            change(OutboxGrpc.getCancelMessageMethod(), Access.SEND_OR_MANAGE, APPLICATIONS);
+    public static final Operation<MessageSelection, GetStatusResponse> RETRACT_MESSAGE =
+            change(OutboxGrpc.getRetractMessageMethod(), Access.SEND_OR_MANAGE, APPLICATIONS);
+    public static final Operation<ListScheduledRequest, ListScheduledResponse> LIST_SCHEDULED =
+            read(OutboxGrpc.getListScheduledMethod(), Access.SEND, BASELINE);
+    public static final Operation<ScheduleSelection, ScheduledMessage> GET_SCHEDULED =
+            read(OutboxGrpc.getGetScheduledMethod(), Access.SEND, BASELINE);
+    public static final Operation<ScheduleSelection, ScheduledMessage> CANCEL_SCHEDULED =
+            change(OutboxGrpc.getCancelScheduledMethod(), Access.SEND, APPLICATIONS);
+
+    public static final Operation<GetGroupRequest, GroupInfo> GET_GROUP =
+            read(GroupsGrpc.getGetGroupMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<ListPublicGroupsRequest, ListPublicGroupsResponse> LIST_PUBLIC_GROUPS =
+            read(GroupsGrpc.getListPublicGroupsMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<UpdateGroupRequest, GroupInfo> UPDATE_GROUP =
+            change(GroupsGrpc.getUpdateGroupMethod(), Access.MANAGE, APPLICATIONS);
+
+    public static final Operation<PutUserRequest, UserResponse> PUT_USER =
+            change(BackEndsGrpc.getPutUserMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<EraseUserRequest, UserResponse> ERASE_USER =
+            change(BackEndsGrpc.getEraseUserMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<AddMembersRequest, AddMembersResponse> ADD_MEMBERS =
+            change(BackEndsGrpc.getAddMembersMethod(), Access.MANAGE, APPLICATIONS);
+
+    public static final Operation<SetWebhookRequest, WebhookSecret> SET_WEBHOOK =
+            change(WebhooksGrpc.getSetWebhookMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<WebhookSelection, WebhookInfo> GET_WEBHOOK =
+            read(WebhooksGrpc.getGetWebhookMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<WebhookSelection, WebhookSecret> ROTATE_WEBHOOK_SECRET =
+            change(WebhooksGrpc.getRotateWebhookSecretMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<WebhookSelection, WebhookTestResult> TEST_WEBHOOK =
+            change(WebhooksGrpc.getTestWebhookMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<WebhookSelection, RemoveWebhookResponse> REMOVE_WEBHOOK =
+            change(WebhooksGrpc.getRemoveWebhookMethod(), Access.MANAGE, APPLICATIONS);
 
     private Operations() {}
 
@@ -629,10 +355,30 @@ public final class Operations {
         return Optional.ofNullable(BY_METHOD.get(method));
     }
 
+    private static <Q extends Message, R extends Message> Operation<Q, R> read(
+            MethodDescriptor<Q, R> method, Access access, int format) {
+        return define(method, access, format, LEADER_ONLY, READ_ONLY);
+    }
+
+    private static <Q extends Message, R extends Message> Operation<Q, R> change(
+            MethodDescriptor<Q, R> method, Access access, int format) {
+        return define(method, access, format, LEADER_ONLY);
+    }
+
     private static <Q extends Message, R extends Message> Operation<Q, R> define(
-            String name, Q request, R response, Operation.Trait... traits) {
-        Operation<Q, R> operation = new Operation<>("peerlink.v1." + name, request, response, Set.of(traits));
+            MethodDescriptor<Q, R> method, Access access, int format, Operation.Trait... traits) {
+        Operation<Q, R> operation = new Operation<>(
+                method.getFullMethodName(),
+                prototype(method.getRequestMarshaller()),
+                prototype(method.getResponseMarshaller()),
+                access,
+                format,
+                Set.of(traits));
         BY_METHOD.put(operation.method(), operation);
         return operation;
+    }
+
+    private static <T> T prototype(MethodDescriptor.Marshaller<T> marshaller) {
+        return Objects.requireNonNull(((MethodDescriptor.PrototypeMarshaller<T>) marshaller).getMessagePrototype());
     }
 }

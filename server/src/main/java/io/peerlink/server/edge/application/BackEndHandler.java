@@ -11,18 +11,15 @@ import io.peerlink.protocol.v1.UserResponse;
 import io.peerlink.server.config.Issuer;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.ApplicationMapper;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import java.util.Optional;
@@ -53,7 +50,6 @@ public final class BackEndHandler {
                     "no issuer is named \"" + ErrorMapper.printable(request.getIssuer()) + '"',
                     "use a name from access.issuers");
         }
-        writes.admission().requireFormat(Formats.APPLICATIONS);
         return CommandFuture.repeatable(Outcome.Done.class, writes.mapper())
                 .submit(writes.batcher(), CommandBatcher.ROUTER, ApplicationMapper.grant(peer, request.getIssuer()))
                 .thenApply(done -> GrantBackEndResponse.getDefaultInstance());
@@ -104,8 +100,7 @@ public final class BackEndHandler {
     }
 
     private PeerQuota admit(Principal caller) {
-        String peer = Permissions.require(caller, Scope.MANAGE);
-        writes.admission().requireFormat(Formats.APPLICATIONS);
+        String peer = caller.peer();
         return writes.admission().admit(peer, 0, 1);
     }
 

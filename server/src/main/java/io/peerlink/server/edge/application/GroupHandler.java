@@ -8,17 +8,14 @@ import io.peerlink.protocol.v1.ListPublicGroupsRequest;
 import io.peerlink.protocol.v1.ListPublicGroupsResponse;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.ApplicationMapper;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -57,9 +54,8 @@ public final class GroupHandler {
     }
 
     public CompletableFuture<GroupInfo> update(Principal caller, UpdateGroupRequest request) {
-        String peer = Permissions.require(caller, Scope.MANAGE);
+        String peer = caller.peer();
         String group = Names.require(request.getGroup());
-        writes.admission().requireFormat(Formats.APPLICATIONS);
         writes.admission().admit(peer, 0, 1);
         return CommandFuture.repeatable(Outcome.Executed.class, writes.mapper())
                 .submit(writes.batcher(), peer, ApplicationMapper.updateGroup(caller, group, request))

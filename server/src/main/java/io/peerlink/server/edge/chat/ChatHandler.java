@@ -15,11 +15,9 @@ import io.peerlink.protocol.v1.SendTypingRequest;
 import io.peerlink.protocol.v1.SendTypingResponse;
 import io.peerlink.protocol.v1.Typing;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.ProfileMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PageCursors;
@@ -29,7 +27,6 @@ import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.Conversations;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import java.util.List;
@@ -53,8 +50,7 @@ public final class ChatHandler {
 
     public ListConversationsResponse listConversations(
             Principal caller, StateView view, ListConversationsRequest request) {
-        String peer = Permissions.require(caller, Scope.RECEIVE);
-        admission.requireFormat(Formats.QUEUES_AND_CHAT);
+        String peer = caller.peer();
         ChatView.ConversationPage page = view.chat()
                 .conversations(peer, position(request.getAfter()), Pages.size(request.getPageSize()))
                 .orElseThrow(() -> new RouterException(
@@ -110,7 +106,7 @@ public final class ChatHandler {
     }
 
     public SendTypingResponse sendTyping(Principal caller, StateView view, SendTypingRequest request) {
-        String peer = Permissions.require(caller, Scope.SEND);
+        String peer = caller.peer();
         admission.admitSignal(peer);
         String conversation = PeerQueries.conversation(peer, view, request.getConversation());
         Typing typing = Typing.newBuilder()

@@ -25,7 +25,6 @@ import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +72,6 @@ public final class InboxHandler {
             CompletableFuture<Void> closed,
             Supplier<CompletableFuture<Principal>> authenticate) {
         boolean receiptsOnly = request.getReceiptsOnly() || !caller.has(Scope.RECEIVE);
-        requireScope(caller, receiptsOnly);
         long waitMs = Pages.waitMs(request.getWaitMs());
         Optional<InboxCursor> after = Optional.of(request.getAfter())
                 .filter(text -> !text.isEmpty())
@@ -100,9 +98,8 @@ public final class InboxHandler {
             AwaitReplyRequest request,
             CompletableFuture<Void> closed,
             Supplier<CompletableFuture<Principal>> authenticate) {
-        String peer = Permissions.require(caller, Scope.RECEIVE);
+        String peer = caller.peer();
         long waitMs = Pages.waitMs(request.getWaitMs());
-        admission.requireFormat(Formats.QUEUES_AND_CHAT);
         return CompletableFuture.supplyAsync(
                         () -> reads.read(view -> PeerQueries.conversation(peer, view, request.getConversation())), work)
                 .thenCompose(conversation -> new LongPoll<>(
@@ -130,12 +127,11 @@ public final class InboxHandler {
     /** Acknowledges or rejects the single message at a cursor. */
     private CompletableFuture<SubmitResponse> endDelivery(
             Principal caller, String text, LongFunction<Command> command) {
-        String peer = Permissions.require(caller, Scope.RECEIVE);
+        String peer = caller.peer();
         InboxCursor cursor = InboxCursor.parse(peer, text);
         if (cursor.receiptsOnly() || cursor.atMs() == 0) {
             throw InboxCursor.refusal("the cursor is not that of a message");
         }
-        admission.requireFormat(Formats.QUEUES_AND_CHAT);
         admission.admitAcknowledgement(peer);
         return verified(peer, cursor)
                 .thenCompose(any -> new CommandFuture<>(
@@ -147,7 +143,9 @@ public final class InboxHandler {
     /** Completes once the acknowledgement is committed. */
     public CompletableFuture<AcknowledgeResponse> acknowledge(Principal caller, AcknowledgeRequest request) {
         InboxCursor cursor = InboxCursor.parse(caller.peer(), request.getCursor());
-        requireScope(caller, cursor.receiptsOnly());
+        if (!cursor.receiptsOnly()) {
+            Permissions.require(caller, Scope.RECEIVE);
+        }
         admission.admitAcknowledgement(caller.peer());
         return verified(caller.peer(), cursor).thenCompose(verified -> advance(caller.peer(), verified, -1));
     }
@@ -169,11 +167,5 @@ public final class InboxHandler {
                 .thenCompose(advanced -> advanced.cursor() < cursor.sequence() && advanced.cursor() > reached
                         ? advance(peer, cursor, advanced.cursor())
                         : CompletableFuture.completedFuture(AcknowledgeResponse.getDefaultInstance()));
-    }
-
-    private static void requireScope(Principal caller, boolean receiptsOnly) {
-        if (!(receiptsOnly && caller.has(Scope.SEND))) {
-            Permissions.require(caller, Scope.RECEIVE);
-        }
     }
 }

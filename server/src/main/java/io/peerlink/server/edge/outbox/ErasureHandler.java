@@ -9,17 +9,14 @@ import io.peerlink.protocol.v1.Erasure;
 import io.peerlink.protocol.v1.ErasureState;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.OutboxMapper;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -58,14 +55,13 @@ public final class ErasureHandler {
     }
 
     public CompletableFuture<EraseSelfResponse> eraseSelf(Principal caller, EraseSelfRequest request) {
-        String peer = Permissions.require(caller, Scope.MANAGE);
+        String peer = caller.peer();
         if (Names.canonical(request.getConfirm()).filter(peer::equals).isEmpty()) {
             throw new RouterException(
                     ErrorCode.BAD_REQUEST,
                     "an erasure must be confirmed with your own name",
                     "set confirm to " + peer + " if you mean to erase this peer");
         }
-        writes.admission().requireFormat(Formats.APPLICATIONS);
         writes.admission().admit(peer, 0, 1);
         return erase(peer, OutboxMapper.eraseSelf(caller)).thenApply(done -> {
             // A client abandons its calls when its session ends, so the caller's session ends after the response.
@@ -85,7 +81,6 @@ public final class ErasureHandler {
     public CompletableFuture<Erasure> eraseAsOperator(
             String operator, ErasePeerRequest request, Supplier<List<String>> waitingFor) {
         String peer = Names.require(request.getPeer());
-        writes.admission().requireFormat(Formats.APPLICATIONS);
         Command command = OutboxMapper.eraseAsOperator(operator, peer, request.getPurgeNow());
         return erase(CommandBatcher.ROUTER, command)
                 .thenComposeAsync(done -> reads.awaitReadIndex(), work)

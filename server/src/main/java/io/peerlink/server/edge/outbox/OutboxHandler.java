@@ -13,7 +13,6 @@ import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.limits.PeerQuota;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.OutboxMapper;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.ScheduleMapper;
 import io.peerlink.server.edge.query.PageCursors;
@@ -23,7 +22,6 @@ import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -52,7 +50,7 @@ public final class OutboxHandler {
 
     /** Cancels or retracts a message. */
     public CompletableFuture<GetStatusResponse> withdraw(Principal caller, MessageSelection message, boolean retract) {
-        PeerQuota quota = admit(caller, caller.has(Scope.MANAGE) ? Scope.MANAGE : Scope.SEND);
+        PeerQuota quota = admit(caller);
         return resolve(caller, message.getConversation())
                 .thenCompose(conversation -> withdraw(
                         caller.peer(),
@@ -62,7 +60,6 @@ public final class OutboxHandler {
 
     /** Cancels a job of any queue for an authenticated operator. */
     public CompletableFuture<GetStatusResponse> cancelAsOperator(String operator, MessageSelection job) {
-        writes.admission().requireFormat(Formats.APPLICATIONS);
         return withdraw(
                 CommandBatcher.ROUTER,
                 OutboxMapper.cancelAsOperator(
@@ -97,7 +94,7 @@ public final class OutboxHandler {
     }
 
     public ListScheduledResponse listScheduled(Principal caller, StateView view, ListScheduledRequest request) {
-        String peer = Permissions.require(caller, Scope.SEND);
+        String peer = caller.peer();
         OutboxView.SchedulePage page = view.outbox()
                 .schedules(
                         peer,
@@ -113,7 +110,7 @@ public final class OutboxHandler {
     }
 
     public ScheduledMessage getScheduled(Principal caller, StateView view, ScheduleSelection selection) {
-        String peer = Permissions.require(caller, Scope.SEND);
+        String peer = caller.peer();
         String conversation = conversation(peer, view, selection.getConversation());
         return view.outbox()
                 .schedule(peer, selection.getSchedule())
@@ -123,7 +120,7 @@ public final class OutboxHandler {
     }
 
     public CompletableFuture<ScheduledMessage> cancelScheduled(Principal caller, ScheduleSelection selection) {
-        admit(caller, Scope.SEND);
+        admit(caller);
 
         return resolve(caller, selection.getConversation())
                 .thenCompose(conversation -> submit(
@@ -137,10 +134,8 @@ public final class OutboxHandler {
         return ScheduleMapper.scheduled(caller.peer(), schedule, caller.has(Scope.RECEIVE));
     }
 
-    private PeerQuota admit(Principal caller, Scope scope) {
-        String peer = Permissions.require(caller, scope);
-        writes.admission().requireFormat(Formats.APPLICATIONS);
-        return writes.admission().admit(peer, 0, 1);
+    private PeerQuota admit(Principal caller) {
+        return writes.admission().admit(caller.peer(), 0, 1);
     }
 
     private CompletableFuture<String> resolve(Principal caller, String name) {

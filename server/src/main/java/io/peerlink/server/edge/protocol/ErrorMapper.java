@@ -144,6 +144,7 @@ public final class ErrorMapper {
             case ERASED -> "the peer was erased";
             case NOT_A_BACK_END -> "you are not the back end of this issuer";
             case UNKNOWN_WEBHOOK -> "no webhook is set";
+            case UPGRADE_PENDING -> "the request needs a newer log format than the cluster uses";
             case UNKNOWN_SCHEDULE -> "you have no schedule with this id";
             case SCHEDULE_EXPIRED -> "the time to live ended before the cluster could send the scheduled message";
             case UNKNOWN_MESSAGE -> "you have no message with this id";
@@ -228,6 +229,7 @@ public final class ErrorMapper {
             case NOT_THE_SENDER -> "ask the sender or an admin";
             case NOT_A_BACK_END -> "ask an operator to run: peerlink admin grant NAME --issuer ISSUER";
             case UNKNOWN_WEBHOOK -> "set one with: peerlink webhook set URL";
+            case UPGRADE_PENDING -> "retry when every router runs the new version";
         };
     }
 

@@ -31,7 +31,6 @@ import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FailureMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
@@ -60,7 +59,7 @@ public final class PeerQueries {
     private PeerQueries() {}
 
     public static GetStatusResponse getStatus(Principal principal, StateView view, GetStatusRequest request) {
-        String caller = principal.has(Scope.SEND) ? principal.peer() : Permissions.require(principal, Scope.RECEIVE);
+        String caller = principal.peer();
         String conversation = request.getByName()
                 ? conversation(caller, view, request.getConversation())
                 : conversation(request.getConversation());
@@ -116,7 +115,7 @@ public final class PeerQueries {
     }
 
     public static ListPendingResponse listPending(Principal principal, StateView view, ListPendingRequest request) {
-        String caller = Permissions.require(principal, Scope.RECEIVE);
+        String caller = principal.peer();
         String peer = request.getPeer().isEmpty() ? caller : Names.require(request.getPeer());
         Optional<String> sender = peer.equals(caller) ? Optional.empty() : Optional.of(caller);
         return pending(view, requirePeer(view, peer), sender, request.getPageSize());
@@ -142,7 +141,7 @@ public final class PeerQueries {
     }
 
     public static GetHistoryResponse getHistory(Principal principal, StateView view, GetHistoryRequest request) {
-        String caller = Permissions.require(principal, Scope.RECEIVE);
+        String caller = principal.peer();
         String conversation = request.getByName()
                 ? conversation(caller, view, request.getConversation())
                 : conversation(request.getConversation());
@@ -233,7 +232,7 @@ public final class PeerQueries {
 
     public static ListInvitationsResponse listInvitations(
             Principal principal, StateView view, ListInvitationsRequest request) {
-        String caller = Permissions.require(principal, Scope.MANAGE);
+        String caller = principal.peer();
         int size = Pages.size(request.getPageSize());
         List<InvitationView> invitations = view.invitationsOf(caller, request.getAfterGroup(), size + 1);
         ListInvitationsResponse.Builder answer =
@@ -248,7 +247,7 @@ public final class PeerQueries {
     }
 
     public static ListBlockedResponse listBlocked(Principal principal, StateView view, ListBlockedRequest request) {
-        String caller = Permissions.require(principal, Scope.MANAGE);
+        String caller = principal.peer();
         int size = Pages.size(request.getPageSize());
         List<String> blocked = view.blockedBy(caller, request.getAfterPeer(), size + 1);
         return ListBlockedResponse.newBuilder()
@@ -258,7 +257,7 @@ public final class PeerQueries {
     }
 
     public static ListTokensResponse listTokens(Principal principal, StateView view) {
-        return tokens(view, Permissions.require(principal, Scope.MANAGE));
+        return tokens(view, principal.peer());
     }
 
     static ListTokensResponse tokens(StateView view, String peer) {

@@ -10,16 +10,13 @@ import io.peerlink.protocol.v1.PurgeJobsResponse;
 import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.UpdateQueueRequest;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.QueueMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -49,8 +46,7 @@ public final class QueueAdministration {
 
     /** Admits a call of a peer. The state machine checks its role. */
     public Actor peer(Principal caller) {
-        String peer = Permissions.require(caller, Scope.MANAGE);
-        writes.admission().requireFormat(Formats.QUEUES_AND_CHAT);
+        String peer = caller.peer();
         writes.admission().admitAcknowledgement(peer);
         return new Actor(peer, queue -> QueueMapper.command(caller, queue));
     }
@@ -62,7 +58,6 @@ public final class QueueAdministration {
 
     /** Retries or purges dead letters. */
     public CompletableFuture<DeadLetterChange> changeDead(Actor actor, DeadLetterSelection selection, boolean purge) {
-        writes.admission().requireFormat(Formats.QUEUES_AND_CHAT);
         return submit(
                         actor,
                         QueueMapper.changeDead(actor.command().apply(selection.getQueue()), selection, purge),
@@ -75,7 +70,6 @@ public final class QueueAdministration {
     }
 
     public CompletableFuture<QueueInfo> update(Actor actor, UpdateQueueRequest request) {
-        writes.admission().requireFormat(Formats.APPLICATIONS);
         return submit(
                         actor,
                         QueueMapper.update(actor.command().apply(request.getQueue()), request),
@@ -86,7 +80,6 @@ public final class QueueAdministration {
     }
 
     public CompletableFuture<PurgeJobsResponse> purge(Actor actor, PurgeJobsRequest request) {
-        writes.admission().requireFormat(Formats.APPLICATIONS);
         CompletableFuture<PurgeJobsResponse> result = new CompletableFuture<>();
         purge(actor, actor.command().apply(request.getQueue()), new Outcome.JobsPurged(0, 0), result);
         return result;

@@ -19,11 +19,9 @@ import io.peerlink.protocol.v1.SettleJobsRequest;
 import io.peerlink.protocol.v1.SettleJobsResponse;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.QueueMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.Pages;
@@ -32,7 +30,6 @@ import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.Rejection;
@@ -76,7 +73,7 @@ public final class QueueHandler {
         String queue = Names.require(request.getQueue());
         long waitMs = Pages.waitMs(request.getWaitMs());
         long leaseId = request.getLeaseId() != 0 ? request.getLeaseId() : random.nextLong() | 1;
-        admit(caller, Scope.RECEIVE);
+        admit(caller);
         Command command = QueueMapper.lease(caller, request, leaseId);
         Supplier<CompletableFuture<Outcome.Leased>> attempt =
                 () -> work(caller, command, Outcome.Leased.class, "repeat the request with the same lease id");
@@ -104,7 +101,7 @@ public final class QueueHandler {
     }
 
     public CompletableFuture<ExtendLeaseResponse> extend(Principal caller, ExtendLeaseRequest request) {
-        admit(caller, Scope.RECEIVE);
+        admit(caller);
         return work(
                         caller,
                         QueueMapper.extend(caller, request),
@@ -117,7 +114,7 @@ public final class QueueHandler {
     }
 
     public CompletableFuture<SettleJobsResponse> settle(Principal caller, SettleJobsRequest request) {
-        admit(caller, Scope.RECEIVE);
+        admit(caller);
         return submit(
                         caller,
                         QueueMapper.settle(caller, request),
@@ -152,7 +149,6 @@ public final class QueueHandler {
     }
 
     public ListDeadLettersResponse listDeadLetters(Principal caller, StateView view, ListDeadLettersRequest request) {
-        Permissions.require(caller, Scope.RECEIVE);
         String queue = requireMember(caller, view, request.getQueue()).name();
         return QueueResponses.deadLetters(view.queues()
                 .deadLetters(
@@ -168,7 +164,6 @@ public final class QueueHandler {
     }
 
     public ListJobsResponse listJobs(Principal caller, StateView view, ListJobsRequest request) {
-        Permissions.require(caller, Scope.RECEIVE);
         return jobs(view, requireMember(caller, view, request.getQueue()), request, true);
     }
 
@@ -179,7 +174,6 @@ public final class QueueHandler {
 
     private ListJobsResponse jobs(
             StateView view, QueueView.Summary queue, ListJobsRequest request, boolean withContent) {
-        admission.requireFormat(Formats.APPLICATIONS);
         QueueView.State state = switch (request.getState()) {
             case JOB_READY -> QueueView.State.READY;
             case JOB_DELAYED -> QueueView.State.DELAYED;
@@ -229,9 +223,7 @@ public final class QueueHandler {
     }
 
     /** Admits a queue call. It is charged like an acknowledgement, so that a peer that has used up its send rate can still finish jobs. */
-    private void admit(Principal caller, Scope scope) {
-        Permissions.require(caller, scope);
-        admission.requireFormat(Formats.QUEUES_AND_CHAT);
+    private void admit(Principal caller) {
         admission.admitAcknowledgement(caller.peer());
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.admin.BackupStream;
+import io.peerlink.server.edge.api.Access;
 import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.BackupApi;
 import io.peerlink.server.edge.api.CallContext;
@@ -91,7 +92,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
 
     private <Q extends Message, R extends Message> CompletableFuture<R> forward(
             Destination destination, Operation<Q, R> operation, Q request, CallContext caller) {
-        CompletableFuture<CallContext> admitted = operation.is(Trait.OPERATOR)
+        CompletableFuture<CallContext> admitted = operation.access() == Access.OPERATOR
                 ? local.admitForRelay(operation.method(), request, caller)
                 : CompletableFuture.completedFuture(caller);
         return admitted.thenCompose(

@@ -10,15 +10,12 @@ import io.peerlink.protocol.v1.RevokeTokenRequest;
 import io.peerlink.protocol.v1.RevokeTokenResponse;
 import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
-import io.peerlink.server.edge.protocol.Permissions;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
 import io.peerlink.server.submit.CommandBatcher;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import java.net.SocketAddress;
@@ -39,21 +36,14 @@ public final class TokenHandler {
     private static final int RANDOM_KEY_LENGTH_MIN = 22;
 
     private final CommandBatcher batcher;
-    private final LeaderGate leadership;
     private final SessionRegistry sessions;
     private final RandomGenerator random;
     private final int tokensPerPeer;
     private final FrameMapper mapper;
     private final UnaryAdmission admission;
 
-    public TokenHandler(
-            WritePath writes,
-            LeaderGate leadership,
-            SessionRegistry sessions,
-            RandomGenerator random,
-            int tokensPerPeer) {
+    public TokenHandler(WritePath writes, SessionRegistry sessions, RandomGenerator random, int tokensPerPeer) {
         this.batcher = writes.batcher();
-        this.leadership = leadership;
         this.sessions = sessions;
         this.random = random;
         this.tokensPerPeer = tokensPerPeer;
@@ -62,7 +52,6 @@ public final class TokenHandler {
     }
 
     public CompletableFuture<CreateTokenResponse> register(RegisterRequest request, @Nullable SocketAddress remote) {
-        leadership.requireServing();
         String name = Names.canonical(request.getName())
                 .orElseThrow(() -> new RouterException(mapper.error(Rejection.BAD_NAME)));
         admission.admitRegistration(remote);
@@ -92,7 +81,7 @@ public final class TokenHandler {
     }
 
     public CompletableFuture<CreateTokenResponse> create(Principal caller, CreateTokenRequest request) {
-        String peer = Permissions.require(caller, Scope.MANAGE);
+        String peer = caller.peer();
         String token = ApiTokens.generate(peer, random);
         Command command = TokenMapper.create(caller, request, token, tokensPerPeer);
         admission.admit(peer, 0, 1);
@@ -115,7 +104,7 @@ public final class TokenHandler {
 
     /** Revokes a token and ends the sessions that it opened. */
     public CompletableFuture<RevokeTokenResponse> revoke(Principal caller, RevokeTokenRequest request) {
-        String peer = Permissions.require(caller, Scope.MANAGE);
+        String peer = caller.peer();
         ByteString id = tokenId(request.getId());
         admission.admit(peer, 0, 1);
         return revoke(peer, id, peer, TokenMapper.revoke(caller, id));
@@ -125,7 +114,6 @@ public final class TokenHandler {
     public CompletableFuture<RevokeTokenResponse> revokeAsOperator(String operator, RevokePeerTokenRequest request) {
         String peer = Names.require(request.getPeer());
         ByteString id = tokenId(request.getId());
-        admission.requireFormat(Formats.QUEUES_AND_CHAT);
         return revoke(peer, id, CommandBatcher.ROUTER, TokenMapper.revokeAsOperator(operator, peer, id));
     }
 

@@ -22,7 +22,6 @@ import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
-import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.WebhookView;
@@ -114,11 +113,10 @@ public final class WebhookHandler {
 
     /** Returns the owner of the selected webhook, once the applied state shows all earlier changes. */
     private CompletableFuture<String> authorize(Principal caller, String issuer) {
-        String peer = Permissions.require(caller, Scope.MANAGE);
+        String peer = caller.peer();
         if (issuer.isEmpty()) {
             Permissions.require(caller, Scope.RECEIVE);
         }
-        writes.admission().requireFormat(Formats.APPLICATIONS);
         writes.admission().admit(peer, 0, 1);
         return CompletableFuture.completedFuture(peer)
                 .thenComposeAsync(any -> reads.awaitReadIndex(), context.work())

@@ -20,6 +20,7 @@ import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.metrics.EdgeMeters;
+import io.peerlink.statemachine.Formats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -131,7 +132,8 @@ final class OperatorGateTest {
                         ByteString.copyFromUtf8("another certificate"),
                         FROM,
                         "",
-                        false),
+                        false,
+                        Formats.BASELINE),
                 "does not match the call");
     }
 
@@ -383,16 +385,26 @@ final class OperatorGateTest {
     }
 
     private static OperatorCall<?> call(LockPeerRequest request, ByteString proof) {
-        return new OperatorCall<>(LOCK.getFullMethodName(), request, proof, "", CERTIFICATE, FROM, "", false);
+        return new OperatorCall<>(
+                LOCK.getFullMethodName(), request, proof, "", CERTIFICATE, FROM, "", false, Formats.BASELINE);
     }
 
     private static OperatorCall<?> relayed(ByteString proof, String by) {
-        return new OperatorCall<>(LOCK.getFullMethodName(), REQUEST, proof, "", CERTIFICATE, FROM, by, false);
+        return new OperatorCall<>(
+                LOCK.getFullMethodName(), REQUEST, proof, "", CERTIFICATE, FROM, by, false, Formats.BASELINE);
     }
 
     private static OperatorCall<?> bearing(String token) {
         return new OperatorCall<>(
-                LOCK.getFullMethodName(), REQUEST, ByteString.EMPTY, token, CERTIFICATE, FROM, "", false);
+                LOCK.getFullMethodName(),
+                REQUEST,
+                ByteString.EMPTY,
+                token,
+                CERTIFICATE,
+                FROM,
+                "",
+                false,
+                Formats.BASELINE);
     }
 
     /** Signs a token as cluster.proto describes it. The times are relative to now. */

@@ -111,11 +111,7 @@ final class UpgradePendingTest extends EdgeFixture {
         appliedFormat.set(Formats.SESSION_DELIVERY);
         Principal bob = Principal.ofKey("bob").inSession(1);
         TokenHandler tokens = new TokenHandler(
-                writes,
-                leadership,
-                context.sessions(),
-                context.random(),
-                config.limits().tokensPerPeer());
+                writes, context.sessions(), context.random(), config.limits().tokensPerPeer());
 
         assertThat(List.<ThrowingCallable>of(
                         () -> tokens.register(

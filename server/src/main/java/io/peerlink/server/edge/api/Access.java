@@ -1,0 +1,40 @@
+package io.peerlink.server.edge.api;
+
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.server.edge.protocol.Permissions;
+import io.peerlink.server.edge.protocol.RouterException;
+import java.util.List;
+
+/** The credential that an operation needs. */
+public enum Access {
+    /** No credential. */
+    ANYONE,
+    /** An operator's proof or token. */
+    OPERATOR,
+    /** A peer's credential, whatever its scopes. */
+    ANY_PEER,
+    SEND(Scope.SEND),
+    RECEIVE(Scope.RECEIVE),
+    MANAGE(Scope.MANAGE),
+    RECEIVE_OR_SEND(Scope.RECEIVE, Scope.SEND),
+    SEND_OR_MANAGE(Scope.SEND, Scope.MANAGE);
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list.
+    private final List<Scope> anyOf;
+
+    Access(Scope... anyOf) {
+        this.anyOf = List.of(anyOf);
+    }
+
+    boolean isForPeers() {
+        return this != ANYONE && this != OPERATOR;
+    }
+
+    /** Throws {@code NOT_PERMITTED} unless the peer's credential has one of the scopes. */
+    void require(Principal caller) {
+        if (!anyOf.isEmpty() && anyOf.stream().noneMatch(caller::has)) {
+            throw new RouterException(Permissions.missing(anyOf.get(0)));
+        }
+    }
+}
