@@ -4,6 +4,7 @@ import json
 import pickle
 import socket
 import threading
+from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
@@ -23,7 +24,7 @@ def router():
     """Starts servers that give their responses in turn and then repeat the last. Returns the URL and the keys seen."""
     servers = []
 
-    def start(*responses):
+    def start(*responses, paths=None):
         keys = []
 
         class Handler(BaseHTTPRequestHandler):
@@ -31,10 +32,14 @@ def router():
                 self.rfile.read(int(self.headers.get("Content-Length", 0)))
                 status, body = responses[min(len(keys), len(responses) - 1)]
                 keys.append(self.headers["Idempotency-Key"])
+                if paths is not None:
+                    paths.append(self.path)
                 if status:
                     self.send_response(status)
                     self.end_headers()
                     self.wfile.write(body.encode())
+
+            do_GET = do_POST
 
         servers.append(ThreadingHTTPServer(("127.0.0.1", 0), Handler))
         threading.Thread(target=servers[-1].serve_forever, args=(0.01,), daemon=True).start()
@@ -111,3 +116,58 @@ def test_bad_input_is_refused_without_a_request(router):
             client.listen(handler)
 
     assert keys == []
+
+
+def test_a_failing_token_function_does_not_hide_an_unknown_outcome(router) -> None:
+    url, _ = router(DROP)
+
+    with Client(url, ["token"].pop) as client, pytest.raises(OutcomeUnknownError):
+        client.send("b", "text")
+
+
+def test_a_broken_handshake_fails_over_even_without_a_key(router) -> None:
+    healthy, _ = router((201, '{"id": "7"}'))
+    with socket.create_server(("127.0.0.1", 0)) as closing:
+
+        def hang_up() -> None:
+            with closing.accept()[0] as connection:
+                connection.recv(65536)
+
+        threading.Thread(target=hang_up, daemon=True).start()
+        with Client([f"https://127.0.0.1:{closing.getsockname()[1]}", healthy], "token") as client:
+            assert client.create_token() == {"id": "7"}
+
+
+def test_a_query_in_the_path_is_kept(router) -> None:
+    paths: list[str] = []
+    with Client(router(SENT, paths=paths)[0]) as client:
+        client.call("GET", "/inbox?limit=1")
+        client.call("GET", "/inbox?limit=1", query={"notices": True})
+
+    assert paths == ["/v1/inbox?limit=1", "/v1/inbox?limit=1&notices=true"]
+
+
+def test_a_timedelta_is_a_duration_and_a_past_time_gets_a_warning(router, caplog) -> None:
+    paths: list[str] = []
+    url, _ = router((202, '{"schedule": "1", "to": "b", "due_at": "2027-01-01T00:00:00Z"}'), paths=paths)
+    with Client(url, timeout=timedelta(seconds=30)) as client:
+        client.schedule("b", "text", timedelta(minutes=10), ttl=timedelta(weeks=2))
+        assert "in the past" not in caplog.text
+        client.schedule("b", "text", datetime(2020, 1, 1, tzinfo=UTC))
+        with pytest.raises(TypeError, match="seconds or a timedelta"):
+            client.send("b", "text", ttl="soon")
+
+    assert paths[0].endswith("?delay=600000ms&ttl=1209600s")
+    assert "in the past" in caplog.text
+
+
+def test_history_reads_pages_until_it_has_the_limit(router) -> None:
+    def page(*sequences: int) -> tuple[int, str]:
+        item = {"sender": "a", "sent_at": "2027-01-01", "expires_at": "2027-01-02", "content_type": "", "text": ""}
+        return 200, json.dumps({"messages": [{**item, "id": f"g/{each}"} for each in sequences], "more": True})
+
+    paths: list[str] = []
+    with Client(router(page(8, 9), page(7), paths=paths)[0]) as client:
+        assert [each.id for each in client.history("g", limit=3)] == ["g/7", "g/8", "g/9"]
+
+    assert paths[1].endswith("?before=8&limit=1")

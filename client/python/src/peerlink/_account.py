@@ -2,7 +2,8 @@
 
 from typing import Literal
 
-from ._transport import Transport, duration, segment
+from ._durations import Duration, duration
+from ._transport import Transport, segment
 from ._types import Json
 
 
@@ -69,7 +70,7 @@ class AccountCalls:
         """Lists the blocked peers."""
         return await self._transport.request("GET", "/blocked", query={"after": after, "limit": limit})
 
-    async def create_token(self, *, scopes: list[str] | None = None, ttl: float | None = None, label: str = "") -> Json:
+    async def create_token(self, *, scopes: list[str] | None = None, ttl: Duration | None = None, label: str = "") -> Json:
         """Creates an API token."""
         return await self._transport.request("POST", "/tokens", fields={"scopes": scopes, "ttl": duration(ttl), "label": label})
 
@@ -86,7 +87,12 @@ class AccountCalls:
         await self._transport.request("DELETE", "/me", query={"confirm": confirm})
 
     async def set_webhook(
-        self, url: str, *, mode: Literal["deliver", "notify"] | None = None, after: float | None = None, issuer: str | None = None
+        self,
+        url: str,
+        *,
+        mode: Literal["deliver", "notify"] | None = None,
+        after: Duration | None = None,
+        issuer: str | None = None,
     ) -> Json:
         """Sets this peer's webhook, or an issuer's, and returns its new `secret`."""
         return await self._transport.request("PUT", _webhook(issuer), fields={"url": url, "mode": mode, "after": duration(after)})

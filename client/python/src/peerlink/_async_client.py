@@ -1,5 +1,6 @@
 """The asyncio client."""
 
+import asyncio
 import ssl
 import uuid
 from collections.abc import Awaitable, Callable, Sequence
@@ -8,8 +9,10 @@ from typing import Self
 from urllib.parse import urlsplit
 
 from ._account import AccountCalls
-from ._consumer import StopSignal
+from ._consumer import LOG, Consumer, StopSignal
+from ._durations import Duration, seconds
 from ._groups import GroupCalls
+from ._handlers import Attempt, on_event_loop
 from ._listener import Listener
 from ._messages import MessageCalls
 from ._transport import Settings, Transport
@@ -18,7 +21,7 @@ from ._worker import Worker
 
 
 class AsyncClient(MessageCalls, GroupCalls, AccountCalls):
-    """A peer's connection to the routers' web ports. It belongs to one event loop. All times are in seconds.
+    """A peer's connection to the routers' web ports. It belongs to one event loop. A duration is seconds or a timedelta.
 
     `token` is an API token, a JWT, or a function that returns the current one; the client calls it for every request, on any
     thread. A call retries on all `urls` for up to `timeout`. `tls` replaces the default certificate authorities.
@@ -29,7 +32,7 @@ class AsyncClient(MessageCalls, GroupCalls, AccountCalls):
         urls: str | Sequence[str],
         token: str | Callable[[], str] = "",
         *,
-        timeout: float = 30,
+        timeout: Duration = 30,
         tls: ssl.SSLContext | None = None,
     ) -> None:
         bases = tuple(url.strip().rstrip("/") for url in (urls.split(",") if isinstance(urls, str) else urls))
@@ -37,8 +40,10 @@ class AsyncClient(MessageCalls, GroupCalls, AccountCalls):
             raise ValueError(f"each router needs a URL such as http://localhost:7421, not {urls!r}")
         current = token if callable(token) else token.strip
         self._renews_token = callable(token)
-        self._transport = Transport(Settings(bases, current, timeout, tls or True))
+        self._transport = Transport(Settings(bases, current, seconds(timeout), tls or True))
         self._stop = StopSignal()
+        self._loops = 0
+        self._closed = False
 
     async def __aenter__(self) -> Self:
         return self
@@ -48,11 +53,15 @@ class AsyncClient(MessageCalls, GroupCalls, AccountCalls):
 
     async def close(self) -> None:
         """Closes the connections."""
+        self._closed = True
         self.stop()
         await self._transport.close()
 
     def stop(self) -> None:
-        """Makes `listen` and `work` return once their running handlers have finished. Any thread may call it."""
+        """Makes `listen` and `work` return once their running handlers have finished. Any thread may call it.
+
+        They can then be called again. If neither is running, the stop applies to the next call.
+        """
         self._stop.set()
 
     async def register(self, name: str, *, invite: str | None = None) -> str:
@@ -67,9 +76,9 @@ class AsyncClient(MessageCalls, GroupCalls, AccountCalls):
 
     async def listen(
         self,
-        handler: Callable[[Message], Awaitable[object]],
+        handler: Callable[[Message], object],
         *,
-        on_event: Callable[[Json], Awaitable[object]] | None = None,
+        on_event: Callable[[Json], object] | None = None,
         max_attempts: int | None = None,
     ) -> None:
         """Handles the inbox in order until `stop`, and confirms each message after its handler has returned.
@@ -77,18 +86,40 @@ class AsyncClient(MessageCalls, GroupCalls, AccountCalls):
         A handler that raises gets the message again, until it expires or `max_attempts` rejects it. `on_event` gets the
         receipts and notices. The call waits out outages.
         """
+        await self._listen(on_event_loop(handler), None if on_event is None else on_event_loop(on_event), max_attempts)
+
+    async def _listen(self, handler: Attempt[Message], on_event: Attempt[Json] | None, max_attempts: int | None) -> None:
         if max_attempts is not None and max_attempts < 1:
             raise ValueError("max_attempts must be at least 1")
-        await Listener(self._transport, self._stop, self._renews_token, handler, on_event, max_attempts).run()
+        await self._consume(lambda consumer: Listener(consumer, handler, on_event, max_attempts).run())
 
-    async def work(self, queue: str, handler: Callable[[Job], Awaitable[object]], *, concurrency: int = 1) -> None:
+    async def work(self, queue: str, handler: Callable[[Job], object], *, concurrency: int = 1) -> None:
         """Handles a queue's jobs until `stop`. Returning confirms a job, and raising fails its attempt.
 
         The lease is extended for as long as the handler runs, even if it blocks the event loop. The call waits out outages.
         """
+        await self._work(queue, on_event_loop(handler), concurrency)
+
+    async def _work(self, queue: str, handler: Attempt[Job], concurrency: int) -> None:
         if concurrency < 1:
             raise ValueError("concurrency must be at least 1")
-        await Worker(self._transport, self._stop, self._renews_token, queue, handler).run(concurrency)
+        await self._consume(lambda consumer: Worker(consumer, queue, handler).run(concurrency))
+
+    async def _consume(self, loop: Callable[[Consumer], Awaitable[None]]) -> None:
+        if self._closed:
+            raise RuntimeError("the client is closed")
+        self._loops += 1
+        try:
+            if self._stop.is_set():
+                LOG.warning("nothing is handled, because stop() was called before this call of listen or work started")
+                # Loops that start together all see the stop.
+                await asyncio.sleep(0)
+            else:
+                await loop(Consumer(self._transport, StopSignal(self._stop), self._renews_token))
+        finally:
+            self._loops -= 1
+            if self._loops == 0 and self._stop.is_set():
+                self._stop = StopSignal()
 
     async def call(self, method: str, path: str, *, query: Json | None = None, fields: Json | None = None) -> Json:
         """Makes any other request of the HTTP API. The path is below /v1."""

@@ -1,14 +1,17 @@
 """The blocking client."""
 
 import asyncio
+import atexit
+import contextlib
 import functools
-import inspect
 import ssl
 from collections.abc import Callable, Coroutine, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import CancelledError, Future
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
 from ._async_client import AsyncClient
+from ._durations import Duration
+from ._handlers import HandlerThreads
 from ._loop_thread import LoopThread
 from ._types import Job, Json, Message
 
@@ -24,23 +27,6 @@ def _blocking(call: Callable[Concatenate[AsyncClient, P], Coroutine[Any, Any, T]
     return blocking
 
 
-def _on(threads: ThreadPoolExecutor, handler: Callable[[T], object]) -> Callable[[T], Coroutine[Any, Any, None]]:
-    if inspect.iscoroutinefunction(handler):
-        raise TypeError("the handler is async, so it needs an AsyncClient")
-
-    def call(value: T) -> None:
-        try:
-            handler(value)
-        except (StopIteration, SystemExit) as escaped:
-            # A future cannot hold the first, and the second would end the client's event loop.
-            raise RuntimeError(repr(escaped)) from escaped
-
-    async def handle(value: T) -> None:
-        await asyncio.get_running_loop().run_in_executor(threads, call, value)
-
-    return handle
-
-
 class Client:
     """Has the calls of `AsyncClient`, and blocks on them. Thread-safe. Create it after a fork, not before."""
 
@@ -49,7 +35,7 @@ class Client:
         urls: str | Sequence[str],
         token: str | Callable[[], str] = "",
         *,
-        timeout: float = 30,
+        timeout: Duration = 30,
         tls: ssl.SSLContext | None = None,
     ) -> None:
         self._async = AsyncClient(urls, token, timeout=timeout, tls=tls)
@@ -77,23 +63,42 @@ class Client:
         max_attempts: int | None = None,
     ) -> None:
         """Like `AsyncClient.listen`. The handlers run on another thread. Ctrl-C stops the client, and is raised afterwards."""
-        with ThreadPoolExecutor(1, "peerlink-handler") as thread:
-            events = _on(thread, on_event) if on_event else None
-            self._serve(self._async.listen(_on(thread, handler), on_event=events, max_attempts=max_attempts))
+        with HandlerThreads(1) as thread:
+            events = None if on_event is None else thread.wrap(on_event)
+            self._serve(functools.partial(self._async._listen, thread.wrap(handler), events, max_attempts))
 
     def work(self, queue: str, handler: Callable[[Job], object], *, concurrency: int = 1) -> None:
         """Like `AsyncClient.work`. The handlers run on other threads. Ctrl-C stops the client, and is raised afterwards."""
-        with ThreadPoolExecutor(concurrency, "peerlink-handler") as threads:
-            self._serve(self._async.work(queue, _on(threads, handler), concurrency=concurrency))
+        with HandlerThreads(concurrency) as threads:
+            self._serve(functools.partial(self._async._work, queue, threads.wrap(handler), concurrency))
 
-    def _serve(self, loop: Coroutine[Any, Any, None]) -> None:
-        running = self._loop.submit(loop)
+    def _serve(self, loop: Callable[[], Coroutine[Any, Any, None]]) -> None:
+        """Runs the loop. If a signal handler raises, or the program exits under a daemon thread, running handlers finish."""
+        guarded: Future[None] = Future()
+
+        async def run() -> None:
+            await asyncio.wrap_future(guarded)
+            await loop()
+
+        def finish() -> None:
+            if not guarded.cancel() and not running.done() and self._loop.is_alive():
+                self.stop()
+                with contextlib.suppress(CancelledError):
+                    running.exception()
+
+        running = self._loop.submit(run())
         try:
+            atexit.register(finish)
+            # The loop starts only now, so that no exception can leave it running without its threads.
+            guarded.set_result(None)
+            while not running.done():
+                # A wait without a timeout misses a signal that another thread received.
+                with contextlib.suppress(TimeoutError):
+                    running.exception(1)
             running.result()
-        except KeyboardInterrupt:
-            self.stop()
-            running.result()
-            raise
+        finally:
+            atexit.unregister(finish)
+            finish()
 
     register = _blocking(AsyncClient.register)
     call = _blocking(AsyncClient.call)

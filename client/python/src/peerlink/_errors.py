@@ -1,5 +1,6 @@
 """The errors that the client raises, and the exceptions with which a handler chooses its result."""
 
+from ._durations import Duration, seconds
 from ._types import Json
 
 
@@ -37,14 +38,19 @@ class Reject(Exception):
 
 
 class Retry(Exception):
-    """Raise it in a handler to fail the attempt, and to have the next one start after this many seconds."""
+    """Raise it in a handler to fail the attempt, and to have the next one start after this time."""
 
-    def __init__(self, reason: str, after: float) -> None:
+    after: float = 0
+
+    def __init__(self, reason: str, after: Duration) -> None:
         super().__init__(reason)
-        self.after = after
+        self.after = seconds(after)
 
 
 def reason(failure: BaseException) -> str:
     """Returns the text that a sender sees for a handler's failure. The routers keep 500 bytes of it."""
-    text = str(failure) if isinstance(failure, Reject | Retry) else f"{type(failure).__name__}: {failure}"
+    try:
+        text = str(failure) if isinstance(failure, Reject | Retry) else f"{type(failure).__name__}: {failure}"
+    except Exception:
+        text = type(failure).__name__
     return text[:500].encode(errors="replace").decode()

@@ -2,8 +2,9 @@
 
 from typing import Literal
 
+from ._durations import Duration, duration
 from ._errors import PeerLinkError
-from ._transport import Transport, duration, segment
+from ._transport import Transport, segment
 from ._types import Json
 
 
@@ -27,8 +28,8 @@ class GroupCalls:
         *,
         private: bool = False,
         max_attempts: int | None = None,
-        lease: float | None = None,
-        backoff: float | None = None,
+        lease: Duration | None = None,
+        backoff: Duration | None = None,
     ) -> None:
         """Creates a work queue with this peer as its owner. Fails with GROUP_EXISTS."""
         times = {"lease": duration(lease), "backoff": duration(backoff)}
@@ -119,8 +120,8 @@ class GroupCalls:
         name: str,
         *,
         max_attempts: int | None = None,
-        lease: float | None = None,
-        backoff: float | None = None,
+        lease: Duration | None = None,
+        backoff: Duration | None = None,
         paused: bool | None = None,
     ) -> Json:
         """Changes the given settings."""

@@ -8,13 +8,16 @@ from datetime import datetime
 from typing import Any
 
 from ._consumer import LOG, POLL_SECONDS
+from ._durations import Duration, duration, seconds
 from ._errors import NoReplyError, PeerLinkError
-from ._transport import Transport, duration, segment
+from ._transport import Transport, segment
 from ._types import Json, Message, Scheduled, Sent, Status
 
 # Text, bytes, or a value that is sent as JSON.
 Body = str | bytes | dict[str, Any] | list[Any]
 Headers = Mapping[str, str]
+
+_PAGE_MAX = 1000
 
 
 def _message_path(id: str) -> str:
@@ -52,7 +55,7 @@ class MessageCalls:
         *,
         headers: Headers | None = None,
         content_type: str | None = None,
-        ttl: float | None = None,
+        ttl: Duration | None = None,
         in_reply_to: str | None = None,
         receipts: bool = True,
         idempotency_key: str | None = None,
@@ -66,14 +69,16 @@ class MessageCalls:
         self,
         to: str,
         body: Body,
-        when: float | datetime,
+        when: Duration | datetime,
         *,
         headers: Headers | None = None,
         content_type: str | None = None,
-        ttl: float | None = None,
+        ttl: Duration | None = None,
         idempotency_key: str | None = None,
     ) -> Scheduled:
-        """Sends after a number of seconds, or at a time. A time without a zone is local."""
+        """Sends after a duration, or at a time. A time without a zone is local, and one in the past means now."""
+        if isinstance(when, datetime) and when.timestamp() < time.time():
+            LOG.warning("%s is in the past, so the message to %s is sent now", when.astimezone().isoformat(), to)
         due = {"at": when.astimezone().isoformat()} if isinstance(when, datetime) else {"delay": duration(when)}
         accepted = await self._submit(to, body, {**due, "ttl": duration(ttl)}, headers, content_type, idempotency_key)
         return Scheduled(accepted["schedule"], accepted["to"], datetime.fromisoformat(accepted["due_at"]))
@@ -83,15 +88,15 @@ class MessageCalls:
         to: str,
         body: Body,
         *,
-        timeout: float = 30,
+        timeout: Duration = 30,
         headers: Headers | None = None,
         content_type: str | None = None,
         idempotency_key: str | None = None,
     ) -> Message:
         """Sends a message and returns its reply, or raises `NoReplyError`. The timeout is also the time to live."""
-        query = {"ttl": duration(max(timeout, 1)), "receipts": "none"}
+        query = {"ttl": duration(max(seconds(timeout), 1)), "receipts": "none"}
         id = (await self._submit(to, body, query, headers, content_type, idempotency_key))["id"]
-        deadline = time.monotonic() + timeout
+        deadline = time.monotonic() + seconds(timeout)
         answer: Json = {"state": "SENT"}
         while "reply" not in answer:
             wait = min(deadline - time.monotonic(), POLL_SECONDS)
@@ -103,9 +108,12 @@ class MessageCalls:
             except PeerLinkError as error:
                 if not error.retryable:
                     raise _no_reply(id, answer) from error
+            except Exception as error:
+                # The token function failed, which must not hide that the request was sent.
+                raise _no_reply(id, answer) from error
         try:
             await self._transport.request("POST", "/replies/ack", fields={"cursor": answer["cursor"]}, repeatable=True)
-        except PeerLinkError as error:
+        except Exception as error:
             LOG.warning("the reply to %s stays in the inbox: %s", id, error)
         return Message._of(answer["reply"])
 
@@ -115,7 +123,7 @@ class MessageCalls:
 
     async def status(self, id: str, *, after: str | None = None) -> Status:
         """Returns a message's state for up to 1,000 recipients whose names follow `after`."""
-        query = {"after": after, "limit": 1000, "cancellations": True}
+        query = {"after": after, "limit": _PAGE_MAX, "cancellations": True}
         return Status._of(await self._transport.request("GET", _message_path(id) + "/status", query=query))
 
     async def cancel(self, id: str) -> Status:
@@ -127,10 +135,16 @@ class MessageCalls:
         return Status._of(await self._transport.request("DELETE", _message_path(id), repeatable=True))
 
     async def history(self, name: str, *, before: int | None = None, limit: int | None = None) -> list[Message]:
-        """Returns the latest messages below a sequence number, oldest first."""
+        """Returns the latest messages below a sequence number, oldest first: `limit` of them, or else one page."""
         path = f"/conversations/{segment(name)}/messages"
-        page = await self._transport.request("GET", path, query={"before": before, "limit": limit})
-        return [Message._of(item) for item in page["messages"]]
+        messages: list[Message] = []
+        while True:
+            size = limit and min(limit - len(messages), _PAGE_MAX)
+            page = await self._transport.request("GET", path, query={"before": before, "limit": size})
+            messages[:0] = map(Message._of, page["messages"])
+            if not limit or len(messages) >= limit or not page["more"] or not page["messages"]:
+                return messages
+            before = int(messages[0].id.rpartition("/")[2])
 
     async def mark_read(self, name: str, *, up_to: int | None = None) -> None:
         """Marks the confirmed messages of a conversation as read."""

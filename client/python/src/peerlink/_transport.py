@@ -1,7 +1,7 @@
 """HTTP requests with failover between routers."""
 
 import asyncio
-import math
+import inspect
 import random
 import ssl
 import time
@@ -26,16 +26,6 @@ def segment(text: str) -> str:
     if text in ("", ".", ".."):
         raise ValueError(f"{text!r} is not a name")
     return quote(text, safe="~")
-
-
-def duration(seconds: float | None) -> str | None:
-    """Formats a time for the HTTP API, which takes at most nine digits."""
-    if seconds is None:
-        return None
-    if seconds < 0:
-        raise ValueError(f"a time must not be negative: {seconds}")
-    milliseconds = math.ceil(seconds * 1000)
-    return f"{milliseconds}ms" if milliseconds < 10**9 else f"{math.ceil(seconds)}s"
 
 
 def backoff(failures: int, longest: float) -> float:
@@ -76,38 +66,35 @@ class Transport:
         wait: float = 0,
         timeout: float | None = None,
         attempt_timeout: float = _RESPONSE_SECONDS,
+        token: Callable[[], str] | None = None,
     ) -> Json:
         """Retries until the timeout. After an unknown outcome, it repeats only a GET or a request that is `repeatable`.
 
         Parameters and fields that are None are omitted. `wait` is the time for which the router may hold the request.
+        `token` replaces the token function of the settings.
         """
         deadline = time.monotonic() + wait + (self.settings.timeout if timeout is None else timeout)
         unknown: PeerLinkError | None = None
         failures = 0
         while True:
             router = self.current
-            token = self.settings.token()
-            sent_headers = {**(headers or {}), **({"Authorization": f"Bearer {token}"} if token else {})}
             patience = min(wait + attempt_timeout, max(deadline - time.monotonic(), 0.1))
             try:
-                response = await self._http.request(
+                request = self._http.build_request(
                     method,
-                    f"{self.settings.urls[router]}/v1{path}",
-                    params=_present(query or {}),
+                    _url(f"{self.settings.urls[router]}/v1{path}", _present(query or {})),
                     json=None if fields is None else _present(fields),
                     content=body,
-                    headers={name: value.encode() for name, value in sent_headers.items()},  # type: ignore[arg-type]
+                    headers=_headers(headers or {}, (token or self.settings.token)()),
                     timeout=httpx.Timeout(patience, connect=min(patience, _CONNECT_SECONDS)),
                 )
-                return _result(response)
-            except httpx.LocalProtocolError as invalid:
-                # The cause may quote the token.
-                raise ValueError(f"a header or the token is not valid in HTTP ({type(invalid).__name__})") from None
-            except httpx.TransportError as broken:
-                code = "UNAVAILABLE" if isinstance(broken, _NOT_SENT) else "OUTCOME_UNKNOWN"
-                failure = PeerLinkError(code, f"{self.settings.urls[router]}: {broken!r}", "check the routers", True)
+                return _result(await self._send(request, self.settings.urls[router]))
             except PeerLinkError as refusal:
                 failure = refusal
+            except Exception as error:
+                if unknown:
+                    raise _outcome_unknown(unknown, repeatable, headers) from error
+                raise
             if failure.code == "OUTCOME_UNKNOWN" and method == "GET":
                 failure = PeerLinkError("UNAVAILABLE", failure.message, failure.hint, True)
             elif failure.code == "OUTCOME_UNKNOWN":
@@ -118,12 +105,49 @@ class Transport:
             if not failure.retryable or (unknown and not repeatable) or time.monotonic() + delay >= deadline:
                 # A refusal of the credential says nothing about an earlier attempt.
                 if unknown and (failure.retryable or failure.problem.get("status") in (401, 403)):
-                    error = OutcomeUnknownError(unknown.code, unknown.message, unknown.hint, repeatable)
-                    error.idempotency_key = (headers or {}).get("Idempotency-Key")
-                    raise error from failure
+                    raise _outcome_unknown(unknown, repeatable, headers) from failure
                 raise failure
             failures += 1
             await asyncio.sleep(delay)
+
+    async def _send(self, request: httpx.Request, router: str) -> httpx.Response:
+        handshake_failed = False
+
+        async def trace(event: str, _: object) -> None:
+            nonlocal handshake_failed
+            handshake_failed |= event.endswith("start_tls.failed")
+
+        request.extensions = {**request.extensions, "trace": trace}
+        try:
+            return await self._http.send(request)
+        except httpx.LocalProtocolError as invalid:
+            # The cause may quote the token.
+            raise ValueError(f"a header or the token is not valid in HTTP ({type(invalid).__name__})") from None
+        except Exception as broken:
+            # httpx 0.23 does not wrap the errors of TLS.
+            if not handshake_failed and not isinstance(broken, httpx.RequestError | ssl.SSLError):
+                raise
+            code = "UNAVAILABLE" if handshake_failed or isinstance(broken, _NOT_SENT) else "OUTCOME_UNKNOWN"
+            raise PeerLinkError(code, f"{router}: {broken!r}", "check the routers", True) from None
+
+
+def _url(url: str, query: Json) -> httpx.URL:
+    # The `params` of httpx 0.28 would replace a query that the URL already has.
+    return httpx.URL(url).copy_merge_params(query) if query else httpx.URL(url)
+
+
+def _headers(headers: Mapping[str, str], token: str) -> dict[bytes, bytes]:
+    if inspect.iscoroutine(token):
+        token.close()
+        raise TypeError("the token function must return a string, so it cannot be async")
+    credential = {"Authorization": f"Bearer {token}".strip()} if token else {}
+    return {name.encode(): value.encode() for name, value in {**headers, **credential}.items()}
+
+
+def _outcome_unknown(cause: PeerLinkError, repeatable: bool, headers: Mapping[str, str] | None) -> OutcomeUnknownError:
+    error = OutcomeUnknownError(cause.code, cause.message, cause.hint, repeatable)
+    error.idempotency_key = (headers or {}).get("Idempotency-Key")
+    return error
 
 
 def _present(values: Mapping[str, Any]) -> Json:

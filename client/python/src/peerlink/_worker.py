@@ -3,13 +3,14 @@
 import asyncio
 import contextlib
 import uuid
-from collections.abc import Awaitable, Callable
 from functools import partial
 
-from ._consumer import LOG, POLL_SECONDS, StopSignal, persist
+from ._consumer import LOG, POLL_SECONDS, Consumer
+from ._durations import duration
 from ._errors import PeerLinkError, Reject, Retry, reason
-from ._loop_thread import LoopThread
-from ._transport import Transport, duration, segment
+from ._handlers import Attempt, UnusableHandler
+from ._loop_thread import LoopThread, ThreadPerCall
+from ._transport import Transport, segment
 from ._types import Job, Json
 
 # A worker learns of a cancellation when it extends its lease.
@@ -20,16 +21,11 @@ _DELAY_SECONDS_MAX = 24 * 60 * 60
 class Worker:
     """Leases one job at a time for each slot. Another thread extends the leases, so a handler may block its event loop."""
 
-    def __init__(
-        self, transport: Transport, stop: StopSignal, renews_token: bool, queue: str, handler: Callable[[Job], Awaitable[object]]
-    ) -> None:
-        self._transport = transport
-        self._stop = stop
-        self._renews_token = renews_token
+    def __init__(self, consumer: Consumer, queue: str, handler: Attempt[Job]) -> None:
+        self._consumer = consumer
         self._leases = f"/queues/{segment(queue)}/leases"
         self._handler = handler
-        self._failed = False
-        self._extensions = Transport(transport.settings, transport.current)
+        self._extensions = Transport(consumer.transport.settings, consumer.transport.current)
         self._keeper = LoopThread("peerlink-leases")
 
     async def run(self, concurrency: int) -> None:
@@ -39,47 +35,54 @@ class Worker:
                 if isinstance(result, BaseException):
                     raise result
         finally:
-            await asyncio.to_thread(self._keeper.close, self._extensions.close())
+            await asyncio.wrap_future(ThreadPerCall().submit(self._keeper.close, self._extensions.close()))
 
     async def _slot(self) -> None:
+        stop = self._consumer.stop
+        query = {"wait": f"{POLL_SECONDS}s"}
+        unstarted = None
         try:
-            while not self._stop.is_set() and not self._failed:
+            while not stop.is_set():
                 # With the key, a poll that is repeated after a failover gets the lease whose response was lost.
-                key = {"Idempotency-Key": str(uuid.uuid4())}
-                take = partial(self._transport.request, "POST", self._leases, headers=key, repeatable=True)
-                poll = partial(take, query={"wait": f"{POLL_SECONDS}s"}, wait=POLL_SECONDS)
-                lease = await self._stop.interrupt(persist(poll, self._stop, self._renews_token))
-                if lease is None:
-                    await self._return_unseen(partial(take, timeout=2))
-                elif lease["jobs"]:
+                unstarted = key = {"Idempotency-Key": str(uuid.uuid4())}
+                poll = self._consumer.persist("POST", self._leases, headers=key, query=query, wait=POLL_SECONDS)
+                lease = await stop.interrupt(poll)
+                if lease and lease["jobs"] and not stop.is_set():
+                    unstarted = None
                     await self._process(lease)
-        except Exception:
-            self._failed = True
-            raise
+        finally:
+            # The worker never goes on with fewer slots.
+            stop.set()
+            if unstarted:
+                await asyncio.wrap_future(self._keeper.submit(self._return_unstarted(unstarted)))
 
-    async def _return_unseen(self, take: Callable[[], Awaitable[Json]]) -> None:
-        """Returns the job that an interrupted poll may have leased, so that it does not use up an attempt."""
+    async def _return_unstarted(self, key: dict[str, str]) -> None:
+        """Returns the job that the last poll may have leased, so that it keeps its attempt. The client may be closed by now."""
+        post = partial(self._extensions.request, "POST", repeatable=True, token=self._consumer.token)
         with contextlib.suppress(PeerLinkError):
-            lease = await take()
+            lease = await post(self._leases, headers=key, timeout=2)
             if lease["jobs"]:
-                await self._settle(lease, "return", {})
+                await post(f"{self._leases}/{lease['lease']}/return", fields={"jobs": [lease["jobs"][0]["id"]]})
 
     async def _process(self, lease: Json) -> None:
         job = Job._of(lease["jobs"][0])
         extending = self._keeper.submit(self._extend(lease, job))
         try:
-            try:
-                await self._handler(job)
-            except Reject as failure:
-                await self._settle(lease, "reject", {"reason": reason(failure)})
-            except Retry as failure:
-                delay = duration(min(max(failure.after, 0), _DELAY_SECONDS_MAX))
-                await self._settle(lease, "release", {"reason": reason(failure), "delay": delay})
-            except Exception as failure:
-                LOG.exception("attempt %d of %s failed", job.attempt, job.id)
-                await self._settle(lease, "release", {"reason": reason(failure)})
-            else:
-                await self._settle(lease, "confirm", {})
+            match await self._handler(job):
+                case None:
+                    await self._settle(lease, "confirm", {})
+                case Reject() as rejection:
+                    await self._settle(lease, "reject", {"reason": reason(rejection)})
+                case Retry() as retry:
+                    delay = duration(min(max(retry.after, 0), _DELAY_SECONDS_MAX))
+                    await self._settle(lease, "release", {"reason": reason(retry), "delay": delay})
+                case failure:
+                    LOG.error("attempt %d of %s failed", job.attempt, job.id, exc_info=failure)
+                    await self._settle(lease, "release", {"reason": reason(failure)})
+        except UnusableHandler:
+            self._consumer.stop.set()
+            await self._settle(lease, "return", {})
+            raise
         except asyncio.CancelledError:
             job.aborted.set()
             raise
@@ -93,7 +96,9 @@ class Worker:
             await asyncio.sleep(period)
             try:
                 # A frozen router must not use up the lease.
-                extended = await self._extensions.request("POST", path, repeatable=True, attempt_timeout=max(period, 1))
+                extended = await self._extensions.request(
+                    "POST", path, repeatable=True, attempt_timeout=max(period, 1), token=self._consumer.token
+                )
                 if job.id in extended.get("cancelled", []):
                     job.aborted.set()
             except Exception as error:
@@ -105,9 +110,8 @@ class Worker:
     async def _settle(self, lease: Json, action: str, fields: Json) -> None:
         job = lease["jobs"][0]["id"]
         path = f"{self._leases}/{lease['lease']}/{action}"
-        settle = partial(self._transport.request, "POST", path, fields={"jobs": [job], **fields}, repeatable=True)
         try:
-            await persist(settle, self._stop, self._renews_token)
+            await self._consumer.persist("POST", path, fields={"jobs": [job], **fields})
         except PeerLinkError as error:
             if error.code != "LEASE_LOST":
                 raise
