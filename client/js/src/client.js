@@ -2,6 +2,7 @@ import { Cancellations } from "./cancellations.js";
 import { Connection } from "./connection.js";
 import { Credentials } from "./credentials.js";
 import { clusterChanged, PeerLinkError, unavailable } from "./errors.js";
+import { requireHandler } from "./handlers.js";
 import { HttpApi } from "./http.js";
 import { number, parseId, sendRequest, withoutCancellation } from "./messages.js";
 import { limitsOf, reportUnknownOptions, urlsOf, webSocketOf } from "./options.js";
@@ -198,7 +199,7 @@ export class PeerLinkClient {
    * @param {SubscribeOptions} [options]
    */
   subscribe(handler, options = {}) {
-    if (typeof handler !== "function") throw new TypeError("the handler must be a function");
+    requireHandler(handler);
     this.#subscribe(handler, options);
   }
 
@@ -216,6 +217,7 @@ export class PeerLinkClient {
    * @returns {() => void} removes the listener
    */
   onReceipt(listener) {
+    requireHandler(listener);
     this.#receiptListeners.add(listener);
     return () => void this.#receiptListeners.delete(listener);
   }
@@ -226,6 +228,7 @@ export class PeerLinkClient {
    * @returns {() => void} removes the listener
    */
   onNotice(listener) {
+    requireHandler(listener);
     this.http.reportCancellations = true;
     this.#noticeListeners.add(listener);
     return () => void this.#noticeListeners.delete(listener);
@@ -388,11 +391,11 @@ export class PeerLinkClient {
 
   /** @param {PeerLinkError} error */
   #report(error) {
-    try {
-      (this.#options.onError ?? console.error)(error);
-    } catch (thrown) {
-      console.error(thrown);
-    }
+    const call = async () => (this.#options.onError ?? console.error)(error);
+    // Printing can throw too, and an unhandled rejection would end the process.
+    call()
+      .catch(console.error)
+      .catch(() => console.error(error.message));
   }
 }
 

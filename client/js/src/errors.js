@@ -41,9 +41,13 @@ export function isTransient(error) {
  * @param {unknown} cause
  */
 export function reasonOf(cause) {
-  const text = cause instanceof Error ? cause.message : (cause ?? "");
-  const printable = typeof text === "object" ? Object.prototype.toString.call(text) : String(text);
-  return printable.slice(0, REASON_CHARACTERS_MAX).replace(/\p{Surrogate}/gu, "\ufffd");
+  try {
+    const text = cause instanceof Error ? cause.message : (cause ?? "");
+    const printable = typeof text === "object" ? Object.prototype.toString.call(text) : String(text);
+    return printable.slice(0, REASON_CHARACTERS_MAX).replace(/\p{Surrogate}/gu, "\ufffd");
+  } catch {
+    return "an error whose text cannot be read";
+  }
 }
 
 /**
@@ -77,7 +81,7 @@ export function unavailable(message, cause, hint = "check the URL, that the rout
 
 export function webSocketBlocked() {
   const hint =
-    "make the proxy pass the Upgrade, Connection and Host headers (nginx: proxy_http_version 1.1 and proxy_set_header, as in ops/nginx.conf)";
+    "make the proxy pass the Upgrade, Connection and Host headers (nginx: proxy_http_version 1.1 and proxy_set_header, with Host $http_host, as in ops/nginx.conf)";
   return unavailable("the router responds to HTTP requests, but its WebSocket does not open", undefined, hint);
 }
 

@@ -1,3 +1,4 @@
+import { requireHandler } from "./handlers.js";
 import { reportUnknown } from "./unknown-options.js";
 import { Worker } from "./worker.js";
 
@@ -111,7 +112,7 @@ export class Queue {
    * @param {WorkOptions} [options]
    */
   work(handler, options = {}) {
-    if (typeof handler !== "function") throw new TypeError("the handler must be a function");
+    requireHandler(handler);
     return new Worker(this.#host, this.#path, handler, options);
   }
 

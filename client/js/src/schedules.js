@@ -35,6 +35,7 @@ export function toScheduled({ schedule, conversation, due_at_ms: dueAt }) {
 /** @param {unknown} at */
 function timeOf(at) {
   if (!(at instanceof Date) || Number.isNaN(at.getTime())) throw new TypeError("at must be a valid Date");
+  if (at.getTime() < Date.now()) console.warn(`PeerLink: ${at.toISOString()} is in the past, so the message is sent now`);
   return String(at.getTime());
 }
 

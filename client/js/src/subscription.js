@@ -1,4 +1,5 @@
 import { PeerLinkError, reasonOf } from "./errors.js";
+import { refusalOf } from "./handlers.js";
 import { number, supportsQueues, toContent, toReceipt } from "./messages.js";
 import { retracts, toNotice } from "./notices.js";
 import { positive } from "./options.js";
@@ -259,8 +260,9 @@ export class Subscription {
       reject: (reason) => void (current.reason = reasonOf(reason)),
       reply: (body, options) => this.#host.reply(content, body, options),
     };
+    let refusal;
     try {
-      await this.#handler?.(Object.assign(content, controls));
+      refusal = refusalOf(await this.#handler?.(Object.assign(content, controls)));
     } catch (cause) {
       this.#readMarks.delete(content);
       if (current.attempts >= this.#options.maxAttempts) current.reason ??= reasonOf(cause);
@@ -268,6 +270,10 @@ export class Subscription {
       const error = new PeerLinkError("HANDLER_FAILED", `the handler failed on ${content.id}`, { retryable, cause });
       if (retryable) throw error;
       this.#host.report(error);
+    }
+    if (refusal) {
+      this.stop();
+      throw refusal;
     }
     if (current.reason !== undefined) this.#readMarks.delete(content);
   }

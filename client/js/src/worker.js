@@ -1,5 +1,6 @@
 import { isCancellation } from "./cancellations.js";
 import { isTransient, PeerLinkError, reasonOf } from "./errors.js";
+import { refusalOf } from "./handlers.js";
 import { awaitLease } from "./leasing.js";
 import { fromJson } from "./messages.js";
 import { positive } from "./options.js";
@@ -225,8 +226,11 @@ export class Worker {
   async #handle(job) {
     if (job.signal.aborted) return { action: "return" };
     try {
-      await this.#handler(job);
-      return undefined;
+      const refusal = refusalOf(await this.#handler(job));
+      if (!refusal) return undefined;
+      this.#stopped.abort();
+      this.#host.report(refusal);
+      return { action: "return" };
     } catch (cause) {
       if (isCancellation(cause, job.signal)) return { action: "release", reason: "the job was cancelled" };
       this.#host.report(new PeerLinkError("HANDLER_FAILED", `the handler failed on ${job.id}`, { retryable: true, cause }));

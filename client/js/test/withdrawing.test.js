@@ -1,29 +1,13 @@
 // Schedules, cancellations and notices: races and older routers, which only a fake can play reliably.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { eventually, FakeCluster } from "./support/fake.js";
+import { scheduleRequest } from "../src/schedules.js";
+import { eventually, FakeCluster, fakeQueue } from "./support/fake.js";
 
 function clusterOf(format, splitsFrames = true) {
   const cluster = Object.assign(new FakeCluster(), { splitsFrames });
   cluster.attached.supported_format = format;
   return cluster;
-}
-
-/** Plays the HTTP side of a queue. `grant` answers the waiting request for a lease. */
-function fakeQueue({ scopes = ["receive"], extension = {} } = {}) {
-  const queue = { settled: [] };
-  queue.fetch = async ({ pathname, search }, { body, signal }) => {
-    const action = pathname.split("/").at(-1);
-    if (action === "me") return Response.json({ name: "alice", scopes });
-    if (action === "extend") return Response.json(extension);
-    if (action !== "leases") queue.settled.push(`${action} ${JSON.parse(body).jobs}`);
-    if (!search) return Response.json({ jobs: [] });
-    return new Promise((resolve, reject) => {
-      signal.addEventListener("abort", reject);
-      queue.grant = (...ids) => resolve(Response.json({ lease: "1", lease_ms: 30, jobs: ids.map((id) => ({ id, text: "" })) }));
-    });
-  };
-  return queue;
 }
 
 for (const [older, format, splitsFrames] of [["leader", 13, true], ["relay", 14, false]]) {
@@ -143,3 +127,12 @@ for (const [optIn, options, call, state] of OPT_INS) {
     assert.deepEqual([receipts, recipients[0].state, job.state], [[state], state, state]);
   });
 }
+
+test("warns about a schedule in the past", async (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
+
+  for (const at of [new Date(Date.now() + 3_600_000), new Date(0)]) scheduleRequest("bob", "", { at });
+
+  assert.equal(warn.mock.callCount(), 1);
+  assert.match(warn.mock.calls[0].arguments[0], /1970.* is in the past/);
+});

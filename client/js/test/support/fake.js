@@ -115,3 +115,20 @@ class FakeSocket {
     this.push({ deliveries: { deliveries: [{ inbox_sequence: String(inbox), receipt }], up_to_inbox_sequence: String(inbox) } });
   }
 }
+
+/** Plays the HTTP side of a queue. `grant` answers the waiting request for a lease. */
+export function fakeQueue({ scopes = ["receive"], extension = {} } = {}) {
+  const queue = { settled: [] };
+  queue.fetch = async ({ pathname, search }, { body, signal }) => {
+    const action = pathname.split("/").at(-1);
+    if (action === "me") return Response.json({ name: "alice", scopes });
+    if (action === "extend") return Response.json(extension);
+    if (action !== "leases") queue.settled.push(`${action} ${JSON.parse(body).jobs}`);
+    if (!search) return Response.json({ jobs: [] });
+    return new Promise((resolve, reject) => {
+      signal.addEventListener("abort", reject);
+      queue.grant = (...ids) => resolve(Response.json({ lease: "1", lease_ms: 30, jobs: ids.map((id) => ({ id, text: "" })) }));
+    });
+  };
+  return queue;
+}
