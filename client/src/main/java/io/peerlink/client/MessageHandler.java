@@ -12,6 +12,8 @@ public interface MessageHandler {
      * from the router, so the handler may still receive the message while that report is in flight or the client is
      * disconnected.
      *
+     * <p>A lambda that only starts asynchronous work has returned normally, because Java discards its value. Join the future.
+     *
      * @throws Exception to have the message redelivered. The client notifies the {@link ErrorListener}, leaves the
      *     message unacknowledged and holds back all later messages. It retries with a backoff that doubles from 0.1 to
      *     5 seconds, until the message expires or reaches {@link SubscribeOptions#maxAttempts}. To give up at once, call

@@ -4,13 +4,18 @@ import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
+import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.ClientFrame;
@@ -33,6 +38,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,6 +83,7 @@ final class FakeRouter implements AutoCloseable {
     volatile List<String> addresses = List.of();
     volatile Function<ClientFrame, @Nullable Error> refusal = frame -> null;
 
+    private final Map<String, ServerMethodDefinition<?, ?>> scripted = new ConcurrentHashMap<>();
     private final Server server;
 
     FakeRouter(FakeCluster cluster, String id) {
@@ -97,12 +104,36 @@ final class FakeRouter implements AutoCloseable {
                     .addService(queries())
                     .addService(clusterService())
                     .addService(accounts())
+                    .fallbackHandlerRegistry(new HandlerRegistry() {
+                        @Override
+                        public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+                                String name, @Nullable String authority) {
+                            return scripted.get(name);
+                        }
+                    })
                     .intercept(new SessionTokenInterceptor())
                     .build()
                     .start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Serves a unary method of another service. The script returns null to leave a call unanswered, or throws its status. */
+    <Q, R> void serve(MethodDescriptor<Q, R> method, Function<Q, @Nullable R> script) {
+        scripted.put(
+                method.getFullMethodName(),
+                ServerMethodDefinition.create(method, ServerCalls.asyncUnaryCall((request, answer) -> {
+                    try {
+                        R response = script.apply(request);
+                        if (response != null) {
+                            answer.onNext(response);
+                            answer.onCompleted();
+                        }
+                    } catch (StatusRuntimeException e) {
+                        answer.onError(e);
+                    }
+                })));
     }
 
     String address() {

@@ -85,7 +85,8 @@ final class FakeStream implements StreamObserver<ClientFrame> {
             case PING ->
                 send(RouterFrame.newBuilder()
                         .setPong(Pong.newBuilder().setNonce(frame.getPing().getNonce())));
-            case WATCH, KIND_NOT_SET -> throw new IllegalStateException("unexpected frame " + frame.getKindCase());
+            case WATCH -> {}
+            case KIND_NOT_SET -> throw new IllegalStateException("unexpected frame " + frame.getKindCase());
         }
     }
 

@@ -80,7 +80,7 @@ public final class JobRunner implements AutoCloseable {
     }
 
     private void run(Job job) throws AttemptFailedException, InterruptedException {
-        if (stop.first().isDone()) {
+        if (stop.first().isDone() || ended.isDone()) {
             job.returnToQueue();
             return;
         }
@@ -91,7 +91,8 @@ public final class JobRunner implements AutoCloseable {
             ran = program.run(ProgramInput.of(job), job::reply, CompletableFuture.anyOf(stopped, stop.second()));
         } catch (CliException e) {
             ended.completeExceptionally(e);
-            ran = Optional.of(Program.Outcome.failed(String.valueOf(e.getMessage())));
+            // The program did not start, so the job keeps its attempt.
+            ran = Optional.empty();
         } finally {
             // Detaches this run from the signal's future, which lives as long as the process.
             stopped.complete(null);

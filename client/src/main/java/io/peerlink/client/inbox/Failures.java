@@ -17,9 +17,14 @@ public final class Failures {
         return new Failure(failure.getReason(), failure.getAttempts());
     }
 
-    /** Returns the exception's message, or its class name if it has none. */
+    /** Returns the exception's message, or its class name if it has none that can be read. */
     public static String reason(Throwable error) {
-        String message = error.getMessage();
+        String message;
+        try {
+            message = error.getMessage();
+        } catch (Throwable unreadable) {
+            message = null;
+        }
         return shorten(message == null || message.isBlank() ? error.getClass().getName() : message);
     }
 

@@ -8,6 +8,7 @@ import io.peerlink.client.MessageHandler;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.ReadMark;
 import io.peerlink.client.SubscribeOptions;
+import io.peerlink.client.callback.Listeners;
 import io.peerlink.client.callback.SerialExecutor;
 import io.peerlink.client.encryption.Opened;
 import io.peerlink.protocol.v1.Credit;
@@ -24,8 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes deliveries from the stream to the handler, and computes the cursor from their confirmations.
@@ -41,7 +40,6 @@ import org.slf4j.LoggerFactory;
  * thread may confirm. Guarded by itself.
  */
 public final class Inbox {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Inbox.class);
     private static final long RETRY_MILLIS_MAX = 5_000;
     private static final Position NO_POSITION = new Position(0, 0);
 
@@ -105,8 +103,11 @@ public final class Inbox {
         if (handler != null) {
             throw new IllegalStateException("this client has already subscribed");
         }
+        if (stopped) {
+            throw new PeerLinkException(ErrorCode.CLIENT_CLOSED, "the client is closed", "", false);
+        }
         options = how;
-        handler = messages;
+        handler = Objects.requireNonNull(messages, "handler");
     }
 
     /** Stops delivery. Unhandled entries are dropped here and remain in the router's inbox. */
@@ -461,6 +462,9 @@ public final class Inbox {
                 } else if (!isRejected(entry)) {
                     return false;
                 }
+            } finally {
+                // A handler's interrupt would fail the cursor store and every later call on this thread.
+                Thread.interrupted();
             }
         } else {
             entry.receipt(receipts).ifPresent(receipt -> receipts.record(receipt, this::report));
@@ -620,15 +624,10 @@ public final class Inbox {
 
     private void report(String what, Throwable cause) {
         notifyListener(errors -> errors.failed(
-                new PeerLinkException(ErrorCode.INTERNAL, what + ": " + cause.getMessage(), "", true, cause)));
+                new PeerLinkException(ErrorCode.INTERNAL, what + ": " + Failures.reason(cause), "", true, cause)));
     }
 
     private void notifyListener(Consumer<ErrorListener> failure) {
-        try {
-            failure.accept(settings.errors());
-        } catch (Throwable e) {
-            // A failing listener must not block later messages.
-            LOGGER.warn("an error listener threw an exception", e);
-        }
+        Listeners.call(() -> failure.accept(settings.errors()));
     }
 }

@@ -7,6 +7,7 @@ import io.peerlink.client.JobHandler;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.WorkOptions;
 import io.peerlink.client.Worker;
+import io.peerlink.client.callback.Listeners;
 import io.peerlink.client.inbox.MessageForm;
 import io.peerlink.client.inbox.Replies;
 import io.peerlink.client.session.Rpc;
@@ -23,6 +24,7 @@ import io.peerlink.protocol.v1.SettleJobsResponse;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -37,8 +39,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Leases jobs up to its capacity, and runs the handler on them.
@@ -48,7 +48,6 @@ import org.slf4j.LoggerFactory;
  * code runs without the lock.
  */
 public final class QueueWorker implements Worker {
-    private static final Logger LOGGER = LoggerFactory.getLogger(QueueWorker.class);
     private static final SecureRandom LEASE_IDS = new SecureRandom();
     /** Shorter than the default lease, so that a job which arrives late in the wait can start without an extension. */
     private static final int WAIT_MILLIS = 20_000;
@@ -61,6 +60,7 @@ public final class QueueWorker implements Worker {
     private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
     private static final Duration ARRIVAL_EXTENSION_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+    private static final long EXIT_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
      * A worker's dependencies on its client.
@@ -357,6 +357,8 @@ public final class QueueWorker implements Worker {
     /** Records the result of the previous job, and takes the next one. Returns null if the calling runner must end. */
     private synchronized @Nullable LeasedJob next(@Nullable Throwable failure) {
         Thread thread = Thread.currentThread();
+        // An interrupt, by the handler or by this worker, must not fail the next job.
+        Thread.interrupted();
         Run previous = running.remove(thread);
         if (previous != null) {
             finish(previous, failure);
@@ -379,10 +381,7 @@ public final class QueueWorker implements Worker {
             run.timeLimit().cancel(false);
         }
         prefetch.finished(session.nanoTime() - run.startedNanos(), ready.isEmpty());
-        if (run.job().isFinished()) {
-            // This worker interrupted the handler, which must not affect the thread's next task.
-            Thread.interrupted();
-        } else {
+        if (!run.job().isFinished()) {
             run.job().lease().finish(run.job().finish(failure));
         }
     }
@@ -431,11 +430,7 @@ public final class QueueWorker implements Worker {
     }
 
     private void reportHandler(Job job, Throwable failure) {
-        try {
-            context.errors().jobFailed(job, failure);
-        } catch (Throwable e) {
-            LOGGER.warn("an error listener threw an exception", e);
-        }
+        Listeners.call(() -> context.errors().jobFailed(job, failure));
     }
 
     void resultsChanged(int change, Lease lease) {
@@ -517,7 +512,7 @@ public final class QueueWorker implements Worker {
             }
         }
         try {
-            if (!finished.await(limitNanos, TimeUnit.NANOSECONDS)) {
+            if (!awaitFinished(limitNanos)) {
                 update(this::abandonHandlers);
                 finished.await();
             }
@@ -525,6 +520,30 @@ public final class QueueWorker implements Worker {
             // The worker still stops; only the wait ends.
             Thread.currentThread().interrupt();
         }
+    }
+
+    private boolean awaitFinished(long limitNanos) throws InterruptedException {
+        for (long left = limitNanos;
+                !finished.await(Math.min(left, EXIT_CHECK_NANOS), TimeUnit.NANOSECONDS);
+                left -= EXIT_CHECK_NANOS) {
+            update(this::failExitingHandlers);
+            if (left <= EXIT_CHECK_NANOS) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A handler that has called System.exit never returns, and waits for the shutdown hook that may be closing this worker. */
+    private void failExitingHandlers() {
+        Map.copyOf(running).forEach((thread, run) -> {
+            if (Arrays.stream(thread.getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                            && frame.getMethodName().equals("exit"))) {
+                running.remove(thread);
+                finish(run, new IllegalStateException("the handler called System.exit"));
+            }
+        });
     }
 
     private void abandonHandlers() {
