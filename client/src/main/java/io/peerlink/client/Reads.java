@@ -23,6 +23,7 @@ import io.peerlink.protocol.v1.RecipientStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -31,8 +32,6 @@ import java.util.function.Function;
 /** Implements the client's queries: joins pages and converts protocol messages to SDK records. */
 final class Reads {
     private static final int PAGE = 1_000;
-    /** The maximum number of items that one result accumulates in memory. */
-    private static final int ITEMS_MAX = 100 * PAGE;
 
     private final Queries queries;
     private final Opener opener;
@@ -76,15 +75,20 @@ final class Reads {
                     MessageId id = new MessageId(page.getConversation(), given.sequence());
                     List<MessageStatus.RecipientStatus> items = new ArrayList<>();
                     // An admin that joined after the message may withdraw it, but cannot query the further recipients.
-                    return addPage(id, statusRequest(id, false), page, items)
-                            .exceptionally(failure -> status(id, page, items));
+                    return addPage(id, statusRequest(id, false), page, items).exceptionally(failure -> {
+                        if (unwrap(failure) instanceof PeerLinkException error
+                                && error.code() == ErrorCode.UNKNOWN_MESSAGE) {
+                            return status(id, page, items);
+                        }
+                        throw failedAfter(id + " was withdrawn", failure);
+                    });
                 });
     }
 
     private CompletableFuture<MessageStatus> addPage(
             MessageId id, GetStatusRequest request, GetStatusResponse page, List<MessageStatus.RecipientStatus> items) {
         page.getRecipientsList().forEach(recipient -> items.add(recipientStatus(recipient)));
-        if (hasNextPage(page.getMore(), page.getRecipientsCount(), items)) {
+        if (hasNextPage(page.getMore(), page.getRecipientsCount())) {
             String last = items.get(items.size() - 1).peer();
             return status(id, request.toBuilder().setAfterPeer(last).build(), items);
         }
@@ -178,7 +182,7 @@ final class Reads {
             if (refusal == null) {
                 return with;
             }
-            Throwable cause = refusal instanceof CompletionException ? refusal.getCause() : refusal;
+            Throwable cause = unwrap(refusal);
             if (cause instanceof PeerLinkException known && known.code() == ErrorCode.UNKNOWN_CONVERSATION) {
                 return ConversationNames.direct(self, with);
             }
@@ -294,15 +298,39 @@ final class Reads {
             String after, Function<String, CompletableFuture<Rows<L>>> fetch, Function<L, String> name, List<L> items) {
         return fetch.apply(after).thenCompose(page -> {
             items.addAll(page.items());
-            if (hasNextPage(page.more(), page.items().size(), items)) {
+            if (hasNextPage(page.more(), page.items().size())) {
                 return pages(name.apply(items.get(items.size() - 1)), fetch, name, items);
             }
             return CompletableFuture.completedFuture(List.copyOf(items));
         });
     }
 
-    /** Returns true if another page should be fetched. An empty page ends the loop even if it reports more, to prevent an endless loop. */
-    private static boolean hasNextPage(boolean more, int pageItems, List<?> items) {
-        return more && pageItems > 0 && items.size() < ITEMS_MAX;
+    /** Returns true if another page follows. An empty page has no last item to continue after. */
+    private static boolean hasNextPage(boolean more, int pageItems) {
+        if (more && pageItems == 0) {
+            throw new PeerLinkException(
+                    ErrorCode.PROTOCOL_VIOLATION,
+                    "the router returned an empty page before the end of the list",
+                    "",
+                    false);
+        }
+        return more;
+    }
+
+    /** Returns the error for a call that failed after it had changed something. */
+    static PeerLinkException failedAfter(String change, Throwable failure) {
+        Throwable cause = unwrap(failure);
+        return new PeerLinkException(
+                ErrorCode.OUTCOME_UNKNOWN,
+                change + ", and then the call failed: " + cause.getMessage(),
+                "Repeat the call.",
+                false,
+                cause);
+    }
+
+    private static Throwable unwrap(Throwable failure) {
+        return failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
     }
 }

@@ -236,6 +236,8 @@ public final class WorkQueue {
                 .build();
         return queries()
                 .call(rpc, selection)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        changed == 0 ? failure : Reads.failedAfter(changed + " dead letters were changed", failure)))
                 .thenCompose(change -> change.getNextSequence() > first
                         ? change(rpc, change.getNextSequence(), last, changed + change.getCount())
                         : CompletableFuture.completedFuture(changed + change.getCount()));

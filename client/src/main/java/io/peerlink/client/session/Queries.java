@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Makes unary calls with the session's token. Every call is safe to repeat, so a failed one is retried on the new leader, with the new
  * token, until the request timeout.
  *
- * <p>A call that changes credentials fails with OUTCOME_UNKNOWN if it was sent but has no response by then. The same applies if the session
- * ends first, because the change itself may have ended it.
+ * <p>A call that changes state fails with OUTCOME_UNKNOWN if it was sent but has no response by then. The same applies if the session
+ * ends first, because the change itself may have ended it, and if a retry is refused after a lost response.
  *
  * <p>Any thread may start a call; attempts run on the session thread. At most {@value #OPEN_MAX} calls are open.
  */
@@ -116,10 +116,7 @@ public final class Queries {
 
     private <Q, R> CompletableFuture<R> start(Rpc<Q, R> rpc, Function<LiveStream, Q> request, Executor completeOn) {
         Query<Q, R> query = new Query<>(
-                rpc.method(),
-                request,
-                nanoTime.getAsLong() + settings.requestTimeout().toNanos(),
-                completeOn);
+                rpc, request, nanoTime.getAsLong() + settings.requestTimeout().toNanos(), completeOn);
         if (open.size() >= OPEN_MAX) {
             query.fail(new PeerLinkException(
                     ErrorCode.WINDOW_FULL, "too many concurrent queries (limit " + OPEN_MAX + ")", "", true));
@@ -161,6 +158,7 @@ public final class Queries {
     private final class Query<Q, R> {
         private final MethodDescriptor<Q, R> method;
         private final Function<LiveStream, Q> request;
+        private final boolean changes;
         private final long deadlineNanos;
         private final Executor completeOn;
         private final CompletableFuture<R> future = new CompletableFuture<>();
@@ -168,9 +166,11 @@ public final class Queries {
                 ErrorCode.UNAVAILABLE, "no leader responded within the request timeout", "Try again later.", true);
         private @Nullable ClientCall<Q, R> current;
         private boolean sent;
+        private boolean responseLost;
 
-        Query(MethodDescriptor<Q, R> method, Function<LiveStream, Q> request, long deadlineNanos, Executor completeOn) {
-            this.method = method;
+        Query(Rpc<Q, R> rpc, Function<LiveStream, Q> request, long deadlineNanos, Executor completeOn) {
+            this.method = rpc.method();
+            this.changes = rpc.changesState();
             this.request = request;
             this.deadlineNanos = deadlineNanos;
             this.completeOn = completeOn;
@@ -214,7 +214,10 @@ public final class Queries {
                     ? new PeerLinkException(ErrorCode.INTERNAL, "the router returned an empty response", "", true)
                     : ErrorMapper.of(failure);
             if (isRetried(lastError.code(), settings.credential())) {
+                responseLost |= lastError.code() == ErrorCode.UNAVAILABLE;
                 thread.schedule(RETRY_NANOS, this::attempt);
+            } else if (responseLost) {
+                end(lastError);
             } else {
                 fail(lastError);
             }
@@ -228,28 +231,26 @@ public final class Queries {
 
         /** Fails the call permanently. */
         private void end(PeerLinkException error) {
-            boolean changes = AccountsGrpc.SERVICE_NAME.equals(method.getServiceName())
-                    && !method.equals(AccountsGrpc.getListTokensMethod());
-            if (!sent || !changes || error.code() == ErrorCode.UPGRADE_PENDING) {
+            if (!sent || !changes || (error.code() == ErrorCode.UPGRADE_PENDING && !responseLost)) {
                 fail(error);
-                return;
+            } else if (method.equals(AccountsGrpc.getEraseSelfMethod())) {
+                failUnknown("erasure", "The peer is erased if it can no longer connect.", error);
+            } else if (method.equals(AccountsGrpc.getRotateKeyMethod())) {
+                failUnknown("key rotation", "Keep both keys and use the one that attaches.", error);
+            } else if (AccountsGrpc.SERVICE_NAME.equals(method.getServiceName())) {
+                failUnknown("token change", "List the tokens to check.", error);
+            } else {
+                failUnknown("change", "It may have taken effect. Check the current state before you repeat it.", error);
             }
-            if (method.equals(AccountsGrpc.getEraseSelfMethod())) {
-                fail(new PeerLinkException(
-                        ErrorCode.OUTCOME_UNKNOWN,
-                        "no response to the erasure: " + error.getMessage(),
-                        "The peer is erased if it can no longer connect.",
-                        false,
-                        error));
-                return;
-            }
-            boolean rotates = method.equals(AccountsGrpc.getRotateKeyMethod());
+        }
+
+        private void failUnknown(String change, String hint, PeerLinkException cause) {
             fail(new PeerLinkException(
                     ErrorCode.OUTCOME_UNKNOWN,
-                    "no response to the " + (rotates ? "key rotation: " : "token change: ") + error.getMessage(),
-                    rotates ? "Keep both keys and use the one that attaches." : "List the tokens to check.",
+                    "no response to the " + change + ": " + cause.getMessage(),
+                    hint,
                     false,
-                    error));
+                    cause));
         }
 
         private void fail(PeerLinkException error) {

@@ -90,6 +90,7 @@ import io.peerlink.protocol.v1.WebhookSecret;
 import io.peerlink.protocol.v1.WebhookSelection;
 import io.peerlink.protocol.v1.WebhookTestResult;
 import io.peerlink.protocol.v1.WebhooksGrpc;
+import java.util.regex.Pattern;
 
 /**
  * A unary method of the protocol. Callers pass one of these constants to {@link Queries} or {@link LeaderCalls}, so they can name a method
@@ -189,6 +190,8 @@ public final class Rpc<Q, R> {
     public static final Rpc<WebhookSelection, RemoveWebhookResponse> REMOVE_WEBHOOK =
             new Rpc<>(WebhooksGrpc.getRemoveWebhookMethod());
 
+    private static final Pattern READS = Pattern.compile("/(Get|List|Search|Await|SendTyping)");
+
     private final MethodDescriptor<Q, R> method;
 
     private Rpc(MethodDescriptor<Q, R> method) {
@@ -197,5 +200,10 @@ public final class Rpc<Q, R> {
 
     MethodDescriptor<Q, R> method() {
         return method;
+    }
+
+    /** Returns true unless the method only reads or signals, so that a new method counts as a change by default. */
+    boolean changesState() {
+        return !READS.matcher(method.getFullMethodName()).find();
     }
 }

@@ -1,6 +1,7 @@
 package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.connect.ConversationName;
+import io.peerlink.cli.connect.History;
 import io.peerlink.cli.output.ResultTables;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -27,14 +28,14 @@ public final class HistoryCommand implements Callable<Integer> {
             names = {"-n", "--limit"},
             paramLabel = "N",
             defaultValue = "20",
-            description = "at most N messages, up to 1000 (default: ${DEFAULT-VALUE})")
+            description = "at most N messages (default: ${DEFAULT-VALUE})")
     private int limit;
 
     @Override
     public Integer call() throws Exception {
         return PeerTask.run(Objects.requireNonNull(spec), PeerTask.opening(true), task -> {
             String conversation = task.await(ConversationName.resolve(task.client(), name));
-            var page = task.await(task.client().history(conversation, before, limit));
+            var page = task.await(History.latest(task.client(), conversation, before, limit));
             task.printer().print(ResultTables.history(page, task.printer().format()));
         });
     }

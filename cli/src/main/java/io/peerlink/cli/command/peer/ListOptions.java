@@ -1,6 +1,5 @@
 package io.peerlink.cli.command.peer;
 
-import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Table;
 import io.peerlink.client.Page;
 import java.util.List;
@@ -44,7 +43,7 @@ final class ListOptions {
             left -= page.items().size();
             cursor = page.cursor();
         } while (!cursor.isEmpty() && left > 0 && !System.out.checkError());
-        if (!cursor.isEmpty() && left <= 0 && task.printer().format() != OutputFormat.JSON) {
+        if (!cursor.isEmpty() && left <= 0) {
             System.err.println("hint: the list continues; use --limit or --all");
         }
     }

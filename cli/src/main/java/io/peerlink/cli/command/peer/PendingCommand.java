@@ -27,6 +27,9 @@ public final class PendingCommand implements Callable<Integer> {
             String whose = peer == null ? task.client().name() : peer;
             task.printer().note(pending.count() + (pending.more() ? " or more" : "") + " waiting for " + whose);
             task.printer().print(ResultTables.pending(pending, task.printer().format()));
+            if (pending.more() || pending.count() > pending.oldest().size()) {
+                System.err.println("hint: only the oldest " + pending.oldest().size() + " are listed");
+            }
         });
     }
 }
