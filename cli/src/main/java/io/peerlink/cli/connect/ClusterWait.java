@@ -5,11 +5,13 @@ import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.PeerLinkException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Waits for a cluster that is down or behind a slow link. */
 public final class ClusterWait {
@@ -27,13 +29,24 @@ public final class ClusterWait {
      * @throws PeerLinkException if the routers reject the client
      */
     public static boolean untilAttached(PeerLinkClient client, Future<?> stop) {
+        return untilAvailable(
+                        limit -> {
+                            client.awaitAttached(limit);
+                            return client;
+                        },
+                        stop)
+                .isPresent();
+    }
+
+    /** Repeats an attempt while it fails with UNAVAILABLE. The attempt must block, preferably for the time that it is given. */
+    static <T> Optional<T> untilAvailable(Function<Duration, T> attempt, Future<?> stop) {
         for (boolean reported = false; !stop.isDone(); reported = true) {
             try {
-                client.awaitAttached(reported ? POLL : QUIET);
+                T result = attempt.apply(reported ? POLL : QUIET);
                 if (reported) {
                     System.err.println("note: connected to the cluster");
                 }
-                return true;
+                return Optional.of(result);
             } catch (PeerLinkException e) {
                 if (e.code() != ErrorCode.UNAVAILABLE) {
                     throw e;
@@ -44,7 +57,7 @@ public final class ClusterWait {
                 }
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     /** Waits for a response. Like the client's own timeouts, the limit does not count transfers over a slow link. */

@@ -3,13 +3,16 @@ package io.peerlink.cli.connect;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.ClientBuilder;
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.identity.ApiToken;
 import io.peerlink.client.identity.Identity;
 import io.peerlink.text.IssuerNames;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 
 /**
@@ -18,6 +21,8 @@ import java.util.function.UnaryOperator;
  * @param id the name from {@code --id}, as typed; empty without that option
  */
 public record PeerClients(TrustPolicy routers, Duration timeout, String id) {
+    private static final Duration NAME_TIMEOUT = Duration.ofSeconds(5);
+
     /** Returns {@code --id}, or throws a usage error if it is missing. */
     public String requireId() {
         if (id.isEmpty()) {
@@ -53,16 +58,51 @@ public record PeerClients(TrustPolicy routers, Duration timeout, String id) {
         return Secrets.peerToken().map(this::tokenClient);
     }
 
+    /**
+     * Returns these settings with the name of the JWT in {@code PEERLINK_TOKEN}, if it needs one. It waits for the cluster without a limit,
+     * and returns empty if {@code stop} completes first.
+     */
+    public Optional<PeerClients> awaitName(Future<?> stop) {
+        Optional<String> jwt = unnamedJwt();
+        return jwt.isEmpty()
+                ? Optional.of(this)
+                : ClusterWait.untilAvailable(limit -> named(askName(jwt.get(), NAME_TIMEOUT)), stop);
+    }
+
+    /** Like {@link #awaitName}, for a command that must start during an outage. It then assumes the default name claim. */
+    public PeerClients assumeName() {
+        return unnamedJwt()
+                .map(jwt -> {
+                    try {
+                        return named(askName(jwt, NAME_TIMEOUT));
+                    } catch (PeerLinkException e) {
+                        if (e.code() != ErrorCode.UNAVAILABLE) {
+                            throw e;
+                        }
+                        return named(JwtText.subject(jwt)
+                                .filter(IssuerNames::isPlain)
+                                .orElse(""));
+                    }
+                })
+                .orElse(this);
+    }
+
+    private Optional<String> unnamedJwt() {
+        return Secrets.peerToken().filter(token -> id.isEmpty() && JwtText.isJwt(token));
+    }
+
+    private PeerClients named(String name) {
+        return new PeerClients(routers, timeout, name);
+    }
+
+    /** Only the routers know which claim of the issuer holds the name. */
+    private String askName(String jwt, Duration limit) {
+        return new ClusterAdmin(routers.servers(), limit, routers.trust()).peerName(jwt);
+    }
+
     private ClientBuilder tokenClient(String text) {
         if (JwtText.isJwt(text)) {
-            String name = id.isEmpty()
-                    ? JwtText.subject(text)
-                            .filter(IssuerNames::isPlain)
-                            .orElseGet(() -> new ClusterAdmin(
-                                            routers.servers(), timeout, routers.trust(), Optional.empty())
-                                    .peerName(text))
-                    : id;
-            return client().fixedJwt(name, text);
+            return client().fixedJwt(id.isEmpty() ? askName(text, timeout) : id, text);
         }
         ApiToken token = ApiToken.of(text);
         if (!id.isEmpty() && !id.equalsIgnoreCase(token.name())) {

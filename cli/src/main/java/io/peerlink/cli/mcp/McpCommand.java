@@ -122,6 +122,7 @@ public final class McpCommand implements Callable<Integer> {
 
     private static PeerLinkClient client(CommonOptions options) {
         ClientBuilder peer = options.peers()
+                .assumeName()
                 .tokenHolder()
                 .orElseGet(() -> EndToEnd.enableIfWritable(
                         options.peers().newPeer(options.peers().requireId()), false));

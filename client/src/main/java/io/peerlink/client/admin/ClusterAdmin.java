@@ -357,7 +357,13 @@ public final class ClusterAdmin {
      * its name. Fails with BAD_TOKEN.
      */
     public String peerName(String token) {
-        return onLeader(leader -> routers.peerName(leader, token));
+        return onLeader(
+                leader -> routers.peerName(leader, token),
+                Set.of(
+                        ErrorCode.NOT_LEADER,
+                        ErrorCode.UNAVAILABLE,
+                        ErrorCode.SHUTTING_DOWN,
+                        ErrorCode.UPGRADE_PENDING));
     }
 
     /**
@@ -496,12 +502,16 @@ public final class ClusterAdmin {
 
     /** Runs a task against the leader. Retries with a newly discovered leader after NOT_LEADER, until the timeout. */
     private <T> T onLeader(Function<String, T> task) {
+        return onLeader(task, Set.of(ErrorCode.NOT_LEADER));
+    }
+
+    private <T> T onLeader(Function<String, T> task, Set<ErrorCode> retried) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
                 return task.apply(awaitLeader().route().address());
             } catch (PeerLinkException e) {
-                if (e.code() != ErrorCode.NOT_LEADER || System.nanoTime() >= deadline) {
+                if (!retried.contains(e.code()) || System.nanoTime() >= deadline) {
                     throw e;
                 }
                 pause();

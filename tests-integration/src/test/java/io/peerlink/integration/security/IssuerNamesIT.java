@@ -61,6 +61,18 @@ final class IssuerNamesIT {
     }
 
     @Test
+    void theCommandLineTakesItsNameFromTheNameClaim() throws Exception {
+        String jwt = STAFF.with("sub-9", "preferred_username", "fay");
+        ProcessBuilder send = ShellProcess.prepare(CLUSTER.servers(), home, "send", "fay", "hello");
+        send.environment().put("PEERLINK_TOKEN", jwt);
+
+        CommandResult.run(send, home, new byte[0]).assertStatus(0);
+
+        assertThat(web.as(jwt).get("/v1/inbox").column("items", "sender", "text"))
+                .containsExactly("fay hello");
+    }
+
+    @Test
     void scpNarrowsTheScopes() {
         WebClient reader = web.as(SHOP.with("reader", "scp", "receive"));
 

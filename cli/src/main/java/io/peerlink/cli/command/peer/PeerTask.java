@@ -2,6 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.connect.ClusterWait;
 import io.peerlink.cli.connect.EndToEnd;
+import io.peerlink.cli.connect.PeerClients;
 import io.peerlink.cli.connect.Secrets;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
@@ -11,6 +12,7 @@ import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.PeerLinkClient;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -62,7 +64,11 @@ final class PeerTask {
             throws Exception {
         CommonOptions options = CommonOptions.of(spec);
         CompletableFuture<Void> refusal = new CompletableFuture<>();
-        try (PeerLinkClient client = options.peers()
+        Optional<PeerClients> peers = options.peers().awaitName(stop);
+        if (peers.isEmpty()) {
+            return ExitCode.OK.number();
+        }
+        try (PeerLinkClient client = peers.get()
                 .start(builder -> settings.apply(builder).connectionListener(event -> noteRefusal(event, refusal)))) {
             if (ClusterWait.untilAttached(client, stop)) {
                 action.run(new PeerTask(options, client, refusal));
