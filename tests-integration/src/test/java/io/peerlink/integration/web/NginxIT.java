@@ -59,6 +59,20 @@ final class NginxIT {
     }
 
     @Test
+    void withoutThePortInTheHostTheConsoleLoadsAndTheApiNamesTheSetting() throws IOException {
+        try (Nginx nginx = new Nginx(directory, plainSite().replace("$http_host", "$host"))) {
+            String origin = "http://" + nginx.address();
+
+            client(nginx).get("/console/peerlink/index.js", "Origin", origin).expect(200);
+            assertThat(client(nginx)
+                            .get("/v1/info", "Origin", origin)
+                            .expect(403)
+                            .text("hint"))
+                    .contains("$http_host");
+        }
+    }
+
+    @Test
     @Tag("long")
     void theConsoleWorksOrNamesTheWrongSetting() throws Exception {
         NodeTests.require();
@@ -68,8 +82,9 @@ final class NginxIT {
 
         try (Nginx complete = new Nginx(directory, site());
                 Nginx withoutUpgrade = new Nginx(directory, site().replace(UPGRADE, ""));
-                Nginx withPassword = new Nginx(directory, site().replace("auth_basic off;", password))) {
-            String urls = Stream.of(complete, withoutUpgrade, withPassword)
+                Nginx withPassword = new Nginx(directory, site().replace("auth_basic off;", password));
+                Nginx withoutPort = new Nginx(directory, site().replace("$http_host", "$host"))) {
+            String urls = Stream.of(complete, withoutUpgrade, withPassword, withoutPort)
                     .map(nginx -> "https://" + nginx.address() + "/peerlink")
                     .collect(Collectors.joining(" "));
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * Keeps web pages of other sites away from the API.
  *
  * <p>CORS alone would only hide responses: a page could still post a form or open a WebSocket. This class therefore
- * refuses every request from an origin that is not allowed. On loopback it also checks the host name, because a page
+ * refuses every API request from an origin that is not allowed. On loopback it also checks the host name, because a page
  * can make its own name resolve to this machine and then counts as the same origin.
  */
 public final class BrowserPolicy {
@@ -50,25 +50,41 @@ public final class BrowserPolicy {
 
     /** Throws {@link Problem} for a forbidden host or origin, and otherwise adds the CORS headers to the response. */
     void check(HttpServerRequest request) {
+        if (!admit(request)) {
+            throw forbidden(
+                    "origin " + Problem.quote(request.getHeader("Origin")),
+                    "list it in web.origins, or make your proxy pass the Host header (nginx: proxy_set_header Host $http_host)");
+        }
+    }
+
+    /**
+     * Like {@link #check}, but another origin only gets no CORS headers. The console's files are public, and behind a proxy that changes the
+     * Host header, its scripts must load to show why the API refuses the page.
+     */
+    void checkFile(HttpServerRequest request) {
+        admit(request);
+    }
+
+    /** Returns whether the origin is allowed, and adds its CORS headers if so. */
+    private boolean admit(HttpServerRequest request) {
         String host = Objects.requireNonNullElse(request.getHeader("Host"), "").toLowerCase(Locale.ROOT);
         if (checksHost && !host.isEmpty() && !isOwn(PORT.matcher(host).replaceFirst(""))) {
             throw forbidden("host " + Problem.quote(host), "use localhost, or list the name in web.hosts");
         }
         String origin = request.getHeader("Origin");
         if (origin == null || origin.equalsIgnoreCase("http://" + host) || origin.equalsIgnoreCase("https://" + host)) {
-            return;
+            return true;
         }
         String name = origin.toLowerCase(Locale.ROOT);
         boolean listed = ownOrigins.contains(name) || web.origins().contains(name);
         if (!listed && !web.origins().contains("*")) {
-            throw forbidden(
-                    "origin " + Problem.quote(origin),
-                    "list it in web.origins, or make your proxy pass the Host header (nginx: proxy_set_header Host $http_host)");
+            return false;
         }
         request.response()
                 .putHeader("Access-Control-Allow-Origin", listed ? origin : "*")
                 .putHeader("Access-Control-Expose-Headers", "Retry-After")
                 .putHeader("Vary", "Origin");
+        return true;
     }
 
     /** Answers a CORS preflight request that passed {@link #check}. */

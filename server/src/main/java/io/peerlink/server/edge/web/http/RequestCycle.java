@@ -78,7 +78,7 @@ final class RequestCycle {
     /** Serves a file of the console, which needs no credential. */
     void serveConsole(Vertx vertx) {
         guarded(() -> {
-            services.browsers().check(request);
+            services.browsers().checkFile(request);
             label = "GET /console";
             if (!request.method().equals(HttpMethod.GET) && !isHead()) {
                 response.putHeader("Allow", "GET, HEAD");
