@@ -19,13 +19,13 @@ public final class ExportLines {
     }
 
     public void profile(String peer, Optional<Profile> profile, boolean presenceHidden) {
-        write("profile", ChatTables.ownProfile(peer, profile, presenceHidden, OutputFormat.JSON));
+        write(EventType.PROFILE, ChatTables.ownProfile(peer, profile, presenceHidden, OutputFormat.JSON));
     }
 
     /** @param kind {@code group} or {@code queue} */
     public void membership(String kind, String name, Optional<GroupMember> member) {
         write(
-                "membership",
+                EventType.MEMBERSHIP,
                 new Table(
                         List.of(kind, "role", "since"),
                         List.of(List.of(
@@ -35,24 +35,24 @@ public final class ExportLines {
     }
 
     public void blocked(String peer) {
-        write("blocked", ResultTables.blocked(List.of(peer)));
+        write(EventType.BLOCKED, ResultTables.blocked(List.of(peer)));
     }
 
     public void scheduled(Schedule schedule) {
-        write("scheduled", OutboxViews.schedules(List.of(schedule), OutputFormat.JSON));
+        write(EventType.SCHEDULED, OutboxViews.schedules(List.of(schedule), OutputFormat.JSON));
     }
 
     public void message(HistoryMessage message) {
-        write("message", Printer.json(OutputEvent.Received.of(message)));
+        write(EventType.MESSAGE, Printer.json(OutputEvent.Received.of(message)));
     }
 
-    private void write(String type, Table row) {
+    private void write(EventType type, Table row) {
         write(type, row.json(row.rows().get(0)));
     }
 
-    private void write(String type, JsonObject fields) {
+    private void write(EventType type, JsonObject fields) {
         JsonObject line = new JsonObject();
-        line.addProperty("type", type);
+        line.addProperty("type", type.json());
         fields.remove("type");
         fields.asMap().forEach(line::add);
         lines.accept(Printer.line(line));

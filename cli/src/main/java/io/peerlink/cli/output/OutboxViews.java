@@ -15,7 +15,7 @@ public final class OutboxViews {
 
     public static OutputEvent scheduled(Schedule schedule) {
         return new Described(
-                "scheduled",
+                EventType.SCHEDULED,
                 "Scheduled " + schedule.id() + " for " + schedule.dueAt(),
                 List.of(
                         "schedule",
@@ -31,13 +31,13 @@ public final class OutboxViews {
         String id = Long.toString(schedule.id());
         return schedule.failure()
                 .map(error -> failed(schedule.id(), error))
-                .orElseGet(
-                        () -> new Described("schedule_cancelled", "Cancelled schedule " + id, List.of("schedule", id)));
+                .orElseGet(() -> new Described(
+                        EventType.SCHEDULE_CANCELLED, "Cancelled schedule " + id, List.of("schedule", id)));
     }
 
     private static OutputEvent failed(long schedule, PeerLinkException error) {
         return new Described(
-                "schedule_failed",
+                EventType.SCHEDULE_FAILED,
                 "Schedule " + schedule + " failed: " + error.getMessage(),
                 List.of(
                         "schedule",
@@ -75,17 +75,17 @@ public final class OutboxViews {
             return Optional.of(
                     first.equals(last)
                             ? new Described(
-                                    "retracted",
+                                    EventType.RETRACTED,
                                     "Retracted " + last + " from " + range.sender(),
                                     List.of("id", last, "sender", range.sender()))
                             : new Described(
-                                    "retracted",
+                                    EventType.RETRACTED,
                                     "Retracted all messages from " + range.sender() + " in " + range.conversation(),
                                     List.of("id", last, "first_id", first, "sender", range.sender())));
         }
         if (notice instanceof Notice.ScheduleSent sent) {
             return Optional.of(new Described(
-                    "schedule_sent",
+                    EventType.SCHEDULE_SENT,
                     "Schedule " + sent.schedule() + " sent as " + sent.message(),
                     List.of(
                             "schedule",

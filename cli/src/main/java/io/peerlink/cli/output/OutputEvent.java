@@ -13,10 +13,11 @@ import java.util.Optional;
 /**
  * An event that a command reports to the user, such as a received message or a receipt.
  *
- * <p>{@link Printer} renders each event as one line of text or JSON. For most events, the JSON {@code type} is the
- * record name in lower case, so renaming a record changes the output.
+ * <p>{@link Printer} renders each event as one line of text or JSON.
  */
 public sealed interface OutputEvent {
+    EventType type();
+
     /**
      * A message was received.
      *
@@ -31,6 +32,11 @@ public sealed interface OutputEvent {
             boolean again,
             Body body)
             implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.RECEIVED;
+        }
+
         public static Received of(HistoryMessage message) {
             return new Received(
                     message.id(),
@@ -55,7 +61,12 @@ public sealed interface OutputEvent {
     }
 
     /** A sent message is durable on a majority of routers. */
-    record Sent(MessageId id, String to, int recipients) implements OutputEvent {}
+    record Sent(MessageId id, String to, int recipients) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.SENT;
+        }
+    }
 
     /**
      * The state of a sent message changed for one recipient.
@@ -71,6 +82,11 @@ public sealed interface OutputEvent {
             Optional<io.peerlink.client.Failure> failure,
             boolean job)
             implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.of(kind);
+        }
+
         /** Creates an event for a message that is not a job and has not failed. */
         public StateChanged(MessageId id, Receipt.Kind kind, String peer, Instant at, String which) {
             this(id, kind, peer, at, which, Optional.empty(), false);
@@ -87,20 +103,39 @@ public sealed interface OutputEvent {
      *
      * @param fields the JSON fields after {@code type}, as alternating names and values
      */
-    record Described(String type, String text, List<Object> fields) implements OutputEvent {}
+    record Described(EventType type, String text, List<Object> fields) implements OutputEvent {}
 
-    record Registered(String name) implements OutputEvent {}
+    record Registered(String name) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.REGISTERED;
+        }
+    }
 
-    record GroupCreated(String group) implements OutputEvent {}
+    record GroupCreated(String group) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.GROUP_CREATED;
+        }
+    }
 
-    record QueueCreated(String queue) implements OutputEvent {}
+    record QueueCreated(String queue) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.QUEUE_CREATED;
+        }
+    }
 
-    /** Dead letters were retried or purged, as {@code what} says. */
-    record DeadLettersChanged(String what, String queue, long count) implements OutputEvent {}
+    /** Dead letters were retried or purged, as {@code type} says. */
+    record DeadLettersChanged(EventType type, String queue, long count) implements OutputEvent {}
 
     /** A program ran for a job or a message. */
     record Handled(MessageId id, Result result, int attempt, String reason) implements OutputEvent {
-        /** The name in lower case is the JSON type. */
+        @Override
+        public EventType type() {
+            return EventType.of(result);
+        }
+
         public enum Result {
             CONFIRMED,
             ATTEMPT_FAILED,
@@ -108,31 +143,50 @@ public sealed interface OutputEvent {
         }
     }
 
-    record Joined(String group) implements OutputEvent {}
+    record Joined(String group) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.JOINED;
+        }
+    }
 
-    record Left(String group) implements OutputEvent {}
+    record Left(String group) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.LEFT_GROUP;
+        }
+    }
 
     /**
      * A group or a peer was changed.
      *
-     * @param what the action in the past tense, such as "Invited"
      * @param whom the affected peer; empty if the change concerns the whole group
      * @param group empty if the change concerns only a peer
      */
-    record Changed(String what, String whom, String group) implements OutputEvent {
+    record Changed(EventType type, String whom, String group) implements OutputEvent {
         @Override
         public String toString() {
             String object = whom.isEmpty() ? group : whom;
             String place = whom.isEmpty() || group.isEmpty() ? "" : " (" + group + ")";
-            return what + " " + object + place;
+            return type.verb() + " " + object + place;
         }
     }
 
     /** This peer marked a conversation as read. */
-    record MarkedRead(String conversation) implements OutputEvent {}
+    record MarkedRead(String conversation) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.MARKED_READ;
+        }
+    }
 
     /** Another peer's key was pinned. */
-    record KeyAccepted(String peer, String fingerprint) implements OutputEvent {}
+    record KeyAccepted(String peer, String fingerprint) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.KEY_ACCEPTED;
+        }
+    }
 
     /**
      * A command failed.
@@ -141,6 +195,11 @@ public sealed interface OutputEvent {
      * @param to the recipient of the failed message; empty for other failures
      */
     record Failed(Failure failure, int line, String to) implements OutputEvent {
+        @Override
+        public EventType type() {
+            return EventType.ERROR;
+        }
+
         public Failed(Failure failure) {
             this(failure, 0, "");
         }

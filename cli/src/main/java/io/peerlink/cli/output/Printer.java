@@ -20,7 +20,6 @@ import io.peerlink.cli.output.OutputEvent.Sent;
 import io.peerlink.cli.output.OutputEvent.StateChanged;
 import io.peerlink.client.Encryption;
 import io.peerlink.client.Receipt;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Prints events and tables line by line in one format. Thread-safe, because both the command and the client's callbacks print events. */
@@ -137,7 +136,8 @@ public final class Printer {
             return "Queue " + created.queue() + " created";
         }
         if (event instanceof DeadLettersChanged changed) {
-            return changed.what() + " " + changed.count() + (changed.count() == 1 ? " dead letter" : " dead letters");
+            return changed.type().verb() + " " + changed.count()
+                    + (changed.count() == 1 ? " dead letter" : " dead letters");
         }
         if (event instanceof Registered registered) {
             return "Registered " + registered.name();
@@ -188,7 +188,7 @@ public final class Printer {
 
     static JsonObject json(OutputEvent event) {
         JsonObject object = new JsonObject();
-        object.addProperty("type", event.getClass().getSimpleName().toLowerCase(Locale.ROOT));
+        object.addProperty("type", event.type().json());
         if (event instanceof Received received) {
             object.addProperty("id", received.id().toString());
             object.addProperty("sender", received.sender());
@@ -213,7 +213,6 @@ public final class Printer {
             object.addProperty("to", sent.to());
             object.addProperty("recipients", sent.recipients());
         } else if (event instanceof StateChanged changed) {
-            object.addProperty("type", word(changed.kind()));
             object.addProperty("id", changed.id().toString());
             object.addProperty("peer", changed.peer());
             object.addProperty("at", changed.at().toString());
@@ -225,21 +224,17 @@ public final class Printer {
                 object.addProperty("job", true);
             }
         } else if (event instanceof Handled handled) {
-            object.addProperty("type", word(handled.result()));
             object.addProperty("id", handled.id().toString());
             object.addProperty("attempt", handled.attempt());
             if (!handled.reason().isEmpty()) {
                 object.addProperty("reason", handled.reason());
             }
         } else if (event instanceof QueueCreated created) {
-            object.addProperty("type", "queue_created");
             object.addProperty("queue", created.queue());
         } else if (event instanceof DeadLettersChanged changed) {
-            object.addProperty("type", changed.what().toLowerCase(Locale.ROOT));
             object.addProperty("queue", changed.queue());
             object.addProperty("count", changed.count());
         } else if (event instanceof OutputEvent.Described described) {
-            object.addProperty("type", described.type());
             for (int i = 0; i < described.fields().size(); i += 2) {
                 object.add(
                         (String) described.fields().get(i),
@@ -252,10 +247,8 @@ public final class Printer {
         } else if (event instanceof Joined joined) {
             object.addProperty("group", joined.group());
         } else if (event instanceof Left left) {
-            object.addProperty("type", "left_group");
             object.addProperty("group", left.group());
         } else if (event instanceof Changed changed) {
-            object.addProperty("type", changed.what().toLowerCase(Locale.ROOT).replace(' ', '_'));
             if (!changed.group().isEmpty()) {
                 object.addProperty("group", changed.group());
             }
@@ -265,7 +258,6 @@ public final class Printer {
         } else if (event instanceof MarkedRead read) {
             object.addProperty("conversation", read.conversation());
         } else if (event instanceof KeyAccepted accepted) {
-            object.addProperty("type", "key_accepted");
             object.addProperty("peer", accepted.peer());
             object.addProperty("fingerprint", accepted.fingerprint());
         } else if (event instanceof Failed failed) {
@@ -275,7 +267,6 @@ public final class Printer {
     }
 
     private static void error(JsonObject object, Failed failed) {
-        object.addProperty("type", "error");
         object.addProperty("code", failed.failure().code());
         object.addProperty("message", failed.failure().message());
         object.addProperty("hint", failed.failure().hint());
@@ -285,9 +276,5 @@ public final class Printer {
         if (!failed.to().isEmpty()) {
             object.addProperty("to", failed.to());
         }
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,8 +1,10 @@
 package io.peerlink.cli.shell;
 
+import io.peerlink.cli.connect.History;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.ChatTables;
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.QueueTables;
@@ -209,7 +211,7 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.invite(peer),
-                new OutputEvent.Changed("Invited", lowerCase(peer), lowerCase(group)));
+                new OutputEvent.Changed(EventType.INVITED, lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "REMOVE", aliases = "KICK", header = "Remove a peer from a group.")
@@ -217,7 +219,7 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.remove(peer),
-                new OutputEvent.Changed("Removed", lowerCase(peer), lowerCase(group)));
+                new OutputEvent.Changed(EventType.REMOVED, lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "BAN", header = "Remove a peer and prevent it from rejoining.")
@@ -225,7 +227,7 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.ban(peer),
-                new OutputEvent.Changed("Banned", lowerCase(peer), lowerCase(group)));
+                new OutputEvent.Changed(EventType.BANNED, lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "UNBAN", header = "Lift a peer's ban.")
@@ -233,7 +235,7 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.unban(peer),
-                new OutputEvent.Changed("Unbanned", lowerCase(peer), lowerCase(group)));
+                new OutputEvent.Changed(EventType.UNBANNED, lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "ROLE", header = "Set a role: reader, member, admin or owner.")
@@ -244,7 +246,7 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.setRole(peer, role),
-                new OutputEvent.Changed("Made " + lowerCase(role.name()), lowerCase(peer), lowerCase(group)));
+                new OutputEvent.Changed(EventType.of(role), lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "TRANSFER", header = "Transfer ownership to another member.")
@@ -252,12 +254,13 @@ final class ShellCommands {
         session.manage(
                 group,
                 managed -> managed.handOver(peer),
-                new OutputEvent.Changed("Made owner", lowerCase(peer), lowerCase(group)));
+                new OutputEvent.Changed(EventType.MADE_OWNER, lowerCase(peer), lowerCase(group)));
     }
 
     @Command(name = "DELETE_GROUP", header = "Delete a group that you own.")
     void deleteGroup(@Parameters(paramLabel = "GROUP") String group) {
-        session.manage(group, managed -> managed.delete(), new OutputEvent.Changed("Deleted", "", lowerCase(group)));
+        session.manage(
+                group, managed -> managed.delete(), new OutputEvent.Changed(EventType.DELETED, "", lowerCase(group)));
     }
 
     @Command(name = "INVITATIONS", header = "List your invitations (LEAVE_GROUP declines).")
@@ -312,7 +315,7 @@ final class ShellCommands {
             @Parameters(index = "1", arity = "0..1", paramLabel = "N", defaultValue = HISTORY_LIMIT) int limit) {
         String conversation = session.conversation(name);
         printer.print(ResultTables.history(
-                session.query(client -> client.history(conversation, 0, limit)), printer.format()));
+                session.query(client -> History.latest(client, conversation, 0, limit)), printer.format()));
     }
 
     @Command(name = "GROUPS", header = "List your groups.")

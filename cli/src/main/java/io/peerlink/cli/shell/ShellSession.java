@@ -5,6 +5,7 @@ import io.peerlink.cli.connect.ConversationName;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.error.Failure;
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutboxViews;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.Printer;
@@ -325,7 +326,7 @@ final class ShellSession implements AutoCloseable {
     void setBlocked(String peer, boolean blocked) {
         submitAndPrint(
                 () -> blocked ? client().block(peer) : client().unblock(peer),
-                any -> new OutputEvent.Changed(blocked ? "Blocked" : "Unblocked", lowerCase(peer), ""));
+                any -> new OutputEvent.Changed(blocked ? EventType.BLOCKED : EventType.UNBLOCKED, lowerCase(peer), ""));
     }
 
     void joinGroup(String group) {

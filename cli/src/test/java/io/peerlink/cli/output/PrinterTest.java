@@ -242,11 +242,11 @@ final class PrinterTest {
         all.add(new OutputEvent.KeyAccepted("bob", "SHA256:AA"));
         all.add(new OutputEvent.QueueCreated("jobs"));
         all.add(OutboxViews.notice(new Notice.ScheduleSent(1, ID, AT)).orElseThrow());
-        all.add(new OutputEvent.DeadLettersChanged("Retried", "jobs", 2));
+        all.add(new OutputEvent.DeadLettersChanged(EventType.RETRIED, "jobs", 2));
         all.add(new OutputEvent.Handled(ID, OutputEvent.Handled.Result.ATTEMPT_FAILED, 1, "exit status 1"));
         all.add(new OutputEvent.StateChanged(
                 ID, Receipt.Kind.FAILED, "bob", AT, "", Optional.of(new io.peerlink.client.Failure("no", 2)), true));
-        all.add(new OutputEvent.Changed("Invited", "bob", "team"));
+        all.add(new OutputEvent.Changed(EventType.INVITED, "bob", "team"));
         all.add(new OutputEvent.Failed(new Failure(ExitCode.FAILED, "FAILED", "so", ""), 7, "bob"));
         Printer printer = new Printer(OutputFormat.JSON, true, new Theme(Ansi.OFF), lines::add);
         all.forEach(printer::print);

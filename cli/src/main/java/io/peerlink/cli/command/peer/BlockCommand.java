@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.ResultTables;
 import java.util.Locale;
@@ -32,7 +33,7 @@ public final class BlockCommand implements Runnable {
     int add(@Parameters(paramLabel = "PEER") String peer) throws Exception {
         return PeerTask.run(spec(), task -> {
             task.await(task.client().block(peer));
-            task.printer().print(new OutputEvent.Changed("Blocked", peer.toLowerCase(Locale.ROOT), ""));
+            task.printer().print(new OutputEvent.Changed(EventType.BLOCKED, peer.toLowerCase(Locale.ROOT), ""));
         });
     }
 
@@ -40,7 +41,7 @@ public final class BlockCommand implements Runnable {
     int remove(@Parameters(paramLabel = "PEER") String peer) throws Exception {
         return PeerTask.run(spec(), task -> {
             task.await(task.client().unblock(peer));
-            task.printer().print(new OutputEvent.Changed("Unblocked", peer.toLowerCase(Locale.ROOT), ""));
+            task.printer().print(new OutputEvent.Changed(EventType.UNBLOCKED, peer.toLowerCase(Locale.ROOT), ""));
         });
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.cli.command.peer;
 
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -28,7 +29,9 @@ public final class EraseCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         return PeerTask.run(Objects.requireNonNull(spec), task -> {
             task.await(task.client().erase(confirm));
-            task.printer().print(new OutputEvent.Changed("Erased", task.client().name(), ""));
+            task.printer()
+                    .print(new OutputEvent.Changed(
+                            EventType.ERASED, task.client().name(), ""));
         });
     }
 }

@@ -1,6 +1,7 @@
 package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.output.ApplicationTables;
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.ResultTables;
 import io.peerlink.client.GroupChange;
@@ -137,7 +138,7 @@ public final class GroupCommand implements Runnable {
     @Command(header = "Invite a peer to a group.")
     int invite(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
-        return manage("Invited", group, peer, managed -> managed.invite(peer));
+        return manage(EventType.INVITED, group, peer, managed -> managed.invite(peer));
     }
 
     @Command(header = "List your pending invitations; \"leave\" declines one.")
@@ -151,19 +152,19 @@ public final class GroupCommand implements Runnable {
     @Command(header = "Remove a member or withdraw an invitation.")
     int remove(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
-        return manage("Removed", group, peer, managed -> managed.remove(peer));
+        return manage(EventType.REMOVED, group, peer, managed -> managed.remove(peer));
     }
 
     @Command(header = "Remove a peer and prevent it from rejoining.")
     int ban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
-        return manage("Banned", group, peer, managed -> managed.ban(peer));
+        return manage(EventType.BANNED, group, peer, managed -> managed.ban(peer));
     }
 
     @Command(header = "Lift a peer's ban.")
     int unban(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
-        return manage("Unbanned", group, peer, managed -> managed.unban(peer));
+        return manage(EventType.UNBANNED, group, peer, managed -> managed.unban(peer));
     }
 
     @Command(header = "Set a member's role: reader, member, admin or owner.")
@@ -172,23 +173,22 @@ public final class GroupCommand implements Runnable {
             @Parameters(paramLabel = "PEER") String peer,
             @Parameters(paramLabel = "ROLE") GroupRole role)
             throws Exception {
-        return manage(
-                "Made " + role.name().toLowerCase(Locale.ROOT), group, peer, managed -> managed.setRole(peer, role));
+        return manage(EventType.of(role), group, peer, managed -> managed.setRole(peer, role));
     }
 
     @Command(header = "Make another member an owner and yourself an admin.")
     int transfer(@Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "PEER") String peer)
             throws Exception {
-        return manage("Made owner", group, peer, managed -> managed.handOver(peer));
+        return manage(EventType.MADE_OWNER, group, peer, managed -> managed.handOver(peer));
     }
 
     @Command(header = "Delete a group. Sent messages are still delivered; the name stays reserved.")
     int delete(@Parameters(paramLabel = "GROUP") String group) throws Exception {
-        return manage("Deleted", group, "", ManagedGroup::delete);
+        return manage(EventType.DELETED, group, "", ManagedGroup::delete);
     }
 
     private int manage(
-            String done, String group, String peer, Function<ManagedGroup, CompletableFuture<GroupChange>> change)
+            EventType done, String group, String peer, Function<ManagedGroup, CompletableFuture<GroupChange>> change)
             throws Exception {
         return PeerTask.run(spec(), task -> {
             var changed = task.await(change.apply(task.client().manage(group)));

@@ -3,6 +3,7 @@ package io.peerlink.cli.command.peer;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.ChatTables;
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.client.Chat;
@@ -68,25 +69,26 @@ public final class ProfileCommand implements Callable<Integer> {
                     String description,
             @Option(names = "--tag", paramLabel = "TAG", split = ",", description = "up to 16 tags") @Nullable List<String> tags)
             throws Exception {
-        return change("Listed", chat -> chat.setProfile(displayName, description, tags == null ? List.of() : tags));
+        return change(
+                EventType.LISTED, chat -> chat.setProfile(displayName, description, tags == null ? List.of() : tags));
     }
 
     @Command(header = "Remove yourself from the directory.")
     int remove() throws Exception {
-        return change("Unlisted", Chat::removeProfile);
+        return change(EventType.UNLISTED, Chat::removeProfile);
     }
 
     @Command(name = "hide-presence", header = "Hide your presence and typing from other peers.")
     int hidePresence() throws Exception {
-        return change("Hid presence of", chat -> chat.hidePresence(true));
+        return change(EventType.HID_PRESENCE_OF, chat -> chat.hidePresence(true));
     }
 
     @Command(name = "show-presence", header = "Let other peers see your presence and typing.")
     int showPresence() throws Exception {
-        return change("Showed presence of", chat -> chat.hidePresence(false));
+        return change(EventType.SHOWED_PRESENCE_OF, chat -> chat.hidePresence(false));
     }
 
-    private int change(String done, Function<Chat, CompletableFuture<Void>> change) throws Exception {
+    private int change(EventType done, Function<Chat, CompletableFuture<Void>> change) throws Exception {
         return PeerTask.run(Objects.requireNonNull(spec), task -> {
             task.await(change.apply(task.client().chat()));
             task.printer().print(new OutputEvent.Changed(done, task.client().name(), ""));

@@ -2,6 +2,7 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.QueueTables;
 import io.peerlink.client.JobStatus;
@@ -137,25 +138,23 @@ public final class QueueCommand implements Runnable {
         QueueUpdate update = QueueUpdate.none();
         update = maxAttempts == null ? update : update.withMaxAttempts(maxAttempts);
         update = lease == null ? update : update.withLease(lease);
-        return apply("Updated", name, backoff == null ? update : update.withBackoff(backoff));
+        return apply(EventType.UPDATED, name, backoff == null ? update : update.withBackoff(backoff));
     }
 
     @Command(header = "Stop leasing jobs. The queue still accepts jobs, and running jobs can finish.")
     int pause(@Parameters(paramLabel = "QUEUE") String name) throws Exception {
-        return apply("Paused", name, QueueUpdate.none().withPaused(true));
+        return apply(EventType.PAUSED, name, QueueUpdate.none().withPaused(true));
     }
 
     @Command(header = "Lease jobs again after a pause.")
     int resume(@Parameters(paramLabel = "QUEUE") String name) throws Exception {
-        return apply("Resumed", name, QueueUpdate.none().withPaused(false));
+        return apply(EventType.RESUMED, name, QueueUpdate.none().withPaused(false));
     }
 
-    private int apply(String done, String name, QueueUpdate update) throws Exception {
+    private int apply(EventType done, String name, QueueUpdate update) throws Exception {
         return PeerTask.run(spec(), task -> {
             String queue = task.await(task.client().queue(name).update(update)).name();
-            task.printer()
-                    .print(new OutputEvent.Described(
-                            done.toLowerCase(Locale.ROOT), done + " " + queue, List.of("queue", queue)));
+            task.printer().print(new OutputEvent.Described(done, done.verb() + " " + queue, List.of("queue", queue)));
         });
     }
 
@@ -202,7 +201,7 @@ public final class QueueCommand implements Runnable {
             @Parameters(index = "0", paramLabel = "QUEUE") String name,
             @Parameters(index = "1..*", paramLabel = "ID", description = IDS) @Nullable List<String> ids)
             throws Exception {
-        return change("Retried", name, ids, WorkQueue::retry, WorkQueue::retry);
+        return change(EventType.RETRIED, name, ids, WorkQueue::retry, WorkQueue::retry);
     }
 
     @Command(header = "Discard dead letters, or cancel the waiting jobs.")
@@ -215,7 +214,7 @@ public final class QueueCommand implements Runnable {
             @Parameters(index = "1..*", paramLabel = "ID", description = IDS) @Nullable List<String> ids)
             throws Exception {
         if (!waiting) {
-            return change("Purged", name, ids, WorkQueue::purge, WorkQueue::purge);
+            return change(EventType.PURGED, name, ids, WorkQueue::purge, WorkQueue::purge);
         }
         if (ids != null) {
             throw new IllegalArgumentException("--waiting takes no ids; cancel one job with peerlink cancel");
@@ -225,14 +224,14 @@ public final class QueueCommand implements Runnable {
             long count = task.await(queue.purgeWaiting());
             task.printer()
                     .print(new OutputEvent.Described(
-                            "jobs_cancelled",
+                            EventType.JOBS_CANCELLED,
                             "Cancelled " + count + (count == 1 ? " waiting job" : " waiting jobs"),
                             List.of("queue", queue.name(), "count", count)));
         });
     }
 
     private int change(
-            String done,
+            EventType done,
             String name,
             @Nullable List<String> ids,
             Function<WorkQueue, CompletableFuture<Long>> all,

@@ -4,6 +4,7 @@ import io.peerlink.cli.connect.EndToEnd;
 import io.peerlink.cli.connect.KeyPublication;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.options.CommonOptions;
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.client.ClientBuilder;
 import io.peerlink.client.ErrorCode;
@@ -50,7 +51,8 @@ public final class RotateKeyCommand implements Callable<Integer> {
         }
         Identity.adoptNext(directory, name);
         publishKey(options, name);
-        options.printer().print(new OutputEvent.Changed("New key for", name.toLowerCase(java.util.Locale.ROOT), ""));
+        options.printer()
+                .print(new OutputEvent.Changed(EventType.NEW_KEY_FOR, name.toLowerCase(java.util.Locale.ROOT), ""));
         return ExitCode.OK.number();
     }
 

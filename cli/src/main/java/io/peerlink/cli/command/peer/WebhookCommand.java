@@ -3,6 +3,7 @@ package io.peerlink.cli.command.peer;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.ApplicationTables;
+import io.peerlink.cli.output.EventType;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.client.Webhook;
 import java.time.Duration;
@@ -111,7 +112,8 @@ public final class WebhookCommand implements Runnable {
                         "check that the leader can reach the endpoint, and that it responds with 2xx");
             }
             task.printer()
-                    .print(new OutputEvent.Described("webhook_tested", "The endpoint accepted the post", List.of()));
+                    .print(new OutputEvent.Described(
+                            EventType.WEBHOOK_TESTED, "The endpoint accepted the post", List.of()));
         });
     }
 
@@ -124,13 +126,14 @@ public final class WebhookCommand implements Runnable {
     int remove(@Mixin Selection selection) throws Exception {
         return PeerTask.run(spec(), task -> {
             task.await(selection.of(task).remove());
-            task.printer().print(new OutputEvent.Described("webhook_removed", "Removed the webhook", List.of()));
+            task.printer()
+                    .print(new OutputEvent.Described(EventType.WEBHOOK_REMOVED, "Removed the webhook", List.of()));
         });
     }
 
     private static void printSecret(PeerTask task, CompletableFuture<String> pending) throws InterruptedException {
         String secret = task.await(pending);
-        task.printer().print(new OutputEvent.Described("webhook_secret", secret, List.of("secret", secret)));
+        task.printer().print(new OutputEvent.Described(EventType.WEBHOOK_SECRET, secret, List.of("secret", secret)));
     }
 
     private CommandSpec spec() {
