@@ -22,10 +22,11 @@ import java.util.List;
 public final class CliLogging extends ContextAwareBase implements Configurator {
     private static final String ENABLED_PROPERTY = "peerlink.log.command";
 
-    /** Loggers whose warnings users see: trust on first use, an unpublished key, a reset list file, a delivery gap. */
+    /** Loggers whose warnings users see: trust on first use, an unpublished key, a reset list file, a delivery gap, a past time. */
     private static final List<String> USER_WARNING_LOGGERS = List.of(
             "io.peerlink.client.session.TofuTrustManager",
             "io.peerlink.client.DeliveryGap",
+            "io.peerlink.client.Schedules",
             "io.peerlink.cli.connect.KeyPublication",
             "io.peerlink.client.identity.LineFile");
 

@@ -44,15 +44,20 @@ import io.peerlink.cli.output.OutputFormat;
 import io.peerlink.cli.output.Printer;
 import io.peerlink.cli.output.TerminalText;
 import io.peerlink.cli.shell.ShellCommand;
+import io.peerlink.text.Durations;
+import io.peerlink.text.Times;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +173,7 @@ public final class PeerLinkCli {
                 // A text may begin with an @.
                 .setExpandAtFiles(false)
                 .registerConverter(Duration.class, PeerLinkCli::parseDuration)
+                .registerConverter(Instant.class, PeerLinkCli::parseTime)
                 .setExecutionStrategy(parsed -> {
                     if (!Arguments.areDecoded(args)) {
                         Failure failure = Failure.of(Arguments.malformed());
@@ -204,10 +210,15 @@ public final class PeerLinkCli {
 
     /** For any other exception type, picocli would include the class name in the error message. */
     private static Duration parseDuration(String text) {
+        return Durations.parse(text)
+                .orElseThrow(() -> new TypeConversionException("'" + text + "' is not a duration; " + Durations.HINT));
+    }
+
+    private static Instant parseTime(String text) {
         try {
-            return Durations.parse(text);
+            return Times.parse(text, Optional.of(ZoneId.systemDefault()));
         } catch (IllegalArgumentException e) {
-            throw new TypeConversionException(e.getMessage());
+            throw new TypeConversionException("'" + text + "' " + e.getMessage() + "; " + Times.hint());
         }
     }
 

@@ -1,17 +1,13 @@
 package io.peerlink.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.peerlink.cli.error.Failure;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
-import java.time.Duration;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class FailureTest {
     @ParameterizedTest
@@ -25,17 +21,5 @@ final class FailureTest {
         assertThat(failure.exitCode().number()).isEqualTo(exitCode);
         assertThat(failure.code()).isEqualTo(code.name());
         assertThat(failure.hint()).isEqualTo("what to do");
-    }
-
-    @Test
-    void parsesDurations() {
-        assertThat(Durations.parse("500ms")).isEqualTo(Duration.ofMillis(500));
-        assertThat(Durations.parse("2d")).isEqualTo(Duration.ofDays(2));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "10", "s", "-1s", "1 s", "1.5s", "9999999999999s"})
-    void invalidDurationErrorShowsAnExample(String text) {
-        assertThatThrownBy(() -> Durations.parse(text)).hasMessageContaining("500ms");
     }
 }

@@ -7,6 +7,7 @@ import io.peerlink.protocol.v1.ScheduleSelection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends messages and jobs at a later time. Obtain an instance from {@link PeerLinkClient#schedules}. Thread-safe.
@@ -44,6 +45,9 @@ public final class Schedules {
     public CompletableFuture<Schedule> sendAt(OutgoingMessage message, Instant time) {
         if (time.isAfter(Instant.ofEpochMilli(Long.MAX_VALUE - 1))) {
             return badSchedule("a message can be scheduled at most 365 days ahead: " + time);
+        }
+        if (time.isBefore(Instant.now())) {
+            LoggerFactory.getLogger(Schedules.class).warn("{} is in the past, so the message is sent now", time);
         }
         long atMs = time.isBefore(Instant.EPOCH) ? 0 : time.plusNanos(999_999).toEpochMilli();
         return client.schedule(

@@ -1,5 +1,6 @@
 package io.peerlink.cli.mcp;
 
+import io.peerlink.text.Durations;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -65,9 +66,24 @@ record Parameter(
                 .optional();
     }
 
+    /** An optional number of seconds. Agents also send text such as "10m", which counts although the schema does not offer it. */
+    static Parameter seconds(String name, String description, long min, long max) {
+        Parameter number = integer(name, description, min, max);
+        return new Parameter(
+                name,
+                false,
+                number.schema,
+                number.expected + ", or a duration in that range such as \"30s\"",
+                value -> value instanceof String text
+                        ? Durations.parse(text)
+                                .filter(time -> number.accepts.test(time.toMillis() / 1000.0))
+                                .isPresent()
+                        : number.accepts.test(value));
+    }
+
     /** See {@link ToolCall#waitLeft}. The maximum is below the 60 seconds after which MCP clients give up. */
     static Parameter waitSeconds() {
-        return integer(
+        return seconds(
                 "wait_seconds",
                 "How long to wait. Default: " + ToolCall.WAIT_SECONDS_DEFAULT + ".",
                 0,

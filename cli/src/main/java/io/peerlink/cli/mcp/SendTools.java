@@ -20,7 +20,7 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
     List<Tool> tools() {
         Parameter to = Parameter.word("to", "The name of a peer, or of a group or queue that you have joined.");
         Parameter text = Parameter.text("text", "The message.");
-        Parameter ttl = Parameter.integer(
+        Parameter ttl = Parameter.seconds(
                 "ttl_seconds",
                 "Discard the message if it is not confirmed in this time. Default: the cluster's maximum.",
                 1,
@@ -36,7 +36,7 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
                         Parameter.word("in_reply_to", "The id of a message that this one answers.")
                                 .optional(),
                         ttl,
-                        Parameter.integer(
+                        Parameter.seconds(
                                 "delay_seconds",
                                 "Send it after this time. The result has a schedule in place of an id.",
                                 0,
@@ -68,8 +68,7 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
         if (!call.has("delay_seconds")) {
             return sent(submit(call));
         }
-        return schedule(call.await(
-                client.schedules().sendAfter(admit(call), Duration.ofSeconds(call.number("delay_seconds", 0)))));
+        return schedule(call.await(client.schedules().sendAfter(admit(call), call.seconds("delay_seconds", 0))));
     }
 
     private Fields cancel(ToolCall call) throws InterruptedException {
@@ -102,7 +101,7 @@ record SendTools(PeerLinkClient client, Mailbox mailbox, MessageLookup lookup, M
             message = message.inReplyTo(call.id("in_reply_to"));
         }
         if (call.has("ttl_seconds")) {
-            message = message.withTtl(Duration.ofSeconds(call.number("ttl_seconds", 0)));
+            message = message.withTtl(call.seconds("ttl_seconds", 0));
         }
         sends.acquire();
         return message;

@@ -1,6 +1,7 @@
 package io.peerlink.cli.mcp;
 
 import io.peerlink.client.MessageId;
+import io.peerlink.text.Durations;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -77,6 +78,10 @@ final class ToolCall {
         return arguments.get(name) instanceof Number number ? number.longValue() : fallback;
     }
 
+    Duration seconds(String name, long fallback) {
+        return Durations.parse(text(name)).orElse(Duration.ofSeconds(number(name, fallback)));
+    }
+
     int integer(String name, int fallback) {
         return Math.toIntExact(number(name, fallback));
     }
@@ -95,7 +100,7 @@ final class ToolCall {
 
     /** Returns the rest of {@code wait_seconds}, counted from the start of the call. It is zero after a cancellation. */
     Duration waitLeft() {
-        return left(Duration.ofSeconds(number("wait_seconds", WAIT_SECONDS_DEFAULT)));
+        return left(seconds("wait_seconds", WAIT_SECONDS_DEFAULT));
     }
 
     /** Returns the time until the MCP client may give up. It is zero after a cancellation. */

@@ -16,6 +16,7 @@ import io.peerlink.server.config.ServerConfig.RouterAddress;
 import io.peerlink.server.config.ServerConfig.Tls;
 import io.peerlink.server.config.ServerConfig.TlsVersion;
 import io.peerlink.server.config.ServerConfig.Web;
+import io.peerlink.text.Durations;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -397,7 +398,11 @@ final class ConfigReader {
         if (NUMBER.matcher(text).matches()) {
             throw new ConfigException.BadValue(config.getValue(key).origin(), key, "'" + text + "' has no unit");
         }
-        return config.getDuration(key);
+        try {
+            return config.getDuration(key);
+        } catch (ConfigException.BadValue notHocon) {
+            return Durations.parse(text).orElseThrow(() -> notHocon);
+        }
     }
 
     private <T extends Comparable<T>> T within(Range<T> range, String key, Function<String, T> getter, String form) {

@@ -67,7 +67,7 @@ final class QueueCommandIT {
     }
 
     @Test
-    void aFailingJobBecomesADeadLetterAndCanBeRetried() {
+    void aFailingJobBecomesADeadLetterAndCanBeRetried() throws IOException {
         Terminal cli = withQueue("ann", "flaky --max-attempts 2 --backoff 10ms");
         // Routers replace the control characters of a reason with spaces.
         String reason = "exit status 3:  [2Jdisk full";
@@ -88,6 +88,10 @@ final class QueueCommandIT {
         assertThat(cli.fail(3, "ann queue purge flaky 2")).contains("not a dead letter: flaky/2");
         assertThat(cli.run("ann queue retry flaky flaky/1")).containsExactly("Retried 1 dead letter");
         assertThat(cli.fail(2, "ann queue work flaky --exec", "echo hello")).contains("program not found");
+        Path broken = Files.writeString(data.resolve("broken"), "#!/no/such/interpreter\n");
+        assertThat(broken.toFile().setExecutable(true)).isTrue();
+        assertThat(cli.fail(1, "ann queue work flaky --exec", broken.toString()))
+                .contains("#! line");
         assertThat(cli.run("ann queue work flaky -n 1 --exec sh -- -c", "echo attempt $PL_ATTEMPT"))
                 .containsExactly("attempt 1", "Confirmed flaky/1");
         assertThat(cli.run("ann trace flaky/1"))
@@ -175,5 +179,26 @@ final class QueueCommandIT {
         assertThat(cli.run("una scheduled cancel 1")).containsExactly("Cancelled schedule 1");
         assertThat(cli.run("una erase --confirm una")).containsExactly("Erased una");
         assertThat(cli.run("una admin erasure una")).singleElement().asString().matches("una (HIDDEN|DELETED) .*");
+    }
+
+    @Test
+    @Tag("long")
+    void aListIsCompleteOrSaysThatItContinues() {
+        Terminal cli = withQueue("lea", "many");
+        try (ShellProcess shell = cli.start("lea shell")) {
+            IntStream.rangeClosed(1, 1_001).forEach(i -> shell.type("SEND_MSG many job " + i));
+            await().atMost(TestCluster.PATIENCE)
+                    .until(() -> shell.output().stream().filter("Sent"::equals).count() == 1_001);
+        }
+
+        assertThat(cli.run("lea history many -n 2000")).hasSize(1_001);
+        assertThat(cli.fail(0, "lea queue jobs many -o json")).contains("the list continues");
+    }
+
+    @Test
+    @Tag("long")
+    void aTimeInThePastGetsANote() {
+        assertThat(withQueue("pam", "late --lease 1m30s").fail(0, "pam send late x --at", "2020-01-01 01:00 +0100"))
+                .contains("note: 2020-01-01T00:00:00Z is in the past");
     }
 }

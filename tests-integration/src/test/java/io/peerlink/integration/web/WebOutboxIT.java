@@ -71,6 +71,19 @@ final class WebOutboxIT {
     }
 
     @Test
+    void theHintsTimeIsAcceptedAndAPastTimeGetsAWarning() {
+        WebClient tim = web.register("tim");
+        String example = tim.send("tim?at=soon", "x").expect(400).text("hint").replaceFirst(".* ", "");
+
+        assertThat(tim.send("tim?ttl=1h30m&at=" + example, "x").expect(202).body())
+                .doesNotContain("warning");
+        assertThat(tim.send("tim?at=2020-04-08%2016:00:00+12:00", "x")
+                        .expect(202)
+                        .text("warning"))
+                .contains("past");
+    }
+
+    @Test
     void onlyTheSenderAndAdminsCanCancelOrRetract() {
         WebClient owner = web.register("owner");
         WebClient sender = web.register("sender");

@@ -84,8 +84,7 @@ public final class SendCommand implements Callable<Integer> {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            converter = PointInTime.class,
-            description = "send it at this time, for example 2030-01-31T09:00Z; without an offset, in local time")
+            description = "send it at this time, as YYYY-MM-DDThh:mm; without Z or an offset, in local time")
     private @Nullable Instant at;
 
     @Override

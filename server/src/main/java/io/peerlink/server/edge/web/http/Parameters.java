@@ -1,21 +1,22 @@
 package io.peerlink.server.edge.web.http;
 
+import io.peerlink.text.Durations;
+import io.peerlink.text.Times;
 import io.vertx.core.MultiMap;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A request's query parameters. Bad input throws {@link Problem}. */
 public final class Parameters {
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,17}");
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
+    /** Beyond every limit, and small enough to add to a time. */
+    private static final Duration DURATION_MAX = Duration.ofDays(999_999_999);
+
     private static final int PAGE_MAX = 1_000;
 
     private final Map<String, String> values = new HashMap<>();
@@ -62,18 +63,15 @@ public final class Parameters {
         return text(name).map(value -> parseDuration(name, value));
     }
 
-    /** Reads an RFC 3339 time as epoch milliseconds, rounded up. A plus sign that was not percent-encoded arrives as a space. */
+    /** Reads a time as epoch milliseconds, rounded up. */
     public Optional<Long> time(String name) {
         return text(name).map(value -> {
             try {
-                return OffsetDateTime.parse(value.replace(' ', '+'))
-                        .toInstant()
-                        .plusNanos(999_999)
-                        .toEpochMilli();
-            } catch (DateTimeException | ArithmeticException e) {
-                throw Problem.badRequest(
-                        name + " must be a time with an offset, not " + Problem.quote(value),
-                        "use for example 2030-01-31T09:00:00Z or 2030-01-31T09:00:00+01:00");
+                return Times.parseQuery(value).plusNanos(999_999).toEpochMilli();
+            } catch (IllegalArgumentException e) {
+                throw Problem.badRequest(name + " " + Problem.quote(value) + " " + e.getMessage(), Times.hint());
+            } catch (ArithmeticException e) {
+                throw Problem.badRequest(name + " " + Problem.quote(value) + " is out of range", Times.hint());
             }
         });
     }
@@ -97,22 +95,9 @@ public final class Parameters {
     }
 
     static Duration parseDuration(String name, String text) {
-        if (text.equals("0")) {
-            return Duration.ZERO;
-        }
-        Matcher parts = DURATION.matcher(text);
-        if (!parts.matches()) {
-            throw Problem.badRequest(
-                    name + " must be a duration, not " + Problem.quote(text),
-                    "use for example 500ms, 30s, 5m, 2h or 1d");
-        }
-        long number = Long.parseLong(parts.group(1));
-        return switch (parts.group(2)) {
-            case "ms" -> Duration.ofMillis(number);
-            case "s" -> Duration.ofSeconds(number);
-            case "m" -> Duration.ofMinutes(number);
-            case "h" -> Duration.ofHours(number);
-            default -> Duration.ofDays(number);
-        };
+        return Durations.parse(text)
+                .map(duration -> duration.compareTo(DURATION_MAX) > 0 ? DURATION_MAX : duration)
+                .orElseThrow(() ->
+                        Problem.badRequest(name + " must be a duration, not " + Problem.quote(text), Durations.HINT));
     }
 }

@@ -50,14 +50,25 @@ final class OutboxRoutes {
     }
 
     static Reply accepted(Exchange exchange, AcceptedSchedule accepted) {
-        return Reply.accepted(toJson(
+        return Reply.accepted(warnIfPast(
                 exchange,
-                ScheduledMessage.newBuilder()
-                        .setSchedule(accepted.getSchedule())
-                        .setConversation(accepted.getConversation())
-                        .setDueAtMs(accepted.getDueAtMs())
-                        .setState(ScheduleState.SCHEDULE_PENDING)
-                        .build()));
+                toJson(
+                        exchange,
+                        ScheduledMessage.newBuilder()
+                                .setSchedule(accepted.getSchedule())
+                                .setConversation(accepted.getConversation())
+                                .setDueAtMs(accepted.getDueAtMs())
+                                .setState(ScheduleState.SCHEDULE_PENDING)
+                                .build())));
+    }
+
+    private static JsonObject warnIfPast(Exchange exchange, JsonObject schedule) {
+        return exchange.query()
+                        .time("at")
+                        .filter(atMs -> atMs < System.currentTimeMillis())
+                        .isPresent()
+                ? Json.merge(schedule, Json.object("warning", "at is in the past, which means now"))
+                : schedule;
     }
 
     private static CompletableFuture<Reply> list(Exchange exchange, String conversation) {
