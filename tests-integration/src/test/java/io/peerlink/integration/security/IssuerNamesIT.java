@@ -68,8 +68,10 @@ final class IssuerNamesIT {
 
         CommandResult.run(send, home, new byte[0]).assertStatus(0);
 
-        assertThat(web.as(jwt).get("/v1/inbox").column("items", "sender", "text"))
-                .containsExactly("fay hello");
+        ProcessBuilder listen = ShellProcess.prepare(CLUSTER.servers(), home, "listen", "-n", "1");
+        listen.environment().put("PEERLINK_TOKEN", jwt);
+        assertThat(CommandResult.run(listen, home, new byte[0]).assertStatus(0).output())
+                .contains("fay : hello");
     }
 
     @Test

@@ -13,7 +13,10 @@ import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import io.peerlink.integration.support.web.WebSocketClient;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,11 +62,18 @@ final class NginxIT {
     }
 
     @Test
-    void withoutThePortInTheHostTheConsoleLoadsAndTheApiNamesTheSetting() throws IOException {
+    void withoutThePortInTheHostTheConsoleLoadsAndTheApiNamesTheSetting() throws Exception {
         try (Nginx nginx = new Nginx(directory, plainSite().replace("$http_host", "$host"))) {
             String origin = "http://" + nginx.address();
 
-            client(nginx).get("/console/peerlink/index.js", "Origin", origin).expect(200);
+            HttpRequest script = HttpRequest.newBuilder(URI.create(origin + "/peerlink/console/peerlink/index.js"))
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .header("Origin", origin)
+                    .build();
+            assertThat(HttpClient.newHttpClient()
+                            .send(script, BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(200);
             assertThat(client(nginx)
                             .get("/v1/info", "Origin", origin)
                             .expect(403)
