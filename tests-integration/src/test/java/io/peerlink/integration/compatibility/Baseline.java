@@ -1,5 +1,6 @@
 package io.peerlink.integration.compatibility;
 
+import io.peerlink.cli.output.EventType;
 import io.peerlink.integration.structure.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ public final class Baseline {
     static final String PROTO_SCHEMA = "proto-schema.txt";
     static final String HTTP_API = "http-api.txt";
     static final String JAVASCRIPT_API = "javascript-api.txt";
+    static final String PYTHON_API = "python-api.txt";
+    static final String CLI_EVENT_TYPES = "cli-event-types.txt";
     static final String MCP_TOOLS = "mcp-tools.txt";
     static final String STORED_DATA = "stored-data.zip";
 
@@ -48,7 +51,13 @@ public final class Baseline {
         JsonApi.ofOpenApi(Files.readString(distribution.resolve("openapi.json")))
                 .write(baseline.resolve(HTTP_API));
         ScriptedApis.javaScript(distribution.resolve("client/js")).write(baseline.resolve(JAVASCRIPT_API));
+        ScriptedApis.python(distribution.resolve("client/python")).write(baseline.resolve(PYTHON_API));
+        Files.write(baseline.resolve(CLI_EVENT_TYPES), eventTypes());
         ScriptedApis.mcpTools(distribution).write(baseline.resolve(MCP_TOOLS));
         StoredDataFixture.write(distribution, baseline.resolve(STORED_DATA));
+    }
+
+    static List<String> eventTypes() {
+        return Stream.of(EventType.values()).map(EventType::json).sorted().toList();
     }
 }

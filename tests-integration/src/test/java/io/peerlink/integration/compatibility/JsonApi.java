@@ -17,6 +17,9 @@ final class JsonApi {
     private static final Pattern DEMAND =
             Pattern.compile("(requestBody|parameters|inputSchema)\\b.*\\.required = (?!false).*");
 
+    /** Only requests contain a duration, and routers now accept more forms than this released pattern. */
+    private static final String WIDENED = "pattern = ^(0|[0-9]{1,9}(ms|s|m|h|d))$";
+
     private JsonApi() {}
 
     static Signatures ofOpenApi(String json) {
@@ -58,7 +61,7 @@ final class JsonApi {
     }
 
     private static boolean isDemand(String fact) {
-        return DEMAND.matcher(fact).matches();
+        return fact.equals(WIDENED) || DEMAND.matcher(fact).matches();
     }
 
     private static void add(Signatures api, String type, String path, JsonElement value) {

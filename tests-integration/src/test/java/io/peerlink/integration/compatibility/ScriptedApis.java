@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Extracts the APIs that only a running program can list: the JavaScript client's exports and the MCP tools. */
+/** Extracts the APIs that only a running program can list: the JavaScript and Python clients' exports and the MCP tools. */
 final class ScriptedApis {
     private static final long SECONDS_MAX = 60;
     private static final String LIST_TOOLS = """
@@ -29,13 +29,23 @@ final class ScriptedApis {
     /** @param client the directory of the npm package */
     static Signatures javaScript(Path client) throws IOException {
         Path script = Checkout.root().resolve("tests-integration/js/compatibility/exports.js");
-        Process node = start(new ProcessBuilder("node", script.toString(), client.toString()));
+        return list("node", script.toString(), client.toString());
+    }
+
+    /** Lists parameters in the form of {@link JsonApi}, whose rules for required ones apply. */
+    static Signatures python(Path client) throws IOException {
+        Path script = Checkout.root().resolve("client/python/tests/list_api.py");
+        return list("python3", "-B", script.toString(), client.resolve("src").toString());
+    }
+
+    private static Signatures list(String... command) throws IOException {
+        Process script = start(new ProcessBuilder(command));
         Signatures api = new Signatures();
-        try (BufferedReader output = node.inputReader(StandardCharsets.UTF_8)) {
+        try (BufferedReader output = script.inputReader(StandardCharsets.UTF_8)) {
             output.lines().map(line -> line.split("\t", 2)).forEach(pair -> api.add(pair[0], pair[1]));
         }
-        if (node.onExit().join().exitValue() != 0) {
-            throw new IOException("cannot list the exports of " + client);
+        if (script.onExit().join().exitValue() != 0) {
+            throw new IOException("cannot list the exports with " + String.join(" ", command));
         }
         return api;
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** JavaScript programs and agents that were written against a release work with this build. */
+/** JavaScript programs, Python programs and agents that were written against a release work with this build. */
 @Tag("parallel")
 final class ScriptedApisIT {
     @Test
@@ -35,6 +35,23 @@ final class ScriptedApisIT {
             Signatures released = Signatures.read(baseline);
 
             assertThat(released.members("send")).contains("inputSchema.required = to");
+            assertThat(JsonApi.breakingChanges(released, current))
+                    .as("%s", baseline)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void thePythonClientKeepsItsExportsAndParameters() throws IOException, InterruptedException {
+        Tools.require("python3");
+        Process version =
+                new ProcessBuilder("python3", "-c", "import sys; sys.exit(sys.version_info < (3, 11))").start();
+        Tools.require(version.waitFor() == 0, "python3 is older than 3.11");
+        Signatures current = ScriptedApis.python(Distribution.checkout().resolve("client/python"));
+
+        for (Path baseline : Baseline.all(Baseline.PYTHON_API)) {
+            Signatures released = Signatures.read(baseline);
+            assertThat(released.members("Client.send")).contains("parameters[to].required = true");
             assertThat(JsonApi.breakingChanges(released, current))
                     .as("%s", baseline)
                     .isEmpty();
