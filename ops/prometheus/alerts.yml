@@ -226,3 +226,11 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} fails to write scheduled backups"
           description: Its log gives the reason.
+
+      - alert: PeerLinkBackupsOfAnotherHistory
+        expr: max by (job) (peerlink_backup_foreign) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }}: backups.dir has {{ $value }} backups that are unreadable or from another history"
+          description: If the cluster restarted without its data, restore the newest of them, which the router's log names. Otherwise move or delete them, because they are never pruned.

@@ -49,6 +49,7 @@ import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.EpochLog;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
+import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.node.RaftNode;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.server.tls.RouterTls;
@@ -302,9 +303,7 @@ public final class PeerLinkServer implements AutoCloseable {
                     config,
                     directory,
                     new ScheduledBackups.Source(
-                            () -> readiness.check().ready() && raft.status().appliedIndex() > 0,
-                            raft::takeCheckpoint,
-                            raft::diskFloorBytes),
+                            this::epoch, () -> readiness.check().ready(), raft::takeCheckpoint, raft::diskFloorBytes),
                     InstantSource.system());
             meters.watch(backups);
             ScheduledThreadPoolExecutor thread =
@@ -323,6 +322,18 @@ public final class PeerLinkServer implements AutoCloseable {
     private OptionalLong servingTerm(AgreedClock clock) {
         OptionalLong term = raft.servingTerm();
         return term.isPresent() && clock.isTrusted() ? term : OptionalLong.empty();
+    }
+
+    /** A new or restored cluster gets its epoch with its first entry. */
+    private OptionalLong epoch() {
+        try {
+            return raft.read(view -> view.applied().index() > data.owner().restoredIndex()
+                    ? OptionalLong.of(view.epoch())
+                    : OptionalLong.empty());
+        } catch (LogUnavailableException e) {
+            // The tables are closed while a checkpoint is installed.
+            return OptionalLong.empty();
+        }
     }
 
     private CommandLog epochLog(RouterMeters meters) {

@@ -3,8 +3,10 @@ package io.peerlink.server.backup;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.disk.DurableFiles;
 import io.peerlink.server.raft.storage.StoredData;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
+import io.peerlink.statemachine.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,15 +15,22 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The directory of a cluster's scheduled backups, which several routers may share. A backup gets its name {@code CLUSTER-TIME} only
  * when it is complete and verified, and loses it before it is deleted. Entries with other names are never touched.
+ *
+ * <p>A cluster that lost its data keeps its id, so the directory can hold backups of several histories. The epoch in a backup's tables
+ * tells them apart.
  */
 final class BackupStore {
     private static final DateTimeFormatter TIME =
@@ -34,6 +43,16 @@ final class BackupStore {
     /** Holds this router's backup while it is written or deleted. */
     private final Path partial;
 
+    /** Caches the epochs of the listed backups, because reading one opens its database. */
+    private final Map<Instant, Long> epochs = new HashMap<>();
+
+    /**
+     * The times of the complete backups, newest first.
+     *
+     * @param foreign those of another history, and those whose history cannot be read
+     */
+    record Listing(List<Instant> own, List<Instant> foreign) {}
+
     BackupStore(Path directory, ServerConfig config) {
         this.directory = directory;
         this.config = config;
@@ -41,8 +60,35 @@ final class BackupStore {
         this.partial = directory.resolve(prefix + config.routerId() + ".partial");
     }
 
-    /** Returns the times of the complete backups, newest first. */
-    List<Instant> list() throws IOException {
+    Listing list(long epoch) throws IOException {
+        List<Instant> times = times();
+        epochs.keySet().retainAll(Set.copyOf(times));
+        Listing listing = new Listing(new ArrayList<>(), new ArrayList<>());
+        for (Instant time : times) {
+            if (hasEpoch(time, epoch)) {
+                listing.own().add(time);
+            } else if (BackupDirectory.isComplete(pathOf(time))) {
+                // Otherwise another router has just pruned it.
+                listing.foreign().add(time);
+            }
+        }
+        return listing;
+    }
+
+    private boolean hasEpoch(Instant time, long epoch) {
+        try {
+            return epochs.computeIfAbsent(time, absent -> StateMachine.epochOf(pathOf(time))) == epoch;
+        } catch (StoreException e) {
+            return false;
+        }
+    }
+
+    /** Deletes what this router left behind if it stopped during a backup. */
+    void deletePartial() {
+        CheckpointFiles.delete(partial);
+    }
+
+    private List<Instant> times() throws IOException {
         if (!Files.isDirectory(directory)) {
             // Creating it could hide that a disk is not mounted.
             throw new IOException(directory + " is not a directory; create or mount it (backups.dir)");
@@ -65,7 +111,7 @@ final class BackupStore {
         }
     }
 
-    private Path pathOf(Instant time) {
+    Path pathOf(Instant time) {
         return directory.resolve(prefix + TIME.format(time));
     }
 
@@ -108,10 +154,14 @@ final class BackupStore {
         }
     }
 
-    /** Deletes all but {@code keep} of the backups up to this time. Later ones come from a wrong clock or from another router. */
-    void prune(Instant upTo, int keep) throws IOException {
-        for (Instant old :
-                list().stream().filter(time -> !time.isAfter(upTo)).skip(keep).toList()) {
+    /** Deletes all but {@code keep} of a history's backups up to this time. Later ones come from a wrong clock or from another router. */
+    void prune(long epoch, Instant upTo, int keep) throws IOException {
+        // A backup may have been replaced or damaged since it was read.
+        epochs.clear();
+        for (Instant old : list(epoch).own().stream()
+                .filter(time -> !time.isAfter(upTo))
+                .skip(keep)
+                .toList()) {
             try {
                 DurableFiles.move(pathOf(old), partial);
                 CheckpointFiles.delete(partial);

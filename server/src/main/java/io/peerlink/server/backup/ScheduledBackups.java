@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -41,16 +42,23 @@ public final class ScheduledBackups implements Runnable {
     private final Duration stagger;
     private final AtomicLong failures = new AtomicLong();
     private volatile @Nullable Instant newest;
+    private volatile int foreign;
+    private boolean started;
     private Instant retryAt = Instant.MIN;
 
     /**
      * The router to back up.
      *
+     * @param epoch identifies the history of the router's state; empty until that history has an entry
      * @param current returns true if the router follows a leader and has caught up; otherwise its state could be arbitrarily old
      * @param checkpoint takes a checkpoint of everything that the router has applied
      * @param reserveBytes the disk space that a backup must leave free
      */
-    public record Source(BooleanSupplier current, Supplier<Checkpoint> checkpoint, LongSupplier reserveBytes) {}
+    public record Source(
+            Supplier<OptionalLong> epoch,
+            BooleanSupplier current,
+            Supplier<Checkpoint> checkpoint,
+            LongSupplier reserveBytes) {}
 
     public ScheduledBackups(ServerConfig config, Path directory, Source source, InstantSource clock) {
         this.schedule = config.backups();
@@ -68,13 +76,13 @@ public final class ScheduledBackups implements Runnable {
             return;
         }
         try {
-            Optional<Instant> last = store.list().stream()
-                    .filter(time -> time.isBefore(now.plus(CLOCK_SKEW)))
-                    .findFirst();
-            newest = last.orElse(null);
-            if (last.map(time -> isDue(time, now)).orElse(true)
-                    && source.current().getAsBoolean()) {
-                take(now);
+            if (!started) {
+                store.deletePartial();
+                started = true;
+            }
+            OptionalLong epoch = source.epoch().get();
+            if (epoch.isPresent()) {
+                takeIfDue(epoch.getAsLong(), now);
             }
         } catch (IOException | RuntimeException e) {
             if (Thread.currentThread().isInterrupted()) {
@@ -84,6 +92,26 @@ public final class ScheduledBackups implements Runnable {
             Duration pause = Collections.min(List.of(RETRY_MAX, schedule.interval()));
             retryAt = clock.instant().plus(pause);
             LOGGER.error("the scheduled backup failed, and is retried in {} s: {}", pause.toSeconds(), describe(e));
+        }
+    }
+
+    private void takeIfDue(long epoch, Instant now) throws IOException {
+        BackupStore.Listing listing = store.list(epoch);
+        if (listing.foreign().size() > foreign) {
+            LOGGER.warn(
+                    "backups.dir has {} backups that are unreadable or belong to another history of this cluster, and"
+                            + " that are never pruned; the newest is {}. If the cluster has lost its data, restore it."
+                            + " Otherwise move or delete them",
+                    listing.foreign().size(),
+                    store.pathOf(listing.foreign().get(0)));
+        }
+        foreign = listing.foreign().size();
+        Optional<Instant> last = listing.own().stream()
+                .filter(time -> time.isBefore(now.plus(CLOCK_SKEW)))
+                .findFirst();
+        newest = last.orElse(null);
+        if (last.map(time -> isDue(time, now)).orElse(true) && source.current().getAsBoolean()) {
+            take(epoch, now);
         }
     }
 
@@ -101,7 +129,7 @@ public final class ScheduledBackups implements Runnable {
                 schedule.interval().toSeconds());
     }
 
-    private void take(Instant now) throws IOException {
+    private void take(long epoch, Instant now) throws IOException {
         Path backup =
                 store.add(source.checkpoint().get(), now, source.reserveBytes().getAsLong());
         newest = now;
@@ -109,15 +137,20 @@ public final class ScheduledBackups implements Runnable {
                 "wrote and verified the backup {} in {} s",
                 backup,
                 Duration.between(now, clock.instant()).toSeconds());
-        store.prune(now, schedule.keep());
+        store.prune(epoch, now, schedule.keep());
     }
 
-    /** Returns the age of the newest backup in the directory, which is infinite if there is none. */
+    /** Returns the age of this history's newest backup in the directory, which is infinite if there is none. */
     public double ageSeconds() {
         Instant time = newest;
         return time == null
                 ? Double.POSITIVE_INFINITY
                 : Math.max(0, Duration.between(time, clock.instant()).toSeconds());
+    }
+
+    /** Returns the number of backups in the directory that belong to another history, or whose history cannot be read. */
+    public int foreign() {
+        return foreign;
     }
 
     public long intervalSeconds() {

@@ -127,8 +127,12 @@ public final class RouterMeters implements AutoCloseable {
     public void watch(ScheduledBackups backups) {
         gauge(
                 "peerlink.backup.age.seconds",
-                "Age of the newest backup in backups.dir; infinite if there is none",
+                "Age of this history's newest backup in backups.dir; infinite if there is none",
                 backups::ageSeconds);
+        gauge(
+                "peerlink.backup.foreign",
+                "Backups in backups.dir that are unreadable or belong to another history of this cluster",
+                backups::foreign);
         gauge("peerlink.backup.interval.seconds", "The value of backups.interval", backups::intervalSeconds);
         FunctionCounter.builder("peerlink.backup.failures", backups, ScheduledBackups::failures)
                 .description("Failed attempts at a scheduled backup")

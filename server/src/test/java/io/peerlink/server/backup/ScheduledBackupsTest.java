@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,21 +36,29 @@ final class ScheduledBackupsTest {
     private Instant now = Instant.parse("2030-01-01T12:00:00Z");
     private boolean current = true;
     private long reserveBytes;
+    private OptionalLong epoch = OptionalLong.empty();
 
     @BeforeEach
     void takeACheckpoint() throws IOException {
         backups = Files.createDirectory(directory.resolve("backups"));
+        beginHistory(1);
+    }
+
+    private void beginHistory(long newEpoch) throws IOException {
+        epoch = OptionalLong.of(newEpoch);
         try (StateMachine machine = StateMachine.open(directory.resolve("live"), null)) {
             machine.apply(
                     POSITION,
                     Batch.newBuilder()
                             .setFormat(Formats.BASELINE)
+                            .setEpoch(newEpoch)
                             .addCommands(Command.newBuilder()
                                     .setRegisterPeer(RegisterPeer.newBuilder()
                                             .setName("alice")
                                             .setPublicKey(ByteString.copyFrom(new byte[32]))))
                             .build());
-            checkpoint = machine.checkpoint(Files.createDirectory(directory.resolve("checkpoints")), POSITION);
+            checkpoint =
+                    machine.checkpoint(Files.createDirectory(directory.resolve("checkpoints" + newEpoch)), POSITION);
         }
     }
 
@@ -70,7 +79,7 @@ final class ScheduledBackupsTest {
         return new ScheduledBackups(
                 config(id),
                 backups,
-                new ScheduledBackups.Source(() -> current, () -> checkpoint, () -> reserveBytes),
+                new ScheduledBackups.Source(() -> epoch, () -> current, () -> checkpoint, () -> reserveBytes),
                 () -> now);
     }
 
@@ -108,6 +117,84 @@ final class ScheduledBackupsTest {
         runAt("02T03:30", second);
 
         assertThat(entries()).containsExactlyInAnyOrder("acme-20300101T030000Z", "acme-20300102T033000Z");
+    }
+
+    @Test
+    void theBackupsOfAnotherHistoryAreReportedAndNeverPruned() throws IOException {
+        runAt("01T03:00", router("n1"));
+        beginHistory(2);
+        ScheduledBackups reinstalled = router("n1");
+
+        List.of("02T03:00", "03T03:00", "04T03:00").forEach(time -> runAt(time, reinstalled));
+
+        assertThat(entries())
+                .containsExactlyInAnyOrder("acme-20300101T030000Z", "acme-20300103T030000Z", "acme-20300104T030000Z");
+        assertThat(reinstalled.foreign()).isEqualTo(1);
+        Path moved = Files.move(backups.resolve("acme-20300101T030000Z"), backups.resolve("lost-cluster"));
+        reinstalled.run();
+        assertThat(reinstalled.foreign()).isZero();
+        assertThat(Restore.run(config("n2"), moved, false).position()).isEqualTo(POSITION);
+    }
+
+    @Test
+    void aFreshBackupOfAnotherHistoryDoesNotCount() throws IOException {
+        runAt("01T03:00", router("n1"));
+        beginHistory(2);
+        ScheduledBackups reinstalled = router("n1");
+        current = false;
+        runAt("01T04:00", reinstalled);
+        assertThat(reinstalled.ageSeconds()).isInfinite();
+
+        current = true;
+        runAt("01T05:00", reinstalled);
+
+        assertThat(entries()).containsExactlyInAnyOrder("acme-20300101T030000Z", "acme-20300101T050000Z");
+    }
+
+    @Test
+    void anUnreadableBackupIsKeptAndDisplacesNoGoodOne() throws IOException {
+        ScheduledBackups router = router("n1");
+        runAt("01T03:00", router);
+        runAt("02T03:00", router);
+        Files.delete(backups.resolve("acme-20300102T030000Z/CURRENT"));
+
+        runAt("03T03:00", router);
+        router.run();
+
+        assertThat(entries()).hasSize(3);
+        assertThat(router.foreign()).isEqualTo(1);
+    }
+
+    /** A restored router still has the lost cluster's epoch then. */
+    @Test
+    void noBackupIsTakenBeforeTheHistoryHasBegun() {
+        epoch = OptionalLong.empty();
+
+        router("n1").run();
+
+        assertThat(entries()).isEmpty();
+    }
+
+    @Test
+    void aRouterDeletesItsUnfinishedBackupAtStartup() throws IOException {
+        Files.createDirectories(backups.resolve("acme-n1.partial/in-progress"));
+        Files.createDirectories(backups.resolve("acme-n2.partial/left-by-a-crash"));
+        current = false;
+
+        router("n2").run();
+
+        assertThat(entries()).containsExactly("acme-n1.partial");
+    }
+
+    @Test
+    void routersThatShareTheDirectoryKeepOneBackupOfEachOfTheLastIntervals() {
+        runAt("01T04:00", router("n2"));
+        for (String day : List.of("02", "03")) {
+            runAt(day + "T03:00", router("n1"));
+            runAt(day + "T04:00", router("n2"));
+        }
+
+        assertThat(entries()).containsExactlyInAnyOrder("acme-20300102T030000Z", "acme-20300103T030000Z");
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import io.peerlink.integration.support.web.WebhookEndpoint;
 import io.peerlink.server.audit.AuditCheck;
+import io.peerlink.statemachine.engine.StateMachine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -104,6 +105,18 @@ final class StoredDataIT {
             assertThat(history(cluster)).containsExactly("Grüße", "new");
             assertApiData(router, true);
         }
+    }
+
+    /** Scheduled backups are pruned only by the history that wrote them. */
+    @ParameterizedTest
+    @MethodSource("archives")
+    void theBackupNamesItsHistory(Path archive) throws IOException {
+        Archive.unpack(archive, directory);
+
+        assertThat(StateMachine.epochOf(directory.resolve(StoredDataFixture.BACKUP)))
+                .isPositive()
+                .isEqualTo(StateMachine.epochOf(
+                        directory.resolve(StoredDataFixture.DATA).resolve("live")));
     }
 
     /** Checks what {@link StoredApiData} wrote. Release 0.1.0 had none of it. */

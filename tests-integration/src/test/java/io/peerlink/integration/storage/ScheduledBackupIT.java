@@ -43,10 +43,14 @@ final class ScheduledBackupIT {
             int needed = complete(backups).size() + 2;
             await().atMost(TestCluster.PATIENCE).until(() -> complete(backups).size() >= needed);
         }
-        Path newest = Collections.max(complete(backups));
+        List<Path> lost = complete(backups);
+        Path newest = Collections.max(lost);
 
         try (LocalCluster restored = LocalCluster.prepare(
-                Distribution.home(), directory.resolve("restored"), 1, "backups.dir = \"" + backups + "\"")) {
+                Distribution.home(),
+                directory.resolve("restored"),
+                1,
+                "backups.keep = 1, backups.dir = \"" + backups + "\"")) {
             LocalRouter router = restored.routers().get(0);
             CommandResult.run(
                             ShellProcess.prepare(
@@ -76,6 +80,9 @@ final class ScheduledBackupIT {
             await().atMost(TestCluster.PATIENCE)
                     .untilAsserted(() -> assertThat(Scrape.of(router).value("peerlink_backup_age_seconds"))
                             .isBetween(0.0, 600.0));
+            assertThat(Scrape.of(router).value("peerlink_backup_foreign")).isEqualTo(lost.size());
+            assertThat(router.log()).content().contains("another history", newest.toString());
+            assertThat(complete(backups)).containsAll(lost).hasSize(lost.size() + 1);
         }
     }
 
