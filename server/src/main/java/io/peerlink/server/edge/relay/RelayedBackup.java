@@ -33,7 +33,7 @@ final class RelayedBackup implements Tunnel.Listener {
 
     CompletableFuture<Void> start(BackupRequest request, CallContext caller) {
         byte[] open = Envelopes.call(relay.edge().config(), BackupApi.METHOD, request, caller);
-        Tunnel tunnel = relay.dialer().open(destination.router().raftAddress(), open, this);
+        Tunnel tunnel = relay.dialer().open(destination.router(), open, this);
         caller.closed().thenRun(tunnel::abort);
         return CompletableFuture.runAsync(() -> copy(tunnel), task -> {
                     Thread thread = new Thread(task, "backup-relay");

@@ -40,7 +40,7 @@ final class RelayedCall<Q extends Message, R extends Message> implements Tunnel.
 
     CompletableFuture<R> start(Q request) {
         byte[] open = Envelopes.call(relay.edge().config(), operation.method(), request, caller);
-        Tunnel tunnel = relay.dialer().open(destination.router().raftAddress(), open, this);
+        Tunnel tunnel = relay.dialer().open(destination.router(), open, this);
         relay.observer().sent(open.length);
         destination.tenure().ifPresent(tenure -> {
             Runnable watcher = () -> onLeaderChanged(tunnel);

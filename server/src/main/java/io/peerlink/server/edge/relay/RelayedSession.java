@@ -257,7 +257,7 @@ final class RelayedSession implements SessionListener {
                     Objects.requireNonNull(first),
                     transport.remoteAddress(),
                     transport.channelBinding()));
-            tunnel = relay.dialer().open(tenure.leader().raftAddress(), open, this);
+            tunnel = relay.dialer().open(tenure.leader(), open, this);
         }
 
         private void whileCurrent(Runnable task) {

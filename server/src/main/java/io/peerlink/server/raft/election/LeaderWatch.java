@@ -71,7 +71,7 @@ public final class LeaderWatch implements AutoCloseable {
             Runnable gone) {
         this.division = division;
         this.addresses = addresses;
-        this.keepalive = new VoterConnectionKeepalive(division.get().getRaftServer());
+        this.keepalive = new VoterConnectionKeepalive(division.get().getRaftServer(), System::nanoTime);
         this.leaderContact = leaderContact;
         this.silenceMax = silenceMax;
         this.gone = gone;

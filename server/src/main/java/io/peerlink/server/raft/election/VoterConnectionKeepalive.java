@@ -2,10 +2,10 @@ package io.peerlink.server.raft.election;
 
 import io.peerlink.server.raft.transport.RaftMembers;
 import java.io.IOException;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
@@ -15,7 +15,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,18 +35,18 @@ final class VoterConnectionKeepalive {
     /** A follower that replied to the leader within this time needs no probe. It is also the leader's probe interval. */
     private static final long SILENT_MS = 10_000;
 
-    /** The statuses that mean that a voter is unreachable. Any other failure proves that it replied. */
-    private static final Set<Status.Code> SILENCE = EnumSet.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
-
     private final RaftServer server;
+    private final LongSupplier nanos;
     private final ClientId clientId = ClientId.randomId();
     /** The voters that did not answer the last probe. */
     private final Set<RaftPeerId> unreachable = ConcurrentHashMap.newKeySet();
 
-    private long lastNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(SILENT_MS);
+    private long lastNanos;
 
-    VoterConnectionKeepalive(RaftServer server) {
+    VoterConnectionKeepalive(RaftServer server, LongSupplier nanos) {
         this.server = server;
+        this.nanos = nanos;
+        this.lastNanos = nanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(SILENT_MS);
     }
 
     /**
@@ -56,7 +55,7 @@ final class VoterConnectionKeepalive {
      * @param leader the leader that this router follows, which needs no probe; null if there is none or this router is the leader
      */
     void probe(RaftServer.Division division, @Nullable RaftPeerId leader) {
-        long now = System.nanoTime();
+        long now = nanos.getAsLong();
         long pause = division.getInfo().isLeader() ? TimeUnit.MILLISECONDS.toNanos(SILENT_MS) : PROBE_INTERVAL_NANOS;
         if (now - lastNanos < pause) {
             return;
@@ -93,9 +92,8 @@ final class VoterConnectionKeepalive {
                                     ClientProtoUtils.toRaftClientRequestProto(probeRequest(division, voter), false))
                             .build())
                     .whenComplete((reply, failure) -> {
-                        if (failure != null
-                                && SILENCE.contains(
-                                        Status.fromThrowable(failure).getCode())) {
+                        // A running voter always replies. An error may come from whatever has its old address.
+                        if (failure != null) {
                             unreachable.add(voter.getId());
                         }
                     });

@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.transport;
 
+import io.peerlink.server.raft.tunnel.TunnelService;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -17,11 +18,14 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects Raft calls that are addressed to another Raft id. Ratis does not check this, so a new router at the address
+ * Rejects Raft calls and tunnels that are addressed to another Raft id. Ratis does not check this, so a new router at the address
  * of one that lost its disk would vote and acknowledge in its name.
  */
 // Ratis workaround: wrong-target
 public final class TargetIdInterceptor implements ServerInterceptor {
+    private static final Status WRONG_TARGET =
+            Status.FAILED_PRECONDITION.withDescription("another router now listens at this address");
+
     private final ByteString ownId;
 
     public TargetIdInterceptor(String raftId) {
@@ -31,6 +35,11 @@ public final class TargetIdInterceptor implements ServerInterceptor {
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
+        byte[] target = headers.get(TunnelService.TARGET);
+        if (target != null && !ByteString.copyFrom(target).equals(ownId)) {
+            call.close(WRONG_TARGET, new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
         return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
             private boolean refused;
 
@@ -59,7 +68,7 @@ public final class TargetIdInterceptor implements ServerInterceptor {
 
     private Status check(Object message) {
         if (message instanceof byte[]) {
-            // A tunnel's message, which affects neither votes nor the log directly.
+            // A tunnel names its target in the call's headers.
             return Status.OK;
         }
         RaftRpcRequestProto header = header(message);
@@ -67,9 +76,7 @@ public final class TargetIdInterceptor implements ServerInterceptor {
             return Status.UNIMPLEMENTED.withDescription(
                     "unknown request type " + message.getClass().getSimpleName());
         }
-        return header.getReplyId().equals(ownId)
-                ? Status.OK
-                : Status.FAILED_PRECONDITION.withDescription("another router now listens at this address");
+        return header.getReplyId().equals(ownId) ? Status.OK : WRONG_TARGET;
     }
 
     /** Returns the request's header, or null for an unknown request type, whose target cannot be checked. */

@@ -1,5 +1,7 @@
 package io.peerlink.server.raft.tunnel;
 
+import io.peerlink.server.raft.RouterStatus.Member;
+
 /**
  * An ordered, bidirectional stream of messages between two routers. Thread-safe; no method blocks.
  *
@@ -21,7 +23,7 @@ public interface Tunnel {
         COMPLETED,
         /** It failed or was aborted. The other router may have received any of the messages. */
         BROKEN,
-        /** The other router received nothing, because there was no connection. */
+        /** The other router received nothing, because there was no connection to it. */
         UNSENT,
         /** The other router ignored it, because its version has no tunnels. */
         UNSUPPORTED
@@ -41,6 +43,6 @@ public interface Tunnel {
     /** Opens tunnels. */
     interface Dialer {
         /** Opens a tunnel and sends its first message. Further messages may be sent only after a reply. */
-        Tunnel open(String raftAddress, byte[] first, Listener listener);
+        Tunnel open(Member router, byte[] first, Listener listener);
     }
 }

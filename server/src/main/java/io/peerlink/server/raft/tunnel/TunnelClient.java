@@ -1,6 +1,8 @@
 package io.peerlink.server.raft.tunnel;
 
 import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.server.raft.RouterStatus.Member;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +42,9 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
     private record Connection(ManagedChannel channel, long createdNanos) {
         /** Returns true if the channel has failed. gRPC would back off for up to two minutes, whereas a new channel connects at once. */
         boolean needsReplacing() {
-            return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE
-                    && System.nanoTime() - createdNanos > RECONNECT_NANOS;
+            return channel.isShutdown()
+                    || (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE
+                            && System.nanoTime() - createdNanos > RECONNECT_NANOS);
         }
     }
 
@@ -51,10 +54,10 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
     }
 
     @Override
-    public Tunnel open(String raftAddress, byte[] first, Tunnel.Listener listener) {
-        ManagedChannel channel = channel(raftAddress);
-        Opened tunnel = new Opened(channel.newCall(TunnelService.METHOD, CallOptions.DEFAULT), first, listener);
-        tunnel.start(channel.getState(false) == ConnectivityState.READY);
+    public Tunnel open(Member router, byte[] first, Tunnel.Listener listener) {
+        ManagedChannel channel = channel(router.raftAddress());
+        Opened tunnel = new Opened(channel, first, listener);
+        tunnel.start(router.raftId());
         return tunnel;
     }
 
@@ -104,20 +107,25 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
 
     /** Holds the first message back until there is a connection, and so knows whether it may have been received. */
     private static final class Opened extends ClientCall.Listener<byte[]> implements Tunnel {
+        private final ManagedChannel channel;
         private final ClientCall<byte[], byte[]> call;
         private final Tunnel.Listener listener;
         private byte @Nullable [] unsent;
         private boolean finished;
         private boolean ended;
 
-        private Opened(ClientCall<byte[], byte[]> call, byte[] first, Tunnel.Listener listener) {
-            this.call = call;
+        private Opened(ManagedChannel channel, byte[] first, Tunnel.Listener listener) {
+            this.channel = channel;
+            this.call = channel.newCall(TunnelService.METHOD, CallOptions.DEFAULT);
             this.unsent = first;
             this.listener = listener;
         }
 
-        private void start(boolean connected) {
-            call.start(this, new Metadata());
+        private void start(String raftId) {
+            boolean connected = channel.getState(false) == ConnectivityState.READY;
+            Metadata headers = new Metadata();
+            headers.put(TunnelService.TARGET, raftId.getBytes(StandardCharsets.UTF_8));
+            call.start(this, headers);
             call.request(Integer.MAX_VALUE);
             if (connected) {
                 onReady();
@@ -165,6 +173,10 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
 
         @Override
         public void onClose(Status status, Metadata trailers) {
+            if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
+                // The connection leads to another router. The next one looks the address up again.
+                channel.shutdown();
+            }
             listener.onEnd(end(status));
         }
 
@@ -172,6 +184,7 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
             ended = true;
             return switch (status.getCode()) {
                 case OK -> End.COMPLETED;
+                case FAILED_PRECONDITION -> End.UNSENT;
                 case UNIMPLEMENTED -> End.UNSUPPORTED;
                 default -> unsent == null ? End.BROKEN : End.UNSENT;
             };

@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class TunnelService {
     public static final String NAME = "peerlink.relay.v1.Relay";
 
+    /** The Raft id of the router that a tunnel is for. Routers before 0.4.0 neither send nor check it. */
+    public static final Metadata.Key<byte[]> TARGET =
+            Metadata.Key.of("peerlink-target-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
     static final MethodDescriptor<byte[], byte[]> METHOD = MethodDescriptor.newBuilder(new Bytes(), new Bytes())
             .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
             .setFullMethodName(NAME + "/Tunnel")

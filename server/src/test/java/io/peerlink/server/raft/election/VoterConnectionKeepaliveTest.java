@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.LeaderInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -25,14 +26,22 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests router n1 in a cluster of three. */
 final class VoterConnectionKeepaliveTest {
     private static final List<RaftPeer> PEERS = List.of(peer("n1"), peer("n2"), peer("n3"));
 
     private final List<String> probed = new ArrayList<>();
+    private final List<Object> reconnected = new ArrayList<>();
+    private CompletableFuture<ReadIndexReplyProto> reply =
+            CompletableFuture.completedFuture(ReadIndexReplyProto.getDefaultInstance());
+    private @Nullable VoterConnectionKeepalive keepalive;
+    private long nanos;
     private RoleInfoProto role = RoleInfoProto.getDefaultInstance();
 
     private static RaftPeer peer(String id) {
@@ -55,9 +64,11 @@ final class VoterConnectionKeepaliveTest {
                     assertThat(ClientProtoUtils.toRaftClientRequest(request.getClientRequest())
                                     .isReadOnly())
                             .isTrue();
-                    return CompletableFuture.completedFuture(ReadIndexReplyProto.getDefaultInstance());
+                    return reply;
                 }));
-        RaftServerRpc rpc = Stubs.of(RaftServerRpc.class, Map.of("async", none -> calls));
+        RaftServerRpc rpc = Stubs.of(
+                RaftServerRpc.class,
+                Map.of("async", none -> calls, "handleException", arguments -> reconnected.add(arguments[0])));
         RaftServer server = Stubs.of(
                 RaftServer.class, Map.of("getId", none -> RaftPeerId.valueOf("n1"), "getServerRpc", none -> rpc));
         DivisionInfo info = Stubs.of(
@@ -69,18 +80,21 @@ final class VoterConnectionKeepaliveTest {
                         none -> role.hasLeaderInfo() ? RaftPeerRole.LEADER : RaftPeerRole.FOLLOWER));
         RaftConfiguration configuration = Stubs.of(RaftConfiguration.class, Map.of("getCurrentPeers", none -> PEERS));
         RaftGroup group = RaftGroup.valueOf(RaftGroupId.randomId(), PEERS);
-        new VoterConnectionKeepalive(server)
-                .probe(
-                        Stubs.of(
-                                RaftServer.Division.class,
-                                Map.of(
-                                        "getInfo",
-                                        none -> info,
-                                        "getRaftConf",
-                                        none -> configuration,
-                                        "getGroup",
-                                        none -> group)),
-                        leader);
+        if (keepalive == null) {
+            keepalive = new VoterConnectionKeepalive(server, () -> nanos);
+        }
+        nanos += TimeUnit.SECONDS.toNanos(2);
+        keepalive.probe(
+                Stubs.of(
+                        RaftServer.Division.class,
+                        Map.of(
+                                "getInfo",
+                                none -> info,
+                                "getRaftConf",
+                                none -> configuration,
+                                "getGroup",
+                                none -> group)),
+                leader);
     }
 
     @Test
@@ -106,5 +120,20 @@ final class VoterConnectionKeepaliveTest {
                 .build();
         runProbe(null);
         assertThat(probed).containsExactly("n3");
+    }
+
+    /** The address may lead nowhere, or to another router, a router of another cluster, or another service. */
+    @ParameterizedTest
+    @ValueSource(strings = {"UNAVAILABLE", "FAILED_PRECONDITION", "INTERNAL", "UNIMPLEMENTED"})
+    void onlyAFailedProbeReplacesTheConnection(Status.Code code) {
+        RaftPeerId leader = RaftPeerId.valueOf("n2");
+        runProbe(leader);
+        reply = CompletableFuture.failedFuture(code.toStatus().asRuntimeException());
+        runProbe(leader);
+        assertThat(reconnected).isEmpty();
+
+        runProbe(leader);
+
+        assertThat(reconnected).containsExactly(RaftPeerId.valueOf("n3"));
     }
 }
