@@ -84,6 +84,13 @@ public final class Readiness {
                     false,
                     "no log entries received yet; this router's vote does not count until it has some");
         }
+        if (now.appliedIndex() < now.catchUpIndex()) {
+            // Even a few missing entries can require the transfer of a whole checkpoint.
+            return new Check(
+                    CAUGHT_UP,
+                    false,
+                    "catching up with the leader: at index " + now.appliedIndex() + " of " + now.knownCommitIndex());
+        }
         return new Check(
                 CAUGHT_UP,
                 now.lag() <= LAG_MAX,

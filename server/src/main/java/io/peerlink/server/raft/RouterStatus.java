@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param leaderId empty while no leader is known
  * @param leaderAddress the leader's client address
  * @param knownCommitIndex the highest commit index known from any router
+ * @param catchUpIndex the index that this router must apply to recover from a gap in its log; 0 if it had none
  * @param checkpointIndex the index of the newest complete checkpoint; 0 if there is none
  * @param members all routers of the current configuration
  */
@@ -19,6 +20,7 @@ public record RouterStatus(
         Optional<String> leaderAddress,
         long commitIndex,
         long knownCommitIndex,
+        long catchUpIndex,
         long appliedIndex,
         long checkpointIndex,
         List<Member> members) {

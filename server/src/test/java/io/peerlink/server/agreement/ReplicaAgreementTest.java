@@ -27,7 +27,7 @@ final class ReplicaAgreementTest {
     private static RouterStatus follower() {
         List<Member> members =
                 Stream.of("n1", "n2", "n3").map(id -> new Member(id, id, id)).toList();
-        return new RouterStatus(Role.FOLLOWER, 1, Optional.of("n2"), Optional.of("n2"), 9, 9, 9, 0, members);
+        return new RouterStatus(Role.FOLLOWER, 1, Optional.of("n2"), Optional.of("n2"), 9, 9, 0, 9, 0, members);
     }
 
     @Test

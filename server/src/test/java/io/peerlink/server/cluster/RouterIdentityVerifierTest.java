@@ -158,6 +158,7 @@ final class RouterIdentityVerifierTest {
                 id.map(name -> "127.0.0.1:" + name.substring(1)),
                 1,
                 1,
+                0,
                 1,
                 0,
                 List.of(new RouterStatus.Member(second, "127.0.0.1:2", "127.0.0.1:12")));

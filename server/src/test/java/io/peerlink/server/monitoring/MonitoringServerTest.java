@@ -53,7 +53,7 @@ final class MonitoringServerTest {
     private Readiness readiness() {
         return new Readiness(
                 "n1",
-                () -> new RouterStatus(Role.LEADER, 3, leader, leader, 1, 1, 1, 0, List.of()),
+                () -> new RouterStatus(Role.LEADER, 3, leader, leader, 1, 1, 0, 1, 0, List.of()),
                 () -> leader.isPresent(),
                 new FreeSpace(Path.of("."), 0));
     }

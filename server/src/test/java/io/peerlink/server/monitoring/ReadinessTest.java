@@ -18,7 +18,7 @@ final class ReadinessTest {
     private Path directory = Path.of("");
 
     private static RouterStatus status(Role role, Optional<String> leader, long known, long applied) {
-        return new RouterStatus(role, 7, leader, leader, known, known, applied, 0, List.of());
+        return new RouterStatus(role, 7, leader, leader, known, known, 0, applied, 0, List.of());
     }
 
     private List<String> failing(Supplier<RouterStatus> status, long floorBytes) {
@@ -50,6 +50,16 @@ final class ReadinessTest {
     void notReadyIfApplyLagExceedsLimit() {
         assertThat(failing(() -> status(Role.FOLLOWER, Optional.of("n2"), 2_001, 1_000), 0))
                 .containsExactly("caught_up");
+    }
+
+    @Test
+    void notReadyUntilEvenASmallGapIsClosed() {
+        Optional<String> leader = Optional.of("n2");
+
+        assertThat(failing(() -> new RouterStatus(Role.FOLLOWER, 7, leader, leader, 19, 60, 50, 19, 0, List.of()), 0))
+                .containsExactly("caught_up");
+        assertThat(failing(() -> new RouterStatus(Role.FOLLOWER, 7, leader, leader, 50, 60, 50, 50, 0, List.of()), 0))
+                .isEmpty();
     }
 
     @Test

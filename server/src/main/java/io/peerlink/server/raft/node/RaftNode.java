@@ -21,6 +21,7 @@ import io.peerlink.server.raft.election.DiskStallDetector;
 import io.peerlink.server.raft.election.LeaderContactTracker;
 import io.peerlink.server.raft.election.LeaderWatch;
 import io.peerlink.server.raft.election.MissingAppenderDetector;
+import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.FollowerPositions;
 import io.peerlink.server.raft.replication.LeadershipProof;
 import io.peerlink.server.raft.storage.DiskFloor;
@@ -95,6 +96,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     private final Duration electionTimeoutMax;
     private final LeaderContactTracker leaderContact = new LeaderContactTracker();
     private final LeadershipProof proof = new LeadershipProof(this::isMajority, System::nanoTime);
+    private final CatchUpTracker catchUp;
     private final OrderlyHalt halt;
     private final ClosedLogWatch closedLogWatch;
     private final DiskProbe diskProbe;
@@ -131,6 +133,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         // A joining router gets its configuration from the leader that adds it. With its own configuration, it would
         // vote.
         this.group = data.owner().joined() ? RaftGroup.valueOf(configured.getGroupId()) : configured;
+        this.catchUp = new CatchUpTracker(group.getGroupId());
         this.addresses = new RouterAddresses(config.routers());
         this.stored = StoredData.of(config);
         stored.refuseInUse();
@@ -152,6 +155,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
                         data.owner().raftId(),
                         this::confirmableIndex,
                         leaderContact,
+                        catchUp,
                         proof,
                         positions,
                         tunnelService,
@@ -415,8 +419,8 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
                 division.getRaftLog().getLastCommittedIndex(),
                 division.getCommitInfos().stream()
                         .mapToLong(CommitInfoProto::getCommitIndex)
-                        .max()
-                        .orElse(0),
+                        .reduce(catchUp.committedIndex(), Math::max),
+                catchUp.targetIndex(),
                 division.getInfo().getLastAppliedIndex(),
                 stateMachine.newestIndex(),
                 members);

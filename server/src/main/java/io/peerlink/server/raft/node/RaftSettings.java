@@ -3,6 +3,7 @@ package io.peerlink.server.raft.node;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.raft.election.LeaderContactTracker;
+import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.CheckpointSender;
 import io.peerlink.server.raft.replication.DurableAckFilter;
 import io.peerlink.server.raft.replication.FollowerAppender;
@@ -55,6 +56,7 @@ public final class RaftSettings {
             String raftId,
             LongSupplier syncedIndex,
             LeaderContactTracker leaderContact,
+            CatchUpTracker catchUp,
             LeadershipProof proof,
             FollowerPositions positions,
             TunnelService tunnels,
@@ -71,6 +73,7 @@ public final class RaftSettings {
                 (builder, types) -> tunnels.addTo(builder)
                         .intercept(new ReplyInterceptor(leaderContact::onReply))
                         .intercept(new ReplyInterceptor(syncedOnly::onReply))
+                        .intercept(catchUp)
                         .intercept(new TargetIdInterceptor(raftId))
                         .intercept(new ServerProtocolFilter()));
         return parameters;
@@ -188,8 +191,9 @@ public final class RaftSettings {
                 properties, config.raft().checkpointsKept());
         // DiskCleanup decides when to purge. Ratis would wait for 1024 more entries, which can be gigabytes.
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-        // Each chunk is held on the heap at both ends, and Ratis syncs after each one.
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("4MB"));
+        // Each chunk is held on the heap at both ends, and Ratis syncs after each one. One must arrive within
+        // CheckpointSender.STALL_MAX, so the size also determines the slowest link that works.
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
     }
 
     private static void reads(RaftProperties properties) {

@@ -34,8 +34,8 @@ public final class CheckpointSender {
     /** A transfer fails when the follower acknowledges no chunk for this long. */
     static final Duration STALL_MAX = Duration.ofSeconds(30);
 
-    private static final int CHUNKS_IN_FLIGHT = 4;
-    private static final long POLL_MS = 100;
+    private static final int CHUNKS_IN_FLIGHT = 16;
+    static final long POLL_MS = 100;
 
     private final RouterAddresses addresses;
     private final @Nullable GrpcTlsConfig tls;
@@ -51,8 +51,9 @@ public final class CheckpointSender {
     /** Blocks the appender's thread until the follower has the checkpoint or a later state. */
     void send(LogAppender appender, SnapshotInfo checkpoint) throws IOException, InterruptedException {
         ManagedChannel channel = connect(appender.getFollower());
-        try {
-            Replies replies = new Replies(appender, checkpoint);
+        try (TransferHeartbeats heartbeats =
+                new TransferHeartbeats(appender, checkpoint.getTermIndex(), connect(appender.getFollower()))) {
+            Replies replies = new Replies(appender, checkpoint, heartbeats);
             StreamObserver<InstallSnapshotRequestProto> stream =
                     RaftServerProtocolServiceGrpc.newStub(channel).installSnapshot(replies);
             Iterator<InstallSnapshotRequestProto> chunks = appender.newInstallSnapshotRequests(
@@ -92,10 +93,12 @@ public final class CheckpointSender {
 
         private final LogAppender appender;
         private final SnapshotInfo checkpoint;
+        private final TransferHeartbeats heartbeats;
 
-        Replies(LogAppender appender, SnapshotInfo checkpoint) {
+        Replies(LogAppender appender, SnapshotInfo checkpoint, TransferHeartbeats heartbeats) {
             this.appender = appender;
             this.checkpoint = checkpoint;
+            this.heartbeats = heartbeats;
         }
 
         @Override
@@ -118,6 +121,7 @@ public final class CheckpointSender {
         InstallSnapshotResult next() throws IOException, InterruptedException {
             long start = System.nanoTime();
             while (appender.isRunning()) {
+                keepAlive();
                 Object event = events.poll(POLL_MS, TimeUnit.MILLISECONDS);
                 if (event instanceof InstallSnapshotReplyProto reply) {
                     return accepted(reply);
@@ -128,7 +132,6 @@ public final class CheckpointSender {
                 if (System.nanoTime() - start > STALL_MAX.toNanos()) {
                     throw new IOException("no chunk was acknowledged for " + STALL_MAX.toSeconds() + " s");
                 }
-                keepAlive();
             }
             throw new IOException("the leader no longer replicates to this follower");
         }
@@ -145,10 +148,11 @@ public final class CheckpointSender {
         }
 
         private void keepAlive() {
+            heartbeats.sendIfDue();
             // Renews the lease that keeps the files on disk; see SnapshotStorage.
             checkpoint.getFiles();
-            // Ratis abandons a membership change after three election timeouts without a reply, which is less than one
-            // chunk takes on a slow link. A router that is still being added counts towards no majority.
+            // Ratis abandons a membership change after three election timeouts without a reply, and a link may
+            // stall for longer. A router that is still being added counts towards no majority.
             FollowerInfo follower = appender.getFollower();
             if (appender.getLeaderState().isFollowerBootstrapping(follower)) {
                 follower.updateLastRpcResponseTime();

@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.election.LeaderContactTracker;
+import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.FollowerAppender;
 import io.peerlink.server.raft.replication.FollowerPositions;
 import io.peerlink.server.raft.replication.LeadershipProof;
@@ -132,6 +133,7 @@ final class LostReplyTest {
                 config.routerId(),
                 () -> Long.MAX_VALUE,
                 new LeaderContactTracker(),
+                new CatchUpTracker(group.getGroupId()),
                 new LeadershipProof(others -> true, System::nanoTime),
                 new FollowerPositions(),
                 new TunnelService(),
