@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.web;
 
+import io.netty.channel.Channel;
 import io.peerlink.protocol.v1.InboxItem;
 import io.peerlink.server.edge.web.routes.WebhookJson;
 import io.peerlink.server.edge.webhook.Destination;
@@ -11,12 +12,15 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the posts of webhooks over HTTP/1.1, and trusts the JVM's certificate authorities. It has its own event loop, which starts with the first post. */
@@ -26,10 +30,15 @@ public final class WebhookClient implements WebhookTransport, AutoCloseable {
     /** Below the 5 s after which common servers close an idle connection. */
     private static final int KEEP_ALIVE_SECONDS = 3;
 
+    private static final int HEADER_BYTES_MAX = 32 << 10;
+
+    /** The JDK omits SNI for a name without a dot. Forcing it for all hosts would also send addresses and invalid names. */
+    private static final Pattern SINGLE_LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
     private @Nullable Loop loop;
     private boolean closed;
 
-    private record Loop(Vertx vertx, Context context, HttpClient client) {}
+    private record Loop(Vertx vertx, Context context, HttpClient client, HttpClient forcingSni) {}
 
     @Override
     public String itemJson(String peer, InboxItem item) {
@@ -52,8 +61,10 @@ public final class WebhookClient implements WebhookTransport, AutoCloseable {
         if (running == null) {
             return CompletableFuture.completedFuture(PostResult.failure("the router is shutting down"));
         }
+        HttpClient client =
+                SINGLE_LABEL.matcher(destination.host()).matches() ? running.forcingSni() : running.client();
         WebhookExchange exchange =
-                new WebhookExchange(running.vertx(), running.client(), destination, headers, Buffer.buffer(body));
+                new WebhookExchange(running.vertx(), client, destination, headers, Buffer.buffer(body));
         running.context().runOnContext(any -> exchange.start(addresses, timeout));
         return exchange.result();
     }
@@ -61,16 +72,28 @@ public final class WebhookClient implements WebhookTransport, AutoCloseable {
     private synchronized @Nullable Loop loop() {
         if (loop == null && !closed) {
             Vertx vertx = Vertx.vertx(WebServer.vertxOptions().setEventLoopPoolSize(1));
-            HttpClientOptions options = new HttpClientOptions()
-                    .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
-                    .setVerifyHost(true);
-
-            loop = new Loop(
-                    vertx,
-                    vertx.getOrCreateContext(),
-                    vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS_PER_HOST)));
+            loop = new Loop(vertx, vertx.getOrCreateContext(), client(vertx, false), client(vertx, true));
         }
         return loop;
+    }
+
+    private static HttpClient client(Vertx vertx, boolean forceSni) {
+        return vertx.httpClientBuilder()
+                .with(new HttpClientOptions()
+                        .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
+                        .setMaxHeaderSize(HEADER_BYTES_MAX)
+                        .setForceSni(forceSni)
+                        .setVerifyHost(true))
+                .with(new PoolOptions().setHttp1MaxSize(CONNECTIONS_PER_HOST))
+                .withConnectHandler(WebhookClient::prepare)
+                .build();
+    }
+
+    private static void prepare(HttpConnection connection) {
+        Channel channel = ((ConnectionBase) connection).channel();
+        channel.pipeline().addAfter("codec", "interim", new InterimResponseFilter());
+        // A server may respond with 413 and close before it has the body, so a failed write must not end the reading.
+        channel.config().setAutoClose(false);
     }
 
     @Override

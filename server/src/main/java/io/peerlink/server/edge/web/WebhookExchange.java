@@ -12,10 +12,12 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -93,9 +95,7 @@ final class WebhookExchange {
     }
 
     private void read(HttpClientResponse received) {
-        String seconds = Objects.requireNonNullElse(received.getHeader("Retry-After"), "");
-        PostResult status = PostResult.response(
-                received.statusCode(), Duration.ofSeconds(seconds.matches("[0-9]{1,9}") ? Long.parseLong(seconds) : 0));
+        PostResult status = PostResult.response(received.statusCode(), retryAfter(received.getHeader("Retry-After")));
         response = status;
         received.exceptionHandler(failure -> result.complete(status))
                 .handler(chunk -> {
@@ -106,6 +106,23 @@ final class WebhookExchange {
                 })
                 .end()
                 .onComplete(ended -> result.complete(status));
+    }
+
+    /** Parses seconds or a date. Returns zero for anything else. */
+    private static Duration retryAfter(@Nullable String header) {
+        if (header == null) {
+            return Duration.ZERO;
+        }
+        if (header.matches("[0-9]{1,9}")) {
+            return Duration.ofSeconds(Long.parseLong(header));
+        }
+        try {
+            Duration left =
+                    Duration.between(Instant.now(), DateTimeFormatter.RFC_1123_DATE_TIME.parse(header, Instant::from));
+            return left.isNegative() ? Duration.ZERO : left;
+        } catch (DateTimeException e) {
+            return Duration.ZERO;
+        }
     }
 
     /** Closes the connection. A status that has arrived counts, whatever happens to the response's body. */
