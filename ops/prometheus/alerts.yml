@@ -187,6 +187,14 @@ groups:
           summary: "{{ $labels.job }}: the webhook of {{ $labels.owner }} fails"
           description: Its messages wait until they expire. The console's peers view shows the last error.
 
+      - alert: PeerLinkWebhookRejects
+        expr: max by (job, owner) (peerlink_webhook_rejections) >= 3
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: the webhook of {{ $labels.owner }} has rejected {{ $value }} posts in a row"
+          description: Rejected messages fail, and other posts are dropped. Check the endpoint's validation and its limit on body size.
+
       - alert: PeerLinkWebhookPaused
         expr: max by (job, owner) (peerlink_webhook_paused) == 1 and max by (job, owner) (peerlink_webhook_backlog) > 0
         for: 15m

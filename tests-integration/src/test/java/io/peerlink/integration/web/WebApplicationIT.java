@@ -273,6 +273,36 @@ final class WebApplicationIT {
     }
 
     @Test
+    void aRefusedPostDoesNotBlockTheInboxAndIsCounted() {
+        WebClient sender = web.register("uploader");
+        WebClient strict = web.register("strict");
+        setWebhook(web.register("small"), "small", post -> post.values("text").equals("large") ? 413 : 204);
+        setWebhook(web.register("wrong"), "wrong", post -> 422);
+        setWebhook(strict, "strict", post -> post.values("type").equals("received") ? 204 : 400);
+        sender.send("small", "large").expect(201);
+        sender.send("small", "short").expect(201);
+        for (int i = 0; i < 3; i++) {
+            strict.send("uploader", "question").expect(201);
+            sender.send("wrong", "order").expect(201);
+        }
+        sender.take();
+        sender.send("strict", "answer").expect(201);
+
+        eventually()
+                .untilAsserted(() -> assertThat(List.of(
+                                state(sender, "small", 2), state(sender, "strict", 4), state(sender, "wrong", 3)))
+                        .containsExactly("DELIVERED", "DELIVERED", "FAILED"));
+
+        assertThat(sender.get("/v1/conversations/small/messages/1/status")
+                        .column("recipients", "state", "attempts", "reason"))
+                .containsExactly("FAILED 3 the webhook responded with HTTP 413");
+        Scrape metrics = Scrape.of(CLUSTER.leader());
+        assertThat(List.of("small", "strict", "wrong"))
+                .map(owner -> metrics.value("peerlink_webhook_rejections{owner=\"" + owner + "\"}"))
+                .containsExactly(0.0, 3.0, 3.0);
+    }
+
+    @Test
     void aBackEndLearnsOnlyWhichOfItsUsersMissedMessages() {
         WebClient shop = backEnd("push-api", "shop");
         String url = ENDPOINT.url("push", post -> post.values("to").equals("poison") ? 500 : 204);

@@ -24,6 +24,7 @@ final class ActiveWebhook {
 
     private final Map<String, PeerTask> tasks = new HashMap<>();
     private final PriorityQueue<PeerTask> waiting = new PriorityQueue<>(Comparator.comparingLong(PeerTask::dueMs));
+    private final Rejections rejections = new Rejections();
     private Webhook settings;
     private @Nullable String scanAfter;
     private boolean scanAgain;
@@ -41,9 +42,14 @@ final class ActiveWebhook {
         return settings;
     }
 
+    Rejections rejections() {
+        return rejections;
+    }
+
     /** Takes the new settings, and retries at once. */
     void update(Webhook changed) {
         settings = changed;
+        rejections.reset();
         endBackoff();
     }
 
@@ -118,9 +124,9 @@ final class ActiveWebhook {
         tasks.remove(task.peer());
     }
 
-    /** Records the result of a post. A rejection shows that the endpoint works. */
-    void record(PostResult result, long nowMs) {
-        failures = result.succeeded() || result.rejected() ? 0 : failures + 1;
+    /** Records the result of a post. One that is settled, even by a rejection, ends the failures. */
+    void record(PostResult result, boolean settled, long nowMs) {
+        failures = settled ? 0 : failures + 1;
         if (result.succeeded()) {
             lastSuccessAtMs = nowMs;
         } else {

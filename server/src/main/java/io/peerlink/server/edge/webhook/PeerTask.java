@@ -1,6 +1,8 @@
 package io.peerlink.server.edge.webhook;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** One peer's inbox that a webhook must examine. Only for the webhook thread. */
@@ -10,6 +12,11 @@ final class PeerTask {
     private static final Duration RETRY_AFTER_MAX = Duration.ofHours(1);
 
     private final String peer;
+
+    /** How often the current post has had each status. */
+    private final Map<Integer, Integer> statuses = new HashMap<>();
+
+    private String postId = "";
     private long dueMs;
     private int failures;
     private long postedSequence;
@@ -28,7 +35,7 @@ final class PeerTask {
         return dueMs;
     }
 
-    /** Returns the failed attempts of the current post. */
+    /** Returns the failed attempts since the last success. */
     int failures() {
         return failures;
     }
@@ -36,6 +43,23 @@ final class PeerTask {
     /** Call it only while the task is in no queue. */
     void dueAt(long timeMs) {
         dueMs = timeMs;
+    }
+
+    /**
+     * Counts a result, and returns how often this post has had that status. The previous post may have ended without a success, for example
+     * by a cancellation, and its attempts must not count for this one.
+     */
+    int count(String id, int status) {
+        if (!id.equals(postId)) {
+            postId = id;
+            statuses.clear();
+        }
+        return statuses.merge(status, 1, Integer::sum);
+    }
+
+    /** Returns the attempts of the post that was last counted. */
+    int attempts() {
+        return statuses.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     void succeeded() {

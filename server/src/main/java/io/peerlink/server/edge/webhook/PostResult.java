@@ -22,10 +22,6 @@ public record PostResult(int status, String error, Duration retryAfter) {
         return error.isEmpty();
     }
 
-    boolean rejected() {
-        return status == 422;
-    }
-
     boolean gone() {
         return status == 410;
     }

@@ -86,6 +86,9 @@ final class PostRunner {
     private void post(ActiveWebhook webhook, PeerTask task, Step.Send send) {
         Webhook settings = webhook.settings();
         Function<PostResult, CompletableFuture<?>> log = send.log();
+        String id = send.post().id();
+        Rejections.Kind kind = send.kind();
+        boolean blocksMessage = send.blocksMessage();
         // UTF-8 needs up to three bytes for a character.
         long size = BYTES_PER_POST + 3L * send.post().json().length();
         CompletableFuture<PostResult> posted = sender.send(settings, send.post(), timeout);
@@ -93,9 +96,11 @@ final class PostRunner {
         posted.thenAcceptAsync(
                 result -> {
                     bytes -= size;
-                    logChange(webhook, result);
-                    webhook.record(result, clockMs.getAsLong());
-                    if (result.succeeded() || result.rejected()) {
+                    boolean settled =
+                            webhook.rejections().settles(kind, result, task.count(id, result.status()), blocksMessage);
+                    logChange(webhook, result, settled);
+                    webhook.record(result, settled, clockMs.getAsLong());
+                    if (settled) {
                         continueAfter(log.apply(result), webhook, task);
                         task.succeeded();
                     } else if (result.gone()) {
@@ -109,8 +114,8 @@ final class PostRunner {
     }
 
     /** Logs only an endpoint's first failure after a success. */
-    private static void logChange(ActiveWebhook webhook, PostResult result) {
-        if (!webhook.isFailing() && !result.succeeded() && !result.rejected()) {
+    private static void logChange(ActiveWebhook webhook, PostResult result, boolean settled) {
+        if (!webhook.isFailing() && !settled) {
             LOGGER.info("the {} failed: {}", webhook.settings(), result.error());
         }
     }

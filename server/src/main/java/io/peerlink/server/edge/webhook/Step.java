@@ -14,6 +14,10 @@ sealed interface Step {
     /** Logs progress that needs no post. */
     record Skip(Supplier<CompletableFuture<?>> log) implements Step {}
 
-    /** @param log logs the result if the endpoint has accepted or rejected the post */
-    record Send(Post post, Function<PostResult, CompletableFuture<?>> log) implements Step {}
+    /**
+     * @param blocksMessage whether the post is a receipt or a notice behind which a message waits
+     * @param log logs the result if the post was accepted or given up
+     */
+    record Send(Post post, Rejections.Kind kind, boolean blocksMessage, Function<PostResult, CompletableFuture<?>> log)
+            implements Step {}
 }

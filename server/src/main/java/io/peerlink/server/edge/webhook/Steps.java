@@ -13,11 +13,15 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.WebhookView.Webhook;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Derives a webhook's next step from the replicated state, and logs the results. Only for the webhook thread. */
 final class Steps {
+    /** The inbox entries that are searched for a message without a body. */
+    private static final int LOOK_AHEAD = 200;
+
     private final LinearizableReads reads;
     private final CommandBatcher batcher;
     private final WebhookTransport transport;
@@ -55,11 +59,11 @@ final class Steps {
         // The step must not keep the message's body in memory a second time.
         boolean isMessage = item.hasMessage();
         long part = part(item);
-        return new Step.Send(post, result -> {
-            if (result.rejected() && isMessage) {
+        return new Step.Send(post, kind(item), !isMessage && holdsMessage(view, task.peer()), result -> {
+            if (!result.succeeded() && isMessage) {
                 Failure failure = Failure.newBuilder()
-                        .setReason("the webhook responded with HTTP 422")
-                        .setAttempts(task.failures() + 1)
+                        .setReason("the webhook responded with " + result.error())
+                        .setAttempts(task.attempts())
                         .build();
                 return outcome(Outcome.Executed.class)
                         .submit(batcher, webhook.owner(), WebhookMapper.reject(webhook, sequence, failure));
@@ -67,6 +71,19 @@ final class Steps {
             task.posted(sequence, part);
             return isLast ? confirm(webhook, sequence) : CompletableFuture.completedFuture(null);
         });
+    }
+
+    private static Rejections.Kind kind(InboxItem item) {
+        return switch (item.getKindCase()) {
+            case MESSAGE -> Rejections.Kind.MESSAGE;
+            case RECEIPT -> Rejections.Kind.RECEIPT;
+            default -> Rejections.Kind.NOTICE;
+        };
+    }
+
+    private static boolean holdsMessage(StateView view, String peer) {
+        return view.inboxState(peer).filter(inbox -> inbox.waitingBytes() > 0).isPresent()
+                || view.pending(peer, Optional.empty(), 1, LOOK_AHEAD).count() > 0;
     }
 
     /** Orders the items of one inbox entry. */
@@ -99,6 +116,8 @@ final class Steps {
                                         + messages.firstSequence(),
                                 transport.unconfirmedJson(peer, messages),
                                 List.of()),
+                        Rejections.Kind.NOTIFICATION,
+                        false,
                         result -> log.get()))
                 .orElseGet(() -> new Step.Skip(log));
     }

@@ -231,6 +231,12 @@ public final class WebhookDispatcher implements AutoCloseable {
                 executor);
     }
 
+    /** Returns the posts that a webhook gave up since its endpoint last accepted one of their kind. */
+    public long rejections(String owner) {
+        ActiveWebhook webhook = webhooks.get(owner);
+        return webhook == null ? 0 : webhook.rejections().count();
+    }
+
     CompletableFuture<WebhookInfo> get(String owner) {
         return CompletableFuture.supplyAsync(() -> info(current(owner)), executor);
     }
@@ -272,7 +278,7 @@ public final class WebhookDispatcher implements AutoCloseable {
                             if (!result.succeeded()) {
                                 return CompletableFuture.completedFuture(result);
                             }
-                            webhook.record(result, clockMs.getAsLong());
+                            webhook.record(result, true, clockMs.getAsLong());
                             webhook.endBackoff();
                             return settings.paused()
                                     ? steps.resume(settings).thenApply(done -> result)
