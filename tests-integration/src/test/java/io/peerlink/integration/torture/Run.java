@@ -6,6 +6,7 @@ import io.peerlink.cli.local.OperatorEntry;
 import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.client.admin.OperatorToken;
 import io.peerlink.client.admin.RouterInfo;
+import io.peerlink.integration.support.web.WebhookEndpoint;
 import io.peerlink.integration.torture.check.Checker;
 import io.peerlink.integration.torture.check.Verdict;
 import io.peerlink.integration.torture.client.ClientSettings;
@@ -54,6 +55,7 @@ final class Run implements AutoCloseable {
     private final RunPlan plan;
     private final HistoryWriter history;
     private final Environment ground;
+    private final WebhookEndpoint endpoint;
     private final LocalCluster cluster;
     private final ClientSettings settings;
     private final ClientProcesses clients;
@@ -66,7 +68,9 @@ final class Run implements AutoCloseable {
         this.plan = plan;
         Path directory = plan.directory();
         ground = Environment.setUp(FaultCatalogue.needs(plan.faults()), plan.routers(), directory);
-        cluster = LocalCluster.prepare(plan.home(), ground.clusterDirectory(), places(plan, ground), config(plan))
+        endpoint = new WebhookEndpoint(ground.harnessHost());
+        cluster = LocalCluster.prepare(
+                        plan.home(), ground.clusterDirectory(), places(plan, ground), config(plan, endpoint))
                 .operatedBy(Members.OPERATOR)
                 .withWeb();
         history = new HistoryWriter(directory.resolve("nemesis.history"));
@@ -87,8 +91,8 @@ final class Run implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(onExit);
     }
 
-    private static String config(RunPlan plan) {
-        return CONFIG
+    private static String config(RunPlan plan, WebhookEndpoint endpoint) {
+        return CONFIG + "webhooks.allow = [\"" + endpoint.origin() + "\"]\n"
                 + (plan.purges() ? "retention.purge-delay = 5s\n" : "")
                 + plan.history()
                         .map(kept -> "retention.history = " + kept.toSeconds() + "s\n")
@@ -123,7 +127,7 @@ final class Run implements AutoCloseable {
         stage.restoreCluster();
         try (JobProducer producer = plan.cast().hasQueue() ? new JobProducer(settings, history) : null;
                 OutboxWorkload outbox =
-                        plan.hasOutbox() ? new OutboxWorkload(settings, history, plan.purges()) : null) {
+                        plan.hasOutbox() ? new OutboxWorkload(settings, history, endpoint, plan.purges()) : null) {
             play(Optional.ofNullable(producer), Optional.ofNullable(outbox));
         } finally {
             noteEnded();
@@ -273,6 +277,7 @@ final class Run implements AutoCloseable {
         clients.close();
         cluster.close();
         proxies.close();
+        endpoint.close();
         ground.close();
     }
 

@@ -71,7 +71,7 @@ record RunPlan(
         return checkout.resolve("tests-integration/target/torture");
     }
 
-    /** Returns whether the run schedules, cancels and erases. */
+    /** Returns whether the run schedules, cancels, erases and uses a webhook. */
     boolean hasOutbox() {
         return plant.map(Plant::needsOutbox).orElse(true);
     }

@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,6 +24,7 @@ public final class WebhookEndpoint implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Responder> responders = new ConcurrentHashMap<>();
     private final Map<String, List<Post>> posts = new ConcurrentHashMap<>();
+    private final String host;
     private final int port;
     private HttpServer server;
 
@@ -54,13 +54,19 @@ public final class WebhookEndpoint implements AutoCloseable {
     }
 
     public WebhookEndpoint() {
+        this("127.0.0.1");
+    }
+
+    /** @param host an address of this machine, for routers that have their own loopback interface */
+    public WebhookEndpoint(String host) {
+        this.host = host;
         server = listen(0);
         port = server.getAddress().getPort();
     }
 
     private HttpServer listen(int wanted) {
         try {
-            HttpServer started = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted), 0);
+            HttpServer started = HttpServer.create(new InetSocketAddress(host, wanted), 0);
             started.createContext("/", this::handle);
             started.setExecutor(threads);
             started.start();
@@ -85,7 +91,7 @@ public final class WebhookEndpoint implements AutoCloseable {
     }
 
     public String origin() {
-        return "http://127.0.0.1:" + port;
+        return "http://" + host + ":" + port;
     }
 
     /** Returns the URL of a named endpoint, which responds like this from now on. */

@@ -49,7 +49,8 @@ public final class Checker {
             new DurableAttempts(),
             new PunctualSchedules(),
             new DecisiveCancellations(),
-            new CompleteErasures());
+            new CompleteErasures(),
+            new WebhookDeliveries());
 
     private Checker() {}
 

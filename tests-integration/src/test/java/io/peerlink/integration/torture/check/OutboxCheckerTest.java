@@ -4,6 +4,11 @@ import static io.peerlink.integration.torture.history.OutboxEvents.ended;
 import static io.peerlink.integration.torture.history.OutboxEvents.erasureAccepted;
 import static io.peerlink.integration.torture.history.OutboxEvents.erasureResult;
 import static io.peerlink.integration.torture.history.OutboxEvents.reported;
+import static io.peerlink.integration.torture.history.WebhookEvents.ACCEPTED;
+import static io.peerlink.integration.torture.history.WebhookEvents.REJECTED;
+import static io.peerlink.integration.torture.history.WebhookEvents.UNAVAILABLE;
+import static io.peerlink.integration.torture.history.WebhookEvents.posted;
+import static io.peerlink.integration.torture.history.WebhookEvents.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.integration.torture.history.Event;
@@ -14,13 +19,14 @@ import io.peerlink.integration.torture.history.OutboxEvents.Result;
 import io.peerlink.integration.torture.history.OutboxEvents.Source;
 import io.peerlink.integration.torture.history.OutboxEvents.State;
 import io.peerlink.integration.torture.history.OutboxEvents.Target;
+import io.peerlink.integration.torture.history.WebhookEvents;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Synthetic histories of schedules, cancellations and erasures: valid ones, and ones that violate each of their invariants. */
+/** Synthetic histories of schedules, cancellations, erasures and posts: valid ones, and ones that violate each of their invariants. */
 final class OutboxCheckerTest {
     private static final long MESSAGE = 1;
     private static final long SCHEDULE = 7;
@@ -129,9 +135,39 @@ final class OutboxCheckerTest {
     }
 
     @Test
+    void aWebhookMessageNeedsAPostAndATrueReceipt() {
+        Event sent = WebhookEvents.sent(0, 1);
+        Event accepted = posted(0, 1, 7, ACCEPTED);
+        Event delivered = receipt(1, "delivered");
+
+        assertThat(violations(sent, posted(0, 1, 7, UNAVAILABLE), accepted, delivered))
+                .isEmpty();
+        assertThat(violations(sent)).containsExactly("I28");
+        assertThat(violations(sent, accepted)).containsExactly("I28");
+        assertThat(violations(sent, delivered, accepted)).containsExactly("I28");
+        assertThat(violations(sent, accepted, receipt(1, "failed"))).containsExactly("I28");
+        assertThat(violations(sent, posted(5, 1, 7, ACCEPTED), delivered)).containsExactly("I28");
+    }
+
+    @Test
+    void postsKeepTheirOrderAndTheirIds() {
+        Event first = posted(0, 1, 7, REJECTED);
+        Event second = posted(1, 2, 8, ACCEPTED);
+
+        assertThat(violations(first, second, first)).isEmpty();
+        assertThat(violations(posted(0, 1, 7, UNAVAILABLE), second)).containsExactly("I28");
+        assertThat(violations(first, posted(0, 1, 9, REJECTED))).containsExactly("I28");
+        assertThat(violations(first, posted(1, 2, 7, ACCEPTED))).containsExactly("I28");
+        assertThat(violations(first, posted(0, 2, 8, ACCEPTED))).containsExactly("I28");
+    }
+
+    @Test
     void aRunMustSeeEveryResult() {
-        assertThat(check().outbox().missing()).hasSize(7);
+        assertThat(check().outbox().missing()).hasSize(10);
         assertThat(check(
+                                posted(0, 1, 7, UNAVAILABLE),
+                                posted(0, 1, 7, ACCEPTED),
+                                posted(1, 2, 8, REJECTED),
                                 ended(1, Result.SENT, 3),
                                 ended(2, Result.CANCELLED, 0),
                                 reported(COPY, State.CANCELLED, Source.RETRACT),

@@ -7,12 +7,15 @@ import io.peerlink.integration.torture.history.OutboxEvents.Result;
 import io.peerlink.integration.torture.history.OutboxEvents.Source;
 import io.peerlink.integration.torture.history.OutboxEvents.State;
 import io.peerlink.integration.torture.history.OutboxEvents.Target;
+import io.peerlink.integration.torture.history.WebhookEvents;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** Counts the schedules, cancellations and erasures of a run by their results. */
+/** Counts the schedules, cancellations, erasures and webhook posts of a run by their results. */
 public final class OutboxCounts {
     private final Set<Long> released = new HashSet<>();
     private final Set<Long> cancelledSchedules = new HashSet<>();
@@ -24,6 +27,7 @@ public final class OutboxCounts {
     private long runningJobs;
     private long erasures;
     private long purged;
+    private final Map<Integer, Long> postsByStatus = new TreeMap<>();
 
     OutboxCounts() {}
 
@@ -42,6 +46,7 @@ public final class OutboxCounts {
             }
             case ERASURE_ACCEPTED -> erasures++;
             case ERASURE_RESULT -> purged += OutboxEvents.erasure(event) == Erasure.PURGED ? 1 : 0;
+            case WEBHOOK_POSTED -> postsByStatus.merge(event.code(), 1L, Long::sum);
             default -> {}
         }
     }
@@ -68,6 +73,9 @@ public final class OutboxCounts {
         Traffic.require(missing, retracted, "retractions", 1);
         Traffic.require(missing, cancelledJobs + runningJobs, "jobs cancelled", 1);
         Traffic.require(missing, erasures, "erasures", 1);
+        for (int status : List.of(WebhookEvents.ACCEPTED, WebhookEvents.REJECTED, WebhookEvents.UNAVAILABLE)) {
+            Traffic.require(missing, postsByStatus.getOrDefault(status, 0L), "posts answered with " + status, 1);
+        }
         return missing;
     }
 
@@ -78,6 +86,6 @@ public final class OutboxCounts {
                 + inTime + " recipients cancelled, " + tooLate + " had confirmed; " + cancelledJobs
                 + " jobs cancelled while waiting, "
                 + runningJobs + " while leased; " + retracted + " retractions; " + erasures + " erasures, " + purged
-                + " purged";
+                + " purged; webhook posts by status " + postsByStatus;
     }
 }

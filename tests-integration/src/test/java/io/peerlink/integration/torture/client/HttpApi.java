@@ -118,6 +118,10 @@ final class HttpApi {
         return call(HttpRequest.newBuilder(), target, true);
     }
 
+    Result put(String target, String json) {
+        return call(HttpRequest.newBuilder().PUT(HttpRequest.BodyPublishers.ofString(json)), target, true);
+    }
+
     Result delete(String target) {
         return call(HttpRequest.newBuilder().DELETE(), target, true);
     }

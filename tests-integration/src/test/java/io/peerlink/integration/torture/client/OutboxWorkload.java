@@ -3,6 +3,7 @@ package io.peerlink.integration.torture.client;
 import com.google.gson.JsonObject;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.admin.OperatorToken;
+import io.peerlink.integration.support.web.WebhookEndpoint;
 import io.peerlink.integration.torture.history.HistoryWriter;
 import io.peerlink.integration.torture.history.OutboxEvents;
 import io.peerlink.integration.torture.history.OutboxEvents.Erasure;
@@ -20,11 +21,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Runs the peers that schedule, cancel, retract and erase, each on its own thread. They run in the harness's process, which no fault kills,
- * and share no conversation with the other peers.
+ * Runs the peers that schedule, cancel, retract, erase and use a webhook, each on its own thread. They run in the harness's process, which
+ * no fault kills, and share no conversation with the other peers.
  */
 public final class OutboxWorkload implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration WEBHOOK_PACE = Duration.ofMillis(300);
     private static final Duration ERASURE_INTERVAL = Duration.ofSeconds(20);
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
     private static final Duration ERASURE_LIMIT = Duration.ofMinutes(2);
@@ -36,6 +38,7 @@ public final class OutboxWorkload implements AutoCloseable {
     private final List<OutboxReceiver> readers;
     private final OutboxReceiver worker;
     private final ErasedPeers erased;
+    private final WebhookPeers hooked;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Void>> producers = new ArrayList<>();
     private final List<CompletableFuture<Void>> consumers = new ArrayList<>();
@@ -47,7 +50,7 @@ public final class OutboxWorkload implements AutoCloseable {
      *
      * @param purges whether every erasure must reach PURGED
      */
-    public OutboxWorkload(ClientSettings settings, HistoryWriter history, boolean purges) {
+    public OutboxWorkload(ClientSettings settings, HistoryWriter history, WebhookEndpoint endpoint, boolean purges) {
         this.settings = settings;
         senderApi = register(settings, OutboxSender.NAME, 0);
         senderApi
@@ -70,6 +73,11 @@ public final class OutboxWorkload implements AutoCloseable {
                 .toList();
         worker = new OutboxReceiver(senderApi, history, 0, -settings.seed());
         erased = new ErasedPeers(settings, history, purges ? Erasure.PURGED : Erasure.DELETED);
+        hooked = new WebhookPeers(
+                register(settings, WebhookPeers.SENDER, 1),
+                register(settings, WebhookPeers.RECIPIENT, 2),
+                endpoint,
+                history);
     }
 
     private static HttpApi register(ClientSettings settings, String name, int firstRouter) {
@@ -93,6 +101,11 @@ public final class OutboxWorkload implements AutoCloseable {
             pause(PACE);
         }));
         producers.add(repeat(() -> producing, () -> pause(erased.eraseNext() ? ERASURE_INTERVAL : PACE)));
+        producers.add(repeat(() -> producing, () -> {
+            hooked.send();
+            pause(WEBHOOK_PACE);
+        }));
+        consumers.add(repeat(() -> consuming, hooked::readReceipts));
         readers.forEach(reader -> consumers.add(repeat(() -> consuming, reader::receive)));
         consumers.add(repeat(() -> consuming, worker::work));
         consumers.add(repeat(() -> consuming, this::readReceipts));
@@ -126,6 +139,7 @@ public final class OutboxWorkload implements AutoCloseable {
     public void finish(OperatorToken token) {
         producers.forEach(CompletableFuture::join);
         Waiting.isMetWithin(DRAIN_LIMIT, sender::isDrained);
+        Waiting.isMetWithin(DRAIN_LIMIT, hooked::isDrained);
         consuming = false;
         consumers.forEach(CompletableFuture::join);
         readers.stream()

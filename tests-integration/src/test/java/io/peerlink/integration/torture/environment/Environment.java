@@ -157,6 +157,11 @@ public final class Environment implements AutoCloseable {
         return place(routers, BOUND_HOST, environment);
     }
 
+    /** Returns the address at which the routers reach the harness. */
+    public String harnessHost() {
+        return network == null ? BOUND_HOST : network.harnessHost();
+    }
+
     /** Byteman rules that all routers need. */
     public List<Path> routerRules() {
         return clocks == null ? List.of() : List.of(Rules.script("clock.btm"));

@@ -122,6 +122,10 @@ public final class Network implements AutoCloseable {
         return enter(CLIENTS);
     }
 
+    String harnessHost() {
+        return subnet + HARNESS;
+    }
+
     String routerHost(int place) {
         return subnet + (place + 1);
     }

@@ -72,7 +72,7 @@ public enum Kind {
     RETENTION,
     /**
      * Message {@code number} is about to be scheduled with a delay of {@code extra} nanoseconds.
-     * {@link OutboxEvents} encodes the kinds from here on.
+     * {@link OutboxEvents} encodes the kinds about schedules, cancellations and erasures.
      */
     SCHEDULE_INVOKED,
     /** The routers accepted message {@code number} as schedule {@code extra}, which is due at {@code hash} in cluster milliseconds. */
@@ -86,7 +86,13 @@ public enum Kind {
     /** The routers accepted the erasure of peer {@code number}, which must reach the state {@code code}. */
     ERASURE_ACCEPTED,
     /** After the run, the erasure of peer {@code number} has the state {@code code}, and {@code extra} of its bodies are still readable. */
-    ERASURE_RESULT;
+    ERASURE_RESULT,
+    /** The routers accepted message {@code number} for the webhook as sequence {@code place}. {@link WebhookEvents} encodes these kinds. */
+    WEBHOOK_SENT,
+    /** The endpoint is about to answer a post of that message with the status {@code code}. {@code hash} identifies the post. */
+    WEBHOOK_POSTED,
+    /** The sender got a receipt for sequence {@code place}, which implies that the endpoint responded with {@code code}. */
+    WEBHOOK_RECEIPT;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {
