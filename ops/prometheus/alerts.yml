@@ -177,7 +177,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }}: scheduled messages are {{ $value | humanizeDuration }} late"
-          description: More messages are due than the leader can release. Spread their due times, or reduce other load.
+          description: More messages are due than the leader can release. Spread their due times, or reduce other load. After a restore with --hold, run "peerlink admin release".
 
       - alert: PeerLinkWebhookFails
         expr: max by (job, owner) (peerlink_webhook_failures) > 0
@@ -201,7 +201,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }}: the webhook of {{ $labels.owner }} is paused and has a backlog"
-          description: The endpoint responded with HTTP 410. The owner must set the webhook again or remove it.
+          description: The endpoint responded with HTTP 410, or its token was revoked, so the owner must set the webhook again or remove it. After a restore with --hold, run "peerlink admin release".
 
       - alert: PeerLinkTrimmingLags
         expr: max by (job) (peerlink_sweep_lag_seconds) > 3600

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Implements {@code bin/peerlink-server restore DIR -c FILE [--other-cluster]}, which restores a backup into a data directory. */
+/** Implements {@code bin/peerlink-server restore DIR -c FILE [--other-cluster] [--hold]}, which restores a backup into a data directory. */
 final class RestoreMain {
     private static final int EXIT_OK = 0;
     private static final int EXIT_FAILED = 1;
@@ -26,16 +26,20 @@ final class RestoreMain {
     static int run(List<String> arguments) {
         List<String> rest = new ArrayList<>(arguments);
         boolean otherCluster = rest.remove(OTHER_CLUSTER);
+        boolean hold = rest.remove("--hold");
         if (rest.size() != 3 || !rest.get(1).equals("-c")) {
-            System.err.println("error: USAGE peerlink-server restore DIR -c FILE [" + OTHER_CLUSTER + "]");
+            System.err.println("error: USAGE peerlink-server restore DIR -c FILE [" + OTHER_CLUSTER + "] [--hold]");
             return EXIT_USAGE;
         }
         try {
             ServerConfig config = ConfigLoader.load(Optional.of(Path.of(rest.get(2))), System.getenv());
-            Restore.Restored restored = Restore.run(config, Path.of(rest.get(0)), otherCluster);
+            Restore.Restored restored = Restore.run(config, Path.of(rest.get(0)), otherCluster, hold);
             System.out.println("restored router " + config.routerId() + " of cluster " + config.clusterId()
                     + " at index " + restored.position().index() + " of term "
                     + restored.position().term() + ", digest " + restored.digest());
+            if (hold) {
+                System.out.println("schedules and webhooks are on hold until you run: peerlink admin release");
+            }
             return EXIT_OK;
         } catch (ConfigException e) {
             e.problems().forEach(problem -> System.err.println("error: CONFIG " + problem));

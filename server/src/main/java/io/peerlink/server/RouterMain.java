@@ -37,7 +37,7 @@ public final class RouterMain {
     private static final String JOIN = "--join";
     private static final List<String> HELP = List.of("-h", "--help", "help");
     private static final String USAGE = "usage: peerlink-server [--supervise] -c FILE [--join] | dev"
-            + " | restore DIR -c FILE [--other-cluster] | doctor -c FILE | config check FILE"
+            + " | restore DIR -c FILE [--other-cluster] [--hold] | doctor -c FILE | config check FILE"
             + " | config show [-c FILE] [--origin] | optimize";
     /** The environment variable that holds the id of the process that started this router. */
     private static final String STARTED_BY = "PEERLINK_STARTED_BY";

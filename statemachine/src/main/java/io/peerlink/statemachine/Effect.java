@@ -28,7 +28,7 @@ public sealed interface Effect {
     /** The webhook was set, changed or removed. */
     record WebhookChanged(String owner) implements Effect {}
 
-    /** These messages got a reply or failed. */
+    /** These messages got a reply, or ended without one. */
     record RequestsAnswered(String conversation, long first, long last) implements Effect {}
 
     /**

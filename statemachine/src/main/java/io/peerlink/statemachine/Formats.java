@@ -27,14 +27,18 @@ public final class Formats {
      */
     public static final int APPLICATIONS = 14;
 
+    /** The format of version 0.4. It ties schedules and webhooks to their credentials, and extends erasure to failure reasons. */
+    public static final int VERSION_0_4 = 15;
+
     /** The highest log format that this version reads and writes. */
-    public static final int NEWEST = APPLICATIONS;
+    public static final int NEWEST = VERSION_0_4;
 
     private static final int BASELINE_TABLES = 3;
     private static final int SESSION_DELIVERY_TABLES = 4;
     private static final int TOKENS_AND_HEADERS_TABLES = 5;
     private static final int QUEUES_AND_CHAT_TABLES = 6;
     private static final int APPLICATIONS_TABLES = 7;
+    private static final int VERSION_0_4_TABLES = 8;
 
     private Formats() {}
 
@@ -61,19 +65,25 @@ public final class Formats {
             case ROTATE_KEY, CREATE_INVITE, REVOKE_INVITE, LOCK_PEER, KIND_NOT_SET -> BASELINE;
             // The entry that carries this command has the new format.
             case RAISE_FORMAT -> BASELINE;
-            case CREATE_TOKEN, REVOKE_TOKEN, PEER_REQUEST -> TOKENS_AND_HEADERS;
+            case CREATE_TOKEN, PEER_REQUEST -> TOKENS_AND_HEADERS;
+            case REVOKE_TOKEN -> command.getRevokeToken().getCompromised() ? VERSION_0_4 : TOKENS_AND_HEADERS;
             case QUEUE_COMMAND ->
                 switch (command.getQueueCommand().getKindCase()) {
                     case LEASE, EXTEND, SETTLE, CHANGE_DEAD, KIND_NOT_SET -> QUEUES_AND_CHAT;
                     case UPDATE, PURGE_WAITING -> APPLICATIONS;
+                    case PURGE_SCHEDULED -> VERSION_0_4;
                 };
             case FREE_NAME, ASSIGN_PEER, TRIM, WITHDRAW, CANCEL_SCHEDULE, ERASE_PEER, COMPLETE_PURGE -> APPLICATIONS;
             case PADDING, GRANT_BACK_END, BACK_END_COMMAND, WEBHOOK_COMMAND, WEBHOOK_PROGRESS -> APPLICATIONS;
+            case OPERATOR_COMMAND -> VERSION_0_4;
         };
     }
 
     /** Returns the table format that corresponds to a cluster format. */
     public static int tables(int clusterFormat) {
+        if (clusterFormat >= VERSION_0_4) {
+            return VERSION_0_4_TABLES;
+        }
         if (clusterFormat >= APPLICATIONS) {
             return APPLICATIONS_TABLES;
         }

@@ -14,6 +14,9 @@ public interface GroupView {
     /** Returns true if this is an announcement group in which the viewer is neither an admin nor an owner. */
     boolean hidesMembers(String group, String viewer);
 
+    /** Returns the groups and queues with messages that the peer has left at least once, by name. */
+    List<String> formerGroupsOf(String peer, String afterGroup, int groupsMax);
+
     /**
      * @param membership the viewer's
      * @param visibleAfter the viewer's current membership shows the messages after this sequence

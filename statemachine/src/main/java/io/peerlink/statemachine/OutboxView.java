@@ -12,10 +12,26 @@ public interface OutboxView {
     /**
      * Returns the sender's pending schedules, ordered by conversation and due time. The page also ends after 1 MiB of bodies.
      *
+     * @param sender empty for all
      * @param conversation empty for all
      * @param after {@link SchedulePage#next} of the previous page; empty for the first
      */
     SchedulePage schedules(String sender, String conversation, ByteString after, int schedulesMax);
+
+    /** Like {@link #schedules}, for the failed schedules by id. A page before the last can be short or empty. */
+    SchedulePage failedSchedules(String sender, String conversation, ByteString after, int schedulesMax);
+
+    /** Like {@link #schedules}, for all senders' pending schedules to one queue, oldest first. */
+    SchedulePage scheduledJobs(String queue, ByteString after, int schedulesMax);
+
+    /** Returns true while schedules and webhooks are on hold. */
+    boolean isOnHold();
+
+    /** Returns the final state of the sender's direct message that was deleted because its recipient was erased, if that is still known. */
+    Optional<StateView.RecipientView> erasedRecipient(String sender, String conversation, long sequence);
+
+    /** Returns the failure reasons in a conversation that the peer wrote or that concern its messages. A page before the last can be short or empty. */
+    ReasonPage failureReasons(String peer, String conversation, ByteString after, int reasonsMax);
 
     /** Returns for how long the oldest schedule that is due has been waiting for its release; 0 if none is due. */
     long overdueMs();
@@ -38,6 +54,7 @@ public interface OutboxView {
      * @param failure present with FAILED
      */
     record Schedule(
+            String sender,
             long id,
             String conversation,
             long createdAtMs,
@@ -49,6 +66,11 @@ public interface OutboxView {
 
     /** @param next empty on the last page */
     record SchedulePage(List<Schedule> schedules, ByteString next) {}
+
+    record Reason(long firstSequence, long lastSequence, String author, String text) {}
+
+    /** @param next empty on the last page */
+    record ReasonPage(List<Reason> reasons, ByteString next) {}
 
     enum ErasureState {
         HIDDEN,

@@ -2,6 +2,7 @@ package io.peerlink.statemachine;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** The result of one command, which is returned to its proposer. Immutable. */
@@ -120,7 +121,7 @@ public sealed interface Outcome {
     /** @param schedule its state after the command, which is SENT or FAILED if the cancellation came too late */
     record ScheduleEnded(OutboxView.Schedule schedule) implements Outcome {}
 
-    /** @param continueUpTo if jobs remain, the last sequence for the next command; otherwise 0 */
+    /** @param continueUpTo if jobs remain, the last sequence or time for the next command; otherwise 0 */
     record JobsPurged(long count, long continueUpTo) implements Outcome {}
 
     /**
@@ -170,8 +171,22 @@ public sealed interface Outcome {
          * An accepted schedule. A run of this result always has count 1.
          *
          * @param recipients the number of recipients if the message were sent now
+         * @param state SCHEDULED, unless the request repeats the idempotency key of a schedule that has ended
+         * @param sequence as in {@link OutboxView.Schedule}, as is the failure
          */
-        record Scheduled(String conversation, long schedule, long dueAtMs, int recipients) implements RequestResult {}
+        record Scheduled(
+                String conversation,
+                long schedule,
+                long dueAtMs,
+                int recipients,
+                OutboxView.State state,
+                long sequence,
+                Optional<Rejection> failure)
+                implements RequestResult {
+            public Scheduled(String conversation, long schedule, long dueAtMs, int recipients) {
+                this(conversation, schedule, dueAtMs, recipients, OutboxView.State.SCHEDULED, 0, Optional.empty());
+            }
+        }
 
         record Refused(Rejection rejection) implements RequestResult {}
     }

@@ -30,6 +30,7 @@ public interface QueueView {
 
     /**
      * @param oldestReadyAtMs when the oldest available job was sent; 0 if there is none
+     * @param scheduled the number of pending schedules, which are not jobs yet
      */
     record Summary(
             String name,
@@ -39,7 +40,8 @@ public interface QueueView {
             Counts counts,
             Totals totals,
             long oldestReadyAtMs,
-            boolean paused) {}
+            boolean paused,
+            long scheduled) {}
 
     record Settings(int maxAttempts, long leaseMs, long backoffMs) {}
 

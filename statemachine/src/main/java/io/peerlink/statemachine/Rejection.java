@@ -151,7 +151,11 @@ public enum Rejection {
     /** No such webhook exists. */
     UNKNOWN_WEBHOOK(92),
     /** Rejected before replication: the cluster format cannot carry the command yet. */
-    UPGRADE_PENDING(93);
+    UPGRADE_PENDING(93),
+    /** The token that created the schedule was revoked, or its sender's name was locked or reassigned. */
+    SCHEDULE_REVOKED(94),
+    /** An operator cancelled the schedule, or its queue was purged. */
+    SCHEDULE_CANCELLED(95);
 
     private final int number;
 

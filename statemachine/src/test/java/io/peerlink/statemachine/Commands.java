@@ -10,6 +10,7 @@ import io.peerlink.log.v1.CompareState;
 import io.peerlink.log.v1.CreateGroup;
 import io.peerlink.log.v1.CreateInvite;
 import io.peerlink.log.v1.ExpireDeliveries;
+import io.peerlink.log.v1.FreeName;
 import io.peerlink.log.v1.InboxRange;
 import io.peerlink.log.v1.JoinGroup;
 import io.peerlink.log.v1.LeaveGroup;
@@ -188,6 +189,11 @@ final class Commands {
         return ChangeGroup.newBuilder().setGroup(group).setPeer(peer);
     }
 
+    static Request announcements(String group) {
+        return changeGroup(
+                change(group, "").setUpdate(ChangeGroup.Update.newBuilder().setAnnouncements(true)));
+    }
+
     static Request createPrivateGroup(String group) {
         return checked(Request.newBuilder()
                 .setCreateGroup(CreateGroup.newBuilder().setGroup(group).setPrivate(true)));
@@ -270,6 +276,12 @@ final class Commands {
     }
 
     /** Builds a key rotation that incarnation 1 requests. */
+    static Command freeName(String name) {
+        return Command.newBuilder()
+                .setFreeName(FreeName.newBuilder().setName(name))
+                .build();
+    }
+
     static Command rotate(String peer, ByteString oldKey, ByteString newKey) {
         return Command.newBuilder()
                 .setRotateKey(RotateKey.newBuilder()

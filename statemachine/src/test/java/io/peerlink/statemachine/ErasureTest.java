@@ -17,13 +17,14 @@ import io.peerlink.statemachine.StateView.Notice;
 import io.peerlink.statemachine.StateView.RecipientState;
 import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.StoreOperations;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the erasure of a peer. */
 @ExtendWith(ScenarioExtension.class)
@@ -67,20 +68,6 @@ final class ErasureTest {
 
     private void join(String group, String... peers) {
         Stream.of(peers).forEach(peer -> scenario.execute(peer, Commands.joinGroup(group)));
-    }
-
-    private List<ColumnFamily> tablesWith(String text) {
-        return scenario.stored(rows -> {
-            List<ColumnFamily> found = new ArrayList<>();
-            for (ColumnFamily family : ColumnFamily.values()) {
-                rows.scanRaw(family, new byte[0], (key, value) -> {
-                    String row = new String(key, StandardCharsets.ISO_8859_1)
-                            + new String(value, StandardCharsets.ISO_8859_1);
-                    return !(row.contains(text) && found.add(family));
-                });
-            }
-            return found;
-        });
     }
 
     @Test
@@ -142,12 +129,12 @@ final class ErasureTest {
                 .forEach(to -> scenario.execute("alice", send(to, "secret", TTL_MS)));
         scenario.execute("bob", send("alice", "secret", TTL_MS), send("team", "kept", TTL_MS));
         scenario.execute("alice", Commands.leaveGroup("past"), Commands.setBlocked("bob", true));
-        assertThat(tablesWith("secret"))
+        assertThat(scenario.tablesWith("secret"))
                 .contains(ColumnFamily.MESSAGES, ColumnFamily.SCHEDULES, ColumnFamily.PROFILES, ColumnFamily.DIRECTORY);
 
         erase("alice");
 
-        assertThat(tablesWith("secret")).isEmpty();
+        assertThat(scenario.tablesWith("secret")).isEmpty();
         assertThat(scenario.rows())
                 .containsEntry(ColumnFamily.SCHEDULE_INDEX, 0)
                 .containsEntry(ColumnFamily.INVITATIONS, 0)
@@ -227,7 +214,7 @@ final class ErasureTest {
 
         assertThat(erase("alice", "bob")).isBetween(100L, 450L);
 
-        assertThat(tablesWith("secret")).isEmpty();
+        assertThat(scenario.tablesWith("secret")).isEmpty();
         assertThat(scenario.view().pending("carol", Optional.empty(), 1, 10_000).count())
                 .isZero();
         assertThat(scenario.rows()).containsEntry(ColumnFamily.CONVERSATION_LISTS, 0);
@@ -247,7 +234,7 @@ final class ErasureTest {
 
         assertThat(erase("alice")).isLessThan(1_500);
         assertThat(scenario.bodies("p7")).isEmpty();
-        assertThat(tablesWith("secret")).isEmpty();
+        assertThat(scenario.tablesWith("secret")).isEmpty();
     }
 
     @Test
@@ -265,7 +252,7 @@ final class ErasureTest {
         }
 
         assertThat(state("zoe")).isEqualTo(ErasureState.DELETED);
-        assertThat(tablesWith("secret")).isEmpty();
+        assertThat(scenario.tablesWith("secret")).isEmpty();
     }
 
     @Test
@@ -284,16 +271,40 @@ final class ErasureTest {
         scenario.one(eraseByOperator("bob", true));
         scenario.timeMs += 5_000;
         tick(100);
+        assertThat(pendingPurge()).as("the running purge").isEqualTo(first);
+        scenario.apply(OutboxCommands.completePurge(first + 1), OutboxCommands.completePurge(first));
+        tick(100);
         long second = pendingPurge();
-        scenario.apply(OutboxCommands.completePurge(second + 1), OutboxCommands.completePurge(first));
         assertThat(List.of(state("alice"), state("bob"))).containsExactly(ErasureState.PURGED, ErasureState.DELETED);
-        assertThat(pendingPurge()).isEqualTo(second).isGreaterThan(first);
+        assertThat(second).isGreaterThan(first);
 
         scenario.one(OutboxCommands.completePurge(second));
         scenario.timeMs += PURGE_DELAY_MS;
         tick(100);
         assertThat(state("bob")).isEqualTo(ErasureState.PURGED);
         assertThat(scenario.view().outbox().purge()).isEqualTo(new OutboxView.Purge(0, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT59S, false, PT59S", "PT2M, false, PT40M", "PT3H, false, PT24H", "PT3H, true, PT3H"})
+    void automaticPurgesAreSpacedByTheirDuration(Duration took, boolean urgent, Duration nextAfter) {
+        scenario.peers("alice", "bob");
+        erase("alice");
+        scenario.timeMs += 10_000;
+        scenario.tick();
+        long startedAtMs = scenario.timeMs;
+        erase("bob");
+        scenario.one(eraseByOperator("bob", urgent));
+        scenario.timeMs = startedAtMs + took.toMillis() - 1;
+        scenario.one(OutboxCommands.completePurge(pendingPurge()));
+
+        if (!nextAfter.equals(took)) {
+            scenario.timeMs = startedAtMs + nextAfter.toMillis() - 2;
+            scenario.tick();
+            assertThat(pendingPurge()).isZero();
+        }
+        scenario.tick();
+        assertThat(pendingPurge()).isPositive();
     }
 
     private long pendingPurge() {

@@ -176,6 +176,7 @@ final class Model {
                     BACK_END_COMMAND,
                     WEBHOOK_COMMAND,
                     WEBHOOK_PROGRESS,
+                    OPERATOR_COMMAND,
                     ERASE_PEER,
                     COMPLETE_PURGE,
                     PADDING -> throw new AssertionError("the generator makes no " + command.getKindCase());

@@ -155,7 +155,12 @@ final class ModelTest {
                 outcomes.add(bounded ? new Outcome.Ticked(false) : outcome);
             }
         }
-        return new ApplyResult(outcomes, result.effects());
+        // The model has no waits for replies.
+        return new ApplyResult(
+                outcomes,
+                result.effects().stream()
+                        .filter(effect -> !(effect instanceof Effect.RequestsAnswered))
+                        .toList());
     }
 
     private static void unroll(RequestRun run, List<RequestRun> runs) {

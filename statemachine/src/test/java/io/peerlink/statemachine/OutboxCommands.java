@@ -4,9 +4,12 @@ import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.CancelSchedule;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.CompletePurge;
+import io.peerlink.log.v1.EndDelivery;
 import io.peerlink.log.v1.ErasePeer;
+import io.peerlink.log.v1.OperatorCommand;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.Schedule;
+import io.peerlink.log.v1.WebhookCommand;
 import io.peerlink.log.v1.Withdraw;
 
 /** Builds the commands that schedule, cancel, retract and erase. Callers are sessions with incarnation 1. */
@@ -72,6 +75,28 @@ final class OutboxCommands {
     static Command completePurge(long index) {
         return Command.newBuilder()
                 .setCompletePurge(CompletePurge.newBuilder().setIndex(index))
+                .build();
+    }
+
+    static Command byOperator(OperatorCommand.Builder command) {
+        return Command.newBuilder().setOperatorCommand(command).build();
+    }
+
+    static Command setWebhook(Caller caller) {
+        return Command.newBuilder()
+                .setWebhookCommand(WebhookCommand.newBuilder()
+                        .setCaller(caller)
+                        .setSet(WebhookCommand.Set.newBuilder().setUrl("https://example.com")))
+                .build();
+    }
+
+    static Request reject(long inboxSequence, String reason) {
+        return Request.newBuilder()
+                .addChecksums(1)
+                .setEndDelivery(EndDelivery.newBuilder()
+                        .setInboxSequence(inboxSequence)
+                        .setFailed(true)
+                        .setReason(reason))
                 .build();
     }
 }

@@ -72,6 +72,11 @@ final class QueueCommands {
                 .setPurgeWaiting(QueueCommand.PurgeWaiting.newBuilder().setLast(last)));
     }
 
+    static Command purgeScheduled(String peer, String queue, long upToMs) {
+        return build(command(peer, queue)
+                .setPurgeScheduled(QueueCommand.PurgeScheduled.newBuilder().setUpToMs(upToMs)));
+    }
+
     private static QueueCommand.Builder command(String peer, String queue) {
         return QueueCommand.newBuilder().setCaller(TokenCommands.byKey(peer)).setQueue(queue);
     }

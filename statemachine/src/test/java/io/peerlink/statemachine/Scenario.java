@@ -19,6 +19,7 @@ import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -151,6 +152,21 @@ final class Scenario implements AutoCloseable {
         });
     }
 
+    /** Returns the tables in which a key or a value contains the text. */
+    List<ColumnFamily> tablesWith(String text) {
+        return stored(rows -> {
+            List<ColumnFamily> found = new ArrayList<>();
+            for (ColumnFamily family : ColumnFamily.values()) {
+                rows.scanRaw(family, new byte[0], (key, value) -> {
+                    String row = new String(key, StandardCharsets.ISO_8859_1)
+                            + new String(value, StandardCharsets.ISO_8859_1);
+                    return !(row.contains(text) && found.add(family));
+                });
+            }
+            return found;
+        });
+    }
+
     /** Runs a query on the raw tables, using a copy restored from a checkpoint. */
     <T> T stored(Function<ReadSnapshot, T> query) {
         Checkpoint checkpoint = machine.checkpoint(directory.resolve("checkpoints"), view().applied());
@@ -190,6 +206,14 @@ final class Scenario implements AutoCloseable {
             });
         }
         return applied;
+    }
+
+    /** Applies small ticks until no work is due. They delete no history. */
+    void drain() {
+        int ticks = 1;
+        while (one(Commands.tick(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2, 300)).equals(new Outcome.Ticked(true))) {
+            assertThat(++ticks).isLessThan(1_000);
+        }
     }
 
     void tickAfter(long ms) {

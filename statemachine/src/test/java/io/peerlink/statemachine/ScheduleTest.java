@@ -107,7 +107,11 @@ final class ScheduleTest {
 
         assertThat(scenario.apply(keyed, inSession).outcomes()).isEqualTo(first);
         scenario.tickAfter(100);
-        assertThat(scenario.apply(keyed, inSession).outcomes()).isEqualTo(first);
+        assertThat(scenario.apply(keyed, inSession).outcomes())
+                .containsExactly(
+                        new Outcome.Executed(new RequestResult.Scheduled(
+                                "alice~bob", 1, stored(1).dueAtMs(), 1, State.SENT, 1, Optional.empty())),
+                        first.get(1));
         scenario.tickAfter(100);
         assertThat(scenario.bodies("bob")).hasSize(3);
     }

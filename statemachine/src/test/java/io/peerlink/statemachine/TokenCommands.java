@@ -43,6 +43,12 @@ final class TokenCommands {
                 .build();
     }
 
+    static Command revokeByOperator(String peer, String token) {
+        Command.Builder command = revoke(byKey(peer), token).toBuilder();
+        command.getRevokeTokenBuilder().setOperator("olive");
+        return command.build();
+    }
+
     static Command register(String name, String token, Admission admission, ByteString invite) {
         return Command.newBuilder()
                 .setRegisterPeer(RegisterPeer.newBuilder()

@@ -41,6 +41,8 @@ import io.peerlink.protocol.v1.ListConversationsRequest;
 import io.peerlink.protocol.v1.ListConversationsResponse;
 import io.peerlink.protocol.v1.ListDeadLettersRequest;
 import io.peerlink.protocol.v1.ListDeadLettersResponse;
+import io.peerlink.protocol.v1.ListFailureReasonsRequest;
+import io.peerlink.protocol.v1.ListFailureReasonsResponse;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListGroupsResponse;
 import io.peerlink.protocol.v1.ListInvitationsRequest;
@@ -113,6 +115,10 @@ public final class Rpc<Q, R> {
             new Rpc<>(QueriesGrpc.getListBlockedMethod());
     public static final Rpc<GetPeerKeysRequest, GetPeerKeysResponse> GET_PEER_KEYS =
             new Rpc<>(QueriesGrpc.getGetPeerKeysMethod());
+    public static final Rpc<ListGroupsRequest, ListGroupsResponse> LIST_FORMER_GROUPS =
+            new Rpc<>(QueriesGrpc.getListFormerGroupsMethod());
+    public static final Rpc<ListFailureReasonsRequest, ListFailureReasonsResponse> LIST_FAILURE_REASONS =
+            new Rpc<>(QueriesGrpc.getListFailureReasonsMethod());
 
     public static final Rpc<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY =
             new Rpc<>(AccountsGrpc.getRotateKeyMethod());
@@ -165,12 +171,18 @@ public final class Rpc<Q, R> {
             new Rpc<>(OutboxGrpc.getGetScheduledMethod());
     public static final Rpc<ScheduleSelection, ScheduledMessage> CANCEL_SCHEDULED =
             new Rpc<>(OutboxGrpc.getCancelScheduledMethod());
+    public static final Rpc<ListScheduledRequest, ListScheduledResponse> LIST_FAILED_SCHEDULES =
+            new Rpc<>(OutboxGrpc.getListFailedSchedulesMethod());
     public static final Rpc<UpdateQueueRequest, QueueInfo> UPDATE_QUEUE = new Rpc<>(QueuesGrpc.getUpdateQueueMethod());
     public static final Rpc<ListJobsRequest, ListJobsResponse> LIST_JOBS = new Rpc<>(QueuesGrpc.getListJobsMethod());
     public static final Rpc<PurgeJobsRequest, PurgeJobsResponse> PURGE_JOBS =
             new Rpc<>(QueuesGrpc.getPurgeJobsMethod());
+    public static final Rpc<ListScheduledRequest, ListScheduledResponse> LIST_SCHEDULED_JOBS =
+            new Rpc<>(QueuesGrpc.getListScheduledJobsMethod());
     public static final Rpc<EraseSelfRequest, EraseSelfResponse> ERASE_SELF =
             new Rpc<>(AccountsGrpc.getEraseSelfMethod());
+    public static final Rpc<RevokeTokenRequest, RevokeTokenResponse> REVOKE_COMPROMISED_TOKEN =
+            new Rpc<>(AccountsGrpc.getRevokeCompromisedTokenMethod());
 
     public static final Rpc<GetGroupRequest, GroupInfo> GET_GROUP = new Rpc<>(GroupsGrpc.getGetGroupMethod());
     public static final Rpc<ListPublicGroupsRequest, ListPublicGroupsResponse> LIST_PUBLIC_GROUPS =

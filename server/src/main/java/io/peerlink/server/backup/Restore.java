@@ -1,5 +1,6 @@
 package io.peerlink.server.backup;
 
+import io.peerlink.log.v1.Batch;
 import io.peerlink.server.backup.RestoreException.Kind;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.disk.DurableFiles;
@@ -9,9 +10,11 @@ import io.peerlink.server.identity.StartRefusedException;
 import io.peerlink.server.raft.DamagedDataException;
 import io.peerlink.server.raft.storage.RestoredLog;
 import io.peerlink.server.raft.storage.StoredData;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateDigest;
 import io.peerlink.statemachine.UnsupportedFormatException;
+import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import io.peerlink.statemachine.snapshot.CheckpointException;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
@@ -38,15 +41,18 @@ public final class Restore {
     private final RestoredLog log;
     private final Checkpoint checkpoint;
 
+    private final boolean hold;
+
     /**
      * The result of a restore.
      *
-     * @param position the position from which the new cluster's log continues
-     * @param digest the digest of all tables, which equals the backup's
+     * @param position the backup's position
+     * @param digest the verified digest of the backup's tables
      */
     public record Restored(LogPosition position, String digest) {}
 
-    Restore(ServerConfig config, BackupDirectory backup) {
+    Restore(ServerConfig config, BackupDirectory backup, boolean hold) {
+        this.hold = hold;
         this.config = config;
         this.backup = backup;
         this.staging = DataDirectory.restoring(config.dataDir());
@@ -60,22 +66,24 @@ public final class Restore {
      *
      * @param directory a backup, or the data directory of another stopped router, to recover from the loss of a majority
      * @param otherCluster whether the new cluster's id may differ from the backup's
+     * @param hold whether schedules and webhooks wait until an operator releases them
      * @throws RestoreException if the restore is not allowed, in which case nothing changes; or if the backup is damaged, in which case the
      *     router cannot start until a restore succeeds
      */
-    public static Restored run(ServerConfig config, Path directory, boolean otherCluster) throws IOException {
+    public static Restored run(ServerConfig config, Path directory, boolean otherCluster, boolean hold)
+            throws IOException {
         Optional<Owner> router = DataDirectory.ownerOf(directory);
         if (router.isPresent()) {
             checkTarget(config, router.get().clusterId(), otherCluster);
-            return restore(config, recovered(config, directory, router.get()));
+            return restore(config, recovered(config, directory, router.get()), hold);
         }
         BackupDirectory backup = BackupDirectory.read(directory);
         checkTarget(config, backup.clusterId(), otherCluster);
-        return restore(config, backup);
+        return restore(config, backup, hold);
     }
 
-    private static Restored restore(ServerConfig config, BackupDirectory backup) throws IOException {
-        for (Step step : new Restore(config, backup).steps()) {
+    private static Restored restore(ServerConfig config, BackupDirectory backup, boolean hold) throws IOException {
+        for (Step step : new Restore(config, backup, hold).steps()) {
             step.run();
         }
         return new Restored(backup.position(), backup.digest());
@@ -162,7 +170,8 @@ public final class Restore {
                         config.routerId(),
                         UUID.randomUUID().toString(),
                         Owner.restoredUpTo(
-                                backup.position().index(), backup.digest().substring(0, ORIGIN_DIGEST_CHARACTERS))));
+                                start().index(),
+                                backup.digest().substring(0, ORIGIN_DIGEST_CHARACTERS) + (hold ? "-held" : ""))));
     }
 
     private void copy() throws IOException {
@@ -186,8 +195,26 @@ public final class Restore {
     }
 
     private void sync() throws IOException {
-        checkpoint.sync();
+        (hold ? withHold() : checkpoint).sync();
         log.finish(backup.position().term());
+    }
+
+    /** Returns the position from which the new cluster's log continues. */
+    private LogPosition start() {
+        return new LogPosition(backup.position().term(), backup.position().index() + (hold ? 1 : 0));
+    }
+
+    /** Replaces the checkpoint with one that is on hold, so that the hold precedes the first tick. Every router derives the same state. */
+    private Checkpoint withHold() {
+        Batch.Builder entry = Batch.newBuilder().setFormat(Formats.VERSION_0_4);
+        entry.addCommandsBuilder().getOperatorCommandBuilder().setHold(true);
+        try (StateMachine machine = StateMachine.open(staging.resolve("live"), checkpoint)) {
+            machine.apply(start(), entry.build());
+            Checkpoint held = machine.checkpoint(log.checkpoints(), start());
+            CheckpointFiles.delete(checkpoint.directory());
+            CheckpointFiles.sync(log.checkpoints());
+            return held;
+        }
     }
 
     private void move() throws IOException {

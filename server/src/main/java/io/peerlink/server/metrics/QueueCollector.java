@@ -36,6 +36,7 @@ final class QueueCollector implements MultiCollector {
             for (QueueView.Summary queue : reads.read(view -> view.queues().all("", QUEUES_MAX))) {
                 Labels name = Labels.of("queue", queue.name());
                 jobs.dataPoint(gauge(name.add("state", "ready"), queue.counts().ready()))
+                        .dataPoint(gauge(name.add("state", "scheduled"), queue.scheduled()))
                         .dataPoint(gauge(
                                 name.add("state", "delayed"), queue.counts().delayed()))
                         .dataPoint(gauge(

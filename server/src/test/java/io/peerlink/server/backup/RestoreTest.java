@@ -13,6 +13,7 @@ import io.peerlink.server.doctor.Doctor;
 import io.peerlink.server.doctor.Finding;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
+import io.peerlink.server.raft.storage.RestoredLog;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.engine.StateMachine;
@@ -87,15 +88,31 @@ final class RestoreTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void restoreInterruptedAfterAnyStepBlocksStartAndCanBeRepeated(int done) throws IOException {
-        Restore first = new Restore(config, BackupDirectory.read(backup));
+        Restore first = new Restore(config, BackupDirectory.read(backup), true);
         assertThat(first.steps()).hasSize(STEPS);
         for (Restore.Step step : first.steps().subList(0, done)) {
             step.run();
         }
         assertRefused();
 
-        assertThat(Restore.run(config, backup, false).digest()).isEqualTo(digest);
+        assertThat(Restore.run(config, backup, false, false).digest()).isEqualTo(digest);
         assertRestored();
+    }
+
+    @Test
+    void aRestoreWithAHoldStartsOneEntryLaterAndFromAnotherOrigin() throws IOException {
+        assertThat(Restore.run(config, backup, false, true)).isEqualTo(new Restore.Restored(POSITION, digest));
+
+        List<Checkpoint> checkpoints = Checkpoint.list(
+                RestoredLog.in(DataDirectory.log(config.dataDir()), config).checkpoints());
+        assertThat(checkpoints).hasSize(1);
+        checkpoints.get(0).verify();
+        try (StateMachine machine = StateMachine.open(directory.resolve("live"), checkpoints.get(0))) {
+            assertThat(machine.view().outbox().isOnHold()).isTrue();
+            assertThat(DataDirectory.ownerOf(config.dataDir()).orElseThrow().restoredIndex())
+                    .isEqualTo(machine.view().applied().index())
+                    .isEqualTo(POSITION.index() + 1);
+        }
     }
 
     /** Uses a symbolic link loop, because permissions do not stop root. */
@@ -103,10 +120,11 @@ final class RestoreTest {
     void unreadableBackupIsNotReportedAsMissing() throws IOException {
         Path manifest = backup.resolve("backup.json");
         Files.delete(manifest);
-        assertThatThrownBy(() -> Restore.run(config, backup, false))
+        assertThatThrownBy(() -> Restore.run(config, backup, false, false))
                 .hasMessageContaining("there is no finished backup");
         Files.createSymbolicLink(manifest, manifest.getFileName());
-        assertThatThrownBy(() -> Restore.run(config, backup, false)).hasMessageContaining(manifest + " cannot be read");
+        assertThatThrownBy(() -> Restore.run(config, backup, false, false))
+                .hasMessageContaining(manifest + " cannot be read");
     }
 
     @Test
@@ -114,11 +132,11 @@ final class RestoreTest {
         Path table = table();
         byte[] bytes = Files.readAllBytes(table);
         Files.write(table, new byte[] {1});
-        assertThatThrownBy(() -> Restore.run(config, backup, false)).isInstanceOf(RestoreException.class);
+        assertThatThrownBy(() -> Restore.run(config, backup, false, false)).isInstanceOf(RestoreException.class);
         assertRefused();
 
         Files.write(table, bytes);
-        Restore.run(config, backup, false);
+        Restore.run(config, backup, false, false);
         assertRestored();
     }
 
@@ -127,7 +145,7 @@ final class RestoreTest {
         Path data = config.dataDir();
         Files.createDirectories(data.resolve("restoring"));
         Files.writeString(data.resolve("known-routers.properties"), "n2=x");
-        assertThatThrownBy(() -> Restore.run(config, backup, false))
+        assertThatThrownBy(() -> Restore.run(config, backup, false, false))
                 .isInstanceOfSatisfying(
                         RestoreException.class,
                         refusal -> assertThat(refusal.kind()).isEqualTo(RestoreException.Kind.CONFLICT));
@@ -137,15 +155,15 @@ final class RestoreTest {
     @Test
     void ignoresLostAndFoundDirectory() throws IOException {
         Path lostAndFound = Files.createDirectories(config.dataDir().resolve("lost+found"));
-        Restore.run(config, backup, false);
+        Restore.run(config, backup, false, false);
         Files.delete(lostAndFound);
         assertRestored();
     }
 
     @Test
     void aRestoredDirectoryIsNotRestoredAgain() throws IOException {
-        Restore.run(config, backup, false);
-        assertThatThrownBy(() -> Restore.run(config, backup, false)).hasMessageContaining("data of router n1");
+        Restore.run(config, backup, false, false);
+        assertThatThrownBy(() -> Restore.run(config, backup, false, false)).hasMessageContaining("data of router n1");
         assertRestored();
     }
 
@@ -160,7 +178,7 @@ final class RestoreTest {
                 manifest,
                 Files.readString(manifest).replaceFirst("\"name\": \"[^\"]*\"", Matcher.quoteReplacement(named)));
 
-        assertThatThrownBy(() -> Restore.run(config, backup, false))
+        assertThatThrownBy(() -> Restore.run(config, backup, false, false))
                 .isInstanceOfSatisfying(
                         RestoreException.class,
                         refusal -> assertThat(refusal.kind()).isEqualTo(RestoreException.Kind.DAMAGED));

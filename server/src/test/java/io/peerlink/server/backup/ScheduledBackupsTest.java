@@ -101,7 +101,7 @@ final class ScheduledBackupsTest {
 
         assertThat(entries())
                 .containsExactlyInAnyOrder("acme-monday", "acme-20300102T030000Z", "acme-20300105T090000Z");
-        assertThat(Restore.run(config("n2"), backups.resolve("acme-20300105T090000Z"), false)
+        assertThat(Restore.run(config("n2"), backups.resolve("acme-20300105T090000Z"), false, false)
                         .position())
                 .isEqualTo(POSITION);
         assertThat(directory.resolve("n1")).as("no pinned checkpoint is left").isEmptyDirectory();

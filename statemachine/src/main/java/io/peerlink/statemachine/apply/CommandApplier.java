@@ -64,6 +64,9 @@ public final class CommandApplier {
         if (formatBefore < Formats.QUEUES_AND_CHAT && state.entry().hasQueuesAndChat()) {
             new ConversationListMigration(state).listAfter("");
         }
+        if (formatBefore < Formats.VERSION_0_4 && state.entry().reached(Formats.VERSION_0_4)) {
+            new IndexMigration(state).start();
+        }
     }
 
     /** @throws IllegalStateException if this version does not know the command, because skipping it would make the routers diverge */
@@ -96,8 +99,9 @@ public final class CommandApplier {
             case WEBHOOK_COMMAND ->
                 sinceApplications(() -> new WebhookApplier(state).apply(command.getWebhookCommand()));
             case WEBHOOK_PROGRESS -> new WebhookApplier(state).progress(command.getWebhookProgress());
+            case OPERATOR_COMMAND -> new OperatorApplier(state).apply(command.getOperatorCommand());
             case COMPLETE_PURGE -> {
-                Purges.complete(state.transaction(), command.getCompletePurge().getIndex());
+                Purges.complete(state, command.getCompletePurge().getIndex());
                 yield new Outcome.Done();
             }
             case PADDING -> new Outcome.Done();

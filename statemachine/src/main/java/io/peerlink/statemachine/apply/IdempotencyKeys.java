@@ -2,12 +2,16 @@ package io.peerlink.statemachine.apply;
 
 import io.peerlink.log.v1.PeerRequest.Idempotency;
 import io.peerlink.state.v1.IdempotencyRecord;
+import io.peerlink.state.v1.ScheduleRecord;
+import io.peerlink.state.v1.ScheduledSpan;
 import io.peerlink.state.v1.SentSpan;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.OutcomeSpans;
 import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.Schedules;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
@@ -38,7 +42,7 @@ final class IdempotencyKeys {
         IdempotencyRecord first = state.transaction().get(Tables.IDEMPOTENCY_KEYS, key(expiry));
         if (first != null) {
             return first.getContent().equals(idempotency.getContent())
-                    ? result(first)
+                    ? result(state, sender, first)
                     : new RequestResult.Refused(Rejection.IDEMPOTENCY_CONFLICT);
         }
         RequestResult result = send.get();
@@ -51,6 +55,9 @@ final class IdempotencyKeys {
                     .setAtMs(sent.sentAtMs());
         } else if (result instanceof RequestResult.Scheduled scheduled) {
             record.setScheduled(OutcomeSpans.span(scheduled));
+            if (state.entry().reached(Formats.VERSION_0_4)) {
+                state.schedules().keepUntil(sender, scheduled.schedule(), state.clockMs() + RETENTION_MS);
+            }
         } else {
             return result;
         }
@@ -59,12 +66,27 @@ final class IdempotencyKeys {
         return result;
     }
 
-    private static RequestResult result(IdempotencyRecord first) {
+    private static RequestResult result(EntryState state, String sender, IdempotencyRecord first) {
         SentSpan sent = first.getSent();
         return first.hasScheduled()
-                ? OutcomeSpans.result(first.getScheduled())
+                ? withCurrentState(state, sender, first.getScheduled())
                 : new RequestResult.Sent(
                         sent.getConversation(), sent.getFirstMessageSequence(), first.getAtMs(), sent.getRecipients());
+    }
+
+    private static RequestResult withCurrentState(EntryState state, String sender, ScheduledSpan accepted) {
+        if (!state.entry().reached(Formats.VERSION_0_4)) {
+            return OutcomeSpans.result(accepted);
+        }
+        // A schedule from before format 15 can be deleted before its key expires.
+        ScheduleRecord schedule = Schedules.find(state.transaction(), sender, accepted.getSchedule());
+        return schedule == null
+                ? new RequestResult.Refused(Rejection.UNKNOWN_SCHEDULE)
+                : OutcomeSpans.result(accepted.toBuilder()
+                        .setState(schedule.getState())
+                        .setSequence(schedule.getSequence())
+                        .setRejection(schedule.getRejection())
+                        .build());
     }
 
     /** Deletes the idempotency key that the task names. */

@@ -23,7 +23,7 @@ final class PeerRequestApplier {
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
-        requests.beginCommand();
+        requests.beginCommand(command.getCaller().getToken());
         String peer = command.getCaller().getPeer();
         Supplier<RequestResult> request = () -> requests.apply(peer, command.getRequest(), 0, Integer.MAX_VALUE);
         return new Outcome.Executed(

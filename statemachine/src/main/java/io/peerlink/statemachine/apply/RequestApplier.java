@@ -35,6 +35,7 @@ final class RequestApplier {
     private final SetBlockedApplier setBlocked;
     private final ExpireDeliveriesApplier expireDeliveries;
     private final EntryState state;
+    private ByteString token = ByteString.EMPTY;
 
     RequestApplier(EntryState state) {
         sendMessage = new SendMessageApplier(state);
@@ -59,7 +60,9 @@ final class RequestApplier {
         return request.getSendMessage().hasSchedule() && state.entry().supports(Formats.APPLICATIONS);
     }
 
-    void beginCommand() {
+    /** @param callerToken the hash of the caller's API token; empty for another credential */
+    void beginCommand(ByteString callerToken) {
+        token = callerToken;
         markRead.begin();
     }
 
@@ -81,6 +84,7 @@ final class RequestApplier {
                 isScheduled(request)
                         ? schedules.add(
                                 peer,
+                                token,
                                 request.getSendMessage(),
                                 bodies(request.getSendMessage(), from, 1).get(0))
                         : sendMessage.apply(

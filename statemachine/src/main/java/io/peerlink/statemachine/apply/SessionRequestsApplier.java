@@ -48,7 +48,7 @@ final class SessionRequestsApplier {
         }
         ledger.use(state.clockMs(), state.taskQueue());
         settle(ledger, command.getLowestUnsettled());
-        requests.beginCommand();
+        requests.beginCommand(command.getToken());
         RequestRuns runs = new RequestRuns();
         long sequence = command.getFirstSequence();
         for (Request request : command.getRequestsList()) {

@@ -8,6 +8,7 @@ import io.peerlink.statemachine.apply.message.ConfirmedInboxRows;
 import io.peerlink.statemachine.apply.message.ConversationListMigration;
 import io.peerlink.statemachine.apply.message.MarkReadApplier;
 import io.peerlink.statemachine.apply.message.ScheduleApplier;
+import io.peerlink.statemachine.apply.message.ScheduleRevocation;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
 import io.peerlink.statemachine.apply.retention.HistoryTrimming;
 import io.peerlink.statemachine.apply.retention.MessageExpiry;
@@ -16,6 +17,7 @@ import io.peerlink.statemachine.apply.retention.RecipientPager;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.apply.withdraw.ErasureApplier;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.Hold;
 import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.ScheduledTask;
 import java.util.function.Consumer;
@@ -68,7 +70,7 @@ final class TickApplier {
             work(
                     ScheduledTask.Type.SCHEDULE,
                     state.clockMs(),
-                    due -> schedules.mayRelease() && budget.takeAbove(left),
+                    due -> !Hold.isOn(state.transaction()) && schedules.mayRelease() && budget.takeAbove(left),
                     due -> schedules.release(due, budget));
         }
         // Read receipts run before trimming, because they need the stored messages to find the senders.
@@ -124,6 +126,18 @@ final class TickApplier {
                     due -> state.schedules().delete(due.name(), due.number()));
             erase(command, budget, rowsMax / 8);
         }
+        if (state.entry().reached(Formats.VERSION_0_4)) {
+            work(
+                    ScheduledTask.Type.INDEXING,
+                    state.clockMs(),
+                    due -> budget.take(),
+                    due -> new IndexMigration(state).resume(due, budget));
+            work(
+                    ScheduledTask.Type.REVOCATION,
+                    state.clockMs(),
+                    due -> budget.takeAbove(rowsMax / 8),
+                    due -> new ScheduleRevocation(state).resume(due, budget));
+        }
         // Leave tasks run last, so that a peer that leaves repeatedly cannot starve the other tasks.
         work(
                 ScheduledTask.Type.LEAVING,
@@ -135,11 +149,15 @@ final class TickApplier {
 
     private void erase(Tick command, RowBudget budget, long reserve) {
         Consumer<ScheduledTask> purge = due -> Purges.request(state, due.number());
-        work(ScheduledTask.Type.URGENT_PURGE, state.clockMs(), due -> budget.take(), purge);
+        work(
+                ScheduledTask.Type.URGENT_PURGE,
+                state.clockMs(),
+                due -> Purges.mayStart(state, true) && budget.take(),
+                purge);
         work(
                 ScheduledTask.Type.PURGE,
                 state.clockMs() - Math.max(0, command.getPurgeDelayMs()),
-                due -> budget.take(),
+                due -> Purges.mayStart(state, false) && budget.take(),
                 purge);
         ErasureApplier erasures = new ErasureApplier(state);
         work(

@@ -63,6 +63,11 @@ public final class EntryState {
             return clusterFormat >= Formats.QUEUES_AND_CHAT;
         }
 
+        /** Returns true if the cluster has reached this format, regardless of the entry's own. */
+        public boolean reached(int least) {
+            return clusterFormat >= least;
+        }
+
         /** Returns true if only {@code Trim} commands delete history. This too depends on the cluster format, not on the entry's own. */
         public boolean trimsByPlan() {
             return clusterFormat >= Formats.APPLICATIONS;
@@ -92,11 +97,11 @@ public final class EntryState {
         this.queues = new Queues(transaction, entry.trimsByPlan());
         this.replies = new Replies(transaction, taskQueue, clockMs);
         this.sessions = new Sessions(transaction, taskQueue, memory.sharedInboxes());
-        this.groups = new Groups(transaction, memory.members(), inboxes, clockMs);
+        this.groups = new Groups(transaction, entry, memory.members(), inboxes, clockMs);
         this.tokens = new Tokens(transaction, clockMs);
         this.webhooks = new Webhooks(transaction);
         this.peers = new Peers(transaction, tokens, webhooks, clockMs);
-        this.schedules = new Schedules(transaction, peers, taskQueue, clockMs);
+        this.schedules = new Schedules(transaction, peers, queues, taskQueue, clockMs);
         this.invites = new Invites(transaction, clockMs);
     }
 

@@ -20,6 +20,19 @@ public final class GroupVisibility {
                 : member.getAfterSequence();
     }
 
+    /** Returns true if a peer could receive or read one of the messages during this current or past membership. */
+    public static boolean mayHaveSeen(GroupRecord group, Interval membership, Interval messages) {
+        long first = membership.first();
+        if (group.getSharedHistory()) {
+            first = Math.min(first, group.getSharedAfter() + 1);
+        }
+        if (group.hasFormerlyShared()
+                && membership.first() <= group.getFormerlyShared().getLast() + 1) {
+            first = Math.min(first, group.getFormerlyShared().getFirst());
+        }
+        return !messages.clip(first, membership.last()).isEmpty();
+    }
+
     /** Returns true if this is an announcement group in which the peer is neither an admin nor an owner. */
     public static boolean hidesMembers(Rows rows, String group, String peer) {
         GroupRecord record = Conversations.isDirect(group) ? null : rows.get(Tables.GROUPS, KeyCodec.name(group));

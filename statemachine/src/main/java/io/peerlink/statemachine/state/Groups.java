@@ -5,11 +5,13 @@ import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.ChangeGroup;
 import io.peerlink.state.v1.BanRecord;
 import io.peerlink.state.v1.GroupRecord;
+import io.peerlink.state.v1.GroupRecordOrBuilder;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.state.v1.TenureRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Table;
@@ -28,13 +30,15 @@ public final class Groups {
     private static final int FORMER_READERS_MAX = 10_000;
 
     private final Transaction transaction;
+    private final EntryState.Entry entry;
     private final MemberCache cache;
     private final Inboxes inboxes;
     private final long clockMs;
     private long changes;
 
-    Groups(Transaction transaction, MemberCache cache, Inboxes inboxes, long clockMs) {
+    Groups(Transaction transaction, EntryState.Entry entry, MemberCache cache, Inboxes inboxes, long clockMs) {
         this.transaction = transaction;
+        this.entry = entry;
         this.cache = cache;
         this.inboxes = inboxes;
         this.clockMs = clockMs;
@@ -83,7 +87,10 @@ public final class Groups {
     }
 
     public void setRole(String group, String peer, MemberRecord member, Role role) {
-        MemberRecord changed = member.toBuilder().setRole(role).build();
+        MemberRecord changed = member.toBuilder()
+                .setRole(role)
+                .setDemoted(entry.reached(Formats.VERSION_0_4) && role == Role.ROLE_READER && couldSend(member))
+                .build();
         transaction.put(Tables.MEMBERS, KeyCodec.names(group, peer), changed);
         GroupRecord.Builder record = existing(group);
         record.setOwnerCount(record.getOwnerCount() + owners(changed) - owners(member));
@@ -100,6 +107,12 @@ public final class Groups {
             record.setAnnouncements(update.getAnnouncements());
         }
         if (update.hasSharedHistory() && update.getSharedHistory() != record.getSharedHistory()) {
+            if (record.getSharedHistory() && entry.reached(Formats.VERSION_0_4)) {
+                long first = record.hasFormerlyShared()
+                        ? record.getFormerlyShared().getFirst()
+                        : record.getSharedAfter() + 1;
+                record.getFormerlySharedBuilder().setFirst(first).setLast(lastSequence);
+            }
             record.setSharedHistory(update.getSharedHistory())
                     .setSharedAfter(update.getSharedHistory() ? lastSequence : 0);
         }
@@ -121,6 +134,10 @@ public final class Groups {
         return owners(member) == 1 && existing(group).getOwnerCount() == 1;
     }
 
+    private static boolean couldSend(MemberRecord member) {
+        return member.getRole() != Role.ROLE_READER || member.getDemoted();
+    }
+
     private static int owners(MemberRecord member) {
         return member.getRole() == Role.ROLE_OWNER ? 1 : 0;
     }
@@ -139,6 +156,14 @@ public final class Groups {
                         .setUntilSequence(untilSequence)
                         .setLeftAtMs(clockMs)
                         .build());
+        if (entry.reached(Formats.VERSION_0_4)) {
+            FormerMembers.add(
+                    transaction,
+                    group,
+                    peer,
+                    new Interval(member.getAfterSequence() + 1, untilSequence),
+                    couldSend(member));
+        }
         GroupRecord.Builder record = existing(group);
         record.setMemberCount(record.getMemberCount() - 1).setOwnerCount(record.getOwnerCount() - owners(member));
         changed(group, record);
@@ -236,7 +261,13 @@ public final class Groups {
     /** Adjusts the group's count of pending invitations by 1 or -1. */
     public void countInvited(String group, int by) {
         GroupRecord.Builder record = existing(group);
-        store(group, record.setInvited(record.getInvited() + by));
+        int invited = invited(record) + by;
+        store(group, record.setInvited(entry.reached(Formats.VERSION_0_4) ? Math.max(0, invited) : invited));
+    }
+
+    /** Returns the number of pending invitations. Entries of log format 14 can leave a negative count. */
+    public int invited(GroupRecordOrBuilder group) {
+        return entry.reached(Formats.VERSION_0_4) ? Math.max(0, group.getInvited()) : group.getInvited();
     }
 
     public boolean isBanned(String group, String peer) {

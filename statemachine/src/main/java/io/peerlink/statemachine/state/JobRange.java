@@ -67,7 +67,8 @@ public record JobRange(long first, JobRun run) {
                                 && attempt.getWorker().equals(worker)));
     }
 
-    private Stream<AttemptRecord> attempts() {
+    /** Returns the recorded attempts, counted or not. */
+    public Stream<AttemptRecord> attempts() {
         return Stream.concat(run.getUncountedList().stream(), run.getHistoryList().stream());
     }
 

@@ -59,6 +59,10 @@ public final class OpenQueue {
                 .setPaused(paused);
     }
 
+    void countScheduled(int by) {
+        record.setScheduledJobs(record.getScheduledJobs() + by);
+    }
+
     public void markDeleted() {
         record.setDeleted(true);
     }

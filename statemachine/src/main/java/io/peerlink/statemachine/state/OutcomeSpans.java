@@ -2,6 +2,7 @@ package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.OutcomeRecord;
 import io.peerlink.state.v1.OutcomeSpan;
+import io.peerlink.state.v1.ScheduleState;
 import io.peerlink.state.v1.ScheduledSpan;
 import io.peerlink.state.v1.SentSpan;
 import io.peerlink.statemachine.Outcome.RequestResult;
@@ -36,12 +37,27 @@ public final class OutcomeSpans {
                 .setSchedule(scheduled.schedule())
                 .setDueAtMs(scheduled.dueAtMs())
                 .setRecipients(scheduled.recipients())
+                .setState(
+                        switch (scheduled.state()) {
+                            case SCHEDULED -> ScheduleState.SCHEDULE_PENDING;
+                            case SENT -> ScheduleState.SCHEDULE_SENT;
+                            case FAILED -> ScheduleState.SCHEDULE_FAILED;
+                            case CANCELLED -> ScheduleState.SCHEDULE_CANCELLED;
+                        })
+                .setSequence(scheduled.sequence())
+                .setRejection(scheduled.failure().map(Rejection::number).orElse(0))
                 .build();
     }
 
     public static RequestResult result(ScheduledSpan span) {
         return new RequestResult.Scheduled(
-                span.getConversation(), span.getSchedule(), span.getDueAtMs(), span.getRecipients());
+                span.getConversation(),
+                span.getSchedule(),
+                span.getDueAtMs(),
+                span.getRecipients(),
+                Schedules.state(span.getState()),
+                span.getSequence(),
+                Rejection.of(span.getRejection()));
     }
 
     static boolean extend(OutcomeSpan.Builder span, RequestResult result) {

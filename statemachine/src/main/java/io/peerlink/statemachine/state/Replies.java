@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.ReplyRecord;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
@@ -66,6 +67,13 @@ public final class Replies {
     /** Wakes the calls that wait for a reply to these messages. */
     public void answered(String conversation, Interval messages) {
         effects.add(new Effect.RequestsAnswered(conversation, messages.first(), messages.last()));
+    }
+
+    /** Wakes the calls that wait for a reply to expired direct messages. In a group, another member can still reply. */
+    public void expired(String conversation, Interval messages) {
+        if (Conversations.isDirect(conversation)) {
+            answered(conversation, messages);
+        }
     }
 
     /** Deletes the reply that the task names. */

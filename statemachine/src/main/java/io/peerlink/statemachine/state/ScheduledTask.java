@@ -61,7 +61,11 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         /** A purge starts after the configured delay, unless one has started since log index {@code number}. */
         PURGE(16),
         /** Like {@link #PURGE}, without the configured delay. */
-        URGENT_PURGE(17);
+        URGENT_PURGE(17),
+        /** The next schedules that token {@code number} of sender {@code name} created are failed. */
+        REVOCATION(18),
+        /** The migration to log format 15 continues in phase {@code number}, at the key that {@code peer} has in hex. */
+        INDEXING(19);
 
         private final byte number;
 

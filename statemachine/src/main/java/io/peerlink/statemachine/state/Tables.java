@@ -9,6 +9,7 @@ import io.peerlink.state.v1.DueRecord;
 import io.peerlink.state.v1.EndingRecord;
 import io.peerlink.state.v1.ErasureRecord;
 import io.peerlink.state.v1.FloorRecord;
+import io.peerlink.state.v1.FormerMemberRecord;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.IdempotencyRecord;
 import io.peerlink.state.v1.InboxRun;
@@ -29,6 +30,7 @@ import io.peerlink.state.v1.ProfileRecord;
 import io.peerlink.state.v1.PurgeRecord;
 import io.peerlink.state.v1.QueueRecord;
 import io.peerlink.state.v1.ReplyRecord;
+import io.peerlink.state.v1.RevocationRecord;
 import io.peerlink.state.v1.ScheduleRecord;
 import io.peerlink.state.v1.ShareRecord;
 import io.peerlink.state.v1.SweepRecord;
@@ -92,6 +94,14 @@ public final class Tables {
 
     public static final Table<WebhookRecord> WEBHOOKS = new Table<>(ColumnFamily.WEBHOOKS, WebhookRecord.parser());
     public static final Table<NotifiedRecord> NOTIFIED = new Table<>(ColumnFamily.NOTIFIED, NotifiedRecord.parser());
+    public static final Table<Empty> SCHEDULED_JOBS = new Table<>(ColumnFamily.SCHEDULED_JOBS, Empty.parser());
+    public static final Table<RevocationRecord> REVOCATIONS =
+            new Table<>(ColumnFamily.REVOCATIONS, RevocationRecord.parser());
+    public static final Table<FormerMemberRecord> FORMER_MEMBERS =
+            new Table<>(ColumnFamily.FORMER_MEMBERS, FormerMemberRecord.parser());
+    public static final Table<Empty> FORMER_MEMBERSHIPS = new Table<>(ColumnFamily.FORMER_MEMBERSHIPS, Empty.parser());
+    public static final Table<Empty> REASON_LOCATIONS = new Table<>(ColumnFamily.REASON_LOCATIONS, Empty.parser());
+    public static final Table<Empty> HOLD = new Table<>(ColumnFamily.HOLD, Empty.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

@@ -25,6 +25,11 @@ public final class Tokens {
         this.clockMs = clockMs;
     }
 
+    /** Returns the first eight bytes of a token's hash as a number, or 0 if there is no token. */
+    public static long id(ByteString hash) {
+        return hash.size() < Long.BYTES ? 0 : KeyCodec.number(hash.toByteArray(), 0);
+    }
+
     /** Reads one token, even if it has expired. */
     public static @Nullable TokenView find(Rows rows, String peer, ByteString hash) {
         TokenRecord record = rows.get(Tables.TOKENS, key(peer, hash));

@@ -36,6 +36,28 @@ public final class Webhooks {
         }
     }
 
+    /**
+     * Pauses the webhook if this token of the peer set it, or may have set it.
+     *
+     * @param generation replaces the webhook's generation, so that a post in flight confirms nothing
+     */
+    public void revoke(String owner, String peer, long token, long generation) {
+        WebhookRecord webhook = find(owner);
+        if (webhook != null
+                && webhook.getSetBy().equals(peer)
+                && (!webhook.hasToken() || webhook.getToken() == token)) {
+            put(owner, webhook.toBuilder().setPaused(true).setRevoked(true).setGeneration(generation));
+        }
+    }
+
+    /** Reports every webhook as changed. The limit on webhooks bounds the work. */
+    void allChanged() {
+        transaction.scan(Tables.WEBHOOKS, KeyCodec.prefix(""), KeyCodec.endOfNames(), row -> {
+            changed.add(KeyCodec.nameAt(row.key(), 0));
+            return true;
+        });
+    }
+
     /** Removes the issuer's webhook if this back end set it. */
     void removeOfBackEnd(String peer, String issuer) {
         WebhookRecord webhook = issuer.isEmpty() ? null : find(WebhookView.owner(peer, issuer));

@@ -92,7 +92,19 @@ public enum ColumnFamily {
     // peer, or "issuer:" and an issuer -> WebhookRecord
     WEBHOOKS(41),
     // peer |0| key in WEBHOOKS -> NotifiedRecord
-    NOTIFIED(42);
+    NOTIFIED(42),
+    // queue |0| creation time, sender |0| schedule id -> empty: the pending schedules for queues
+    SCHEDULED_JOBS(43),
+    // sender |0| token id, or 0 for all credentials -> RevocationRecord
+    REVOCATIONS(44),
+    // group |0| peer -> FormerMemberRecord: only if the group had a message when the peer left
+    FORMER_MEMBERS(45),
+    // peer |0| group -> empty: the reverse index of FORMER_MEMBERS
+    FORMER_MEMBERSHIPS(46),
+    // peer |0| conversation, or the owner of an inbox -> empty: where an erasure must look for failure reasons
+    REASON_LOCATIONS(47),
+    // "hold" -> empty: present while schedules and webhooks are on hold
+    HOLD(48);
 
     private static final int LAST_OF_BASELINE = 22;
 

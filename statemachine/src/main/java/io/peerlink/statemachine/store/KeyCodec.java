@@ -69,6 +69,11 @@ public final class KeyCodec {
         throw new IllegalArgumentException("no end above a prefix of 0xFF");
     }
 
+    /** Returns a key above every key that starts with a name, because UTF-8 never uses this byte. */
+    public static byte[] endOfNames() {
+        return new byte[] {(byte) 0xFF};
+    }
+
     /** Returns the smallest key above {@code key}. */
     public static byte[] after(byte[] key) {
         return Arrays.copyOf(key, key.length + 1);

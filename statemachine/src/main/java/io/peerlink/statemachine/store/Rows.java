@@ -1,6 +1,9 @@
 package io.peerlink.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,20 @@ public interface Rows {
         FirstRow<V> first = new FirstRow<>();
         scan(table, from, end, first);
         return first.row;
+    }
+
+    /** Returns the first rows in {@code from..end}, the end excluded. The page also ends after 512 KiB, so only an empty page shows the end. */
+    default <V extends MessageLite> List<Row<V>> page(Table<V> table, byte[] from, byte[] end, int rowsMax) {
+        List<Row<V>> page = new ArrayList<>();
+        long[] bytes = {0};
+        if (Arrays.compareUnsigned(from, end) < 0) {
+            scan(table, from, end, row -> {
+                page.add(row);
+                bytes[0] += row.value().getSerializedSize();
+                return page.size() < rowsMax && bytes[0] < 512 * 1_024;
+            });
+        }
+        return page;
     }
 
     /** Called for each row. Returns false to stop the scan. */

@@ -3,12 +3,11 @@ package io.peerlink.statemachine.view;
 import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.statemachine.StateView.Backlog;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 
 /** Sums the unconfirmed inbox entries of all peers from their cursors. An instance serves one call. */
 final class BacklogReader {
-    /** Sorts after every name, because names are ASCII. */
-    private static final byte[] END = {(byte) 0xff};
 
     private final int peersMax;
     private int scanned;
@@ -22,7 +21,7 @@ final class BacklogReader {
 
     static Backlog read(ReadSnapshot rows, int peersMax) {
         BacklogReader reader = new BacklogReader(peersMax);
-        rows.scan(Tables.CURSORS, new byte[0], END, row -> reader.add(row.value()));
+        rows.scan(Tables.CURSORS, new byte[0], KeyCodec.endOfNames(), row -> reader.add(row.value()));
         return new Backlog(reader.entries, reader.peers, reader.complete);
     }
 

@@ -18,8 +18,6 @@ import java.util.Optional;
 final class DirectoryReader {
     private static final int SCANNED_MAX = 5_000;
     private static final long BYTES_MAX = 1024 * 1024;
-    /** Sorts after every name, because names are ASCII. */
-    private static final byte[] END = {(byte) 0xff};
 
     private final Rows rows;
     private final String viewer;
@@ -44,7 +42,7 @@ final class DirectoryReader {
         byte[] resume = KeyCodec.after(after.toByteArray());
         byte[] from = Arrays.compareUnsigned(resume, start) > 0 ? resume : start;
         if (all) {
-            rows.scan(Tables.PROFILES, from, END, row -> visit(row.key(), 0, profilesMax));
+            rows.scan(Tables.PROFILES, from, KeyCodec.endOfNames(), row -> visit(row.key(), 0, profilesMax));
         } else if (Arrays.compareUnsigned(from, KeyCodec.endOf(start)) < 0) {
             rows.scan(
                     Tables.DIRECTORY,

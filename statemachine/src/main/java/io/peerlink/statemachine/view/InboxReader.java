@@ -63,8 +63,13 @@ final class InboxReader {
         }
         long next = start.after(cursor) + 1;
         byte[] prefix = KeyCodec.prefix(peer);
+        if (next > cursor.getHead()) {
+            return true;
+        }
         // All later inbox rows, their messages and their endings come from the same entry or from later ones.
-        return next > cursor.getHead() || changed.floorKey(Tables.INBOX, prefix, KeyCodec.append(prefix, next)) != null;
+        // That does not hold for a rewritten row, which is older than its change.
+        var row = changed.floor(Tables.INBOX, prefix, KeyCodec.append(prefix, next));
+        return row != null && !row.value().getRewritten();
     }
 
     InboxPage read(Start start, InboxFilter filter, int deliveriesMax, long bytesMax) {

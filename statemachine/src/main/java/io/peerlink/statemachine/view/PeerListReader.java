@@ -21,9 +21,6 @@ final class PeerListReader {
     /** Bounds the inbox entries that one page examines for peers that the filter then omits. */
     private static final int OMITTED_ENTRIES_MAX = 100_000;
 
-    /** Sorts after every name, because names are ASCII. */
-    private static final byte[] END = {(byte) 0xff};
-
     private final ReadSnapshot rows;
     private final PeerFilter filter;
     private final int peersMax;
@@ -43,7 +40,7 @@ final class PeerListReader {
         byte[] from = afterPeer.compareTo(filter.prefix()) < 0
                 ? KeyCodec.name(filter.prefix())
                 : KeyCodec.after(KeyCodec.name(afterPeer));
-        rows.scan(Tables.PEERS, from, END, row -> visit(KeyCodec.nameAt(row.key(), 0), row.value()));
+        rows.scan(Tables.PEERS, from, KeyCodec.endOfNames(), row -> visit(KeyCodec.nameAt(row.key(), 0), row.value()));
         return new PeerPage(List.copyOf(peers), more ? last : "");
     }
 

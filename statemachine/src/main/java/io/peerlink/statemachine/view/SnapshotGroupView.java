@@ -6,6 +6,7 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -19,8 +20,6 @@ import java.util.Optional;
 /** Reads the settings of groups. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotGroupView implements GroupView {
     private static final int SCANNED_MAX = 5_000;
-    /** Sorts after every name, because names are ASCII. */
-    private static final byte[] END = {(byte) 0xff};
 
     private final RocksStore store;
 
@@ -44,7 +43,7 @@ final class SnapshotGroupView implements GroupView {
         int[] scanned = {0};
         boolean[] more = {false};
         try (ReadSnapshot rows = store.snapshot()) {
-            rows.scan(Tables.GROUPS, KeyCodec.after(KeyCodec.name(afterGroup)), END, row -> {
+            rows.scan(Tables.GROUPS, KeyCodec.after(KeyCodec.name(afterGroup)), KeyCodec.endOfNames(), row -> {
                 // A page ends only at a public group while it can, because the cursor reveals a name.
                 boolean isListed = !row.value().getPrivate() && isGroup(rows, KeyCodec.nameAt(row.key(), 0));
                 more[0] = (isListed && groups.size() == groupsMax) || scanned[0]++ == SCANNED_MAX;
@@ -64,6 +63,13 @@ final class SnapshotGroupView implements GroupView {
     public boolean hidesMembers(String group, String viewer) {
         try (ReadSnapshot rows = store.snapshot()) {
             return GroupVisibility.hidesMembers(rows, group, viewer);
+        }
+    }
+
+    @Override
+    public List<String> formerGroupsOf(String peer, String afterGroup, int groupsMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return FormerMembers.groupsOf(rows, peer, afterGroup, groupsMax);
         }
     }
 

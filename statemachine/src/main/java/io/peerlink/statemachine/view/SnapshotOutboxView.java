@@ -6,8 +6,12 @@ import io.peerlink.state.v1.ErasurePhase;
 import io.peerlink.state.v1.ErasureRecord;
 import io.peerlink.state.v1.PurgeRecord;
 import io.peerlink.state.v1.ScheduleRecord;
+import io.peerlink.state.v1.ScheduleState;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.state.Floors;
+import io.peerlink.statemachine.state.Hold;
 import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.Schedules;
@@ -16,8 +20,6 @@ import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.Rows;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,37 +38,86 @@ final class SnapshotOutboxView implements OutboxView {
     @Override
     public Optional<Schedule> schedule(String sender, long id) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return Optional.ofNullable(Schedules.find(rows, sender, id)).map(record -> Schedules.view(id, record));
+            return Optional.ofNullable(Schedules.find(rows, sender, id))
+                    .map(record -> Schedules.view(sender, id, record));
         }
     }
 
     @Override
     public SchedulePage schedules(String sender, String conversation, ByteString after, int schedulesMax) {
-        byte[] own = KeyCodec.prefix(sender);
+        byte[] own = sender.isEmpty() ? new byte[0] : KeyCodec.prefix(sender);
         byte[] prefix = conversation.isEmpty() ? own : KeyCodec.prefix(sender, conversation);
-        byte[] resume = KeyCodec.after(ByteString.copyFrom(own).concat(after).toByteArray());
-        List<Schedule> page = new ArrayList<>();
-        ByteString[] last = {ByteString.EMPTY};
-        long[] bytes = {0};
-        boolean[] more = {false};
         try (ReadSnapshot rows = store.snapshot()) {
-            rows.scan(
+            PageScan<Schedule> page = new PageScan<>(rows, after, schedulesMax);
+            page.scan(
                     Tables.SCHEDULE_INDEX,
-                    Arrays.compareUnsigned(resume, prefix) > 0 ? resume : prefix,
-                    KeyCodec.endOf(prefix),
-                    row -> {
-                        more[0] = page.size() == schedulesMax || bytes[0] >= StateView.HISTORY_BODY_BYTES_MAX;
-                        if (!more[0]) {
-                            ScheduleRecord record =
-                                    Objects.requireNonNull(Schedules.find(rows, sender, row.lastNumber()));
-                            page.add(Schedules.view(row.lastNumber(), record));
-                            bytes[0] += record.getSerializedSize();
-                            last[0] = ByteString.copyFrom(row.key()).substring(own.length);
-                        }
-                        return !more[0];
-                    });
+                    own,
+                    prefix,
+                    row -> pending(rows, KeyCodec.nameAt(row.key(), 0), row.lastNumber(), page));
+            return new SchedulePage(page.items(), page.next());
         }
-        return new SchedulePage(page, more[0] ? last[0] : ByteString.EMPTY);
+    }
+
+    @Override
+    public SchedulePage scheduledJobs(String queue, ByteString after, int schedulesMax) {
+        byte[] prefix = KeyCodec.prefix(queue);
+        try (ReadSnapshot rows = store.snapshot()) {
+            PageScan<Schedule> page = new PageScan<>(rows, after, schedulesMax);
+            page.scan(
+                    Tables.SCHEDULED_JOBS,
+                    prefix,
+                    prefix,
+                    row -> pending(rows, Schedules.senderOfJob(row.key()), row.lastNumber(), page));
+            return new SchedulePage(page.items(), page.next());
+        }
+    }
+
+    private static List<Schedule> pending(Rows rows, String sender, long id, PageScan<Schedule> page) {
+        ScheduleRecord record = Objects.requireNonNull(Schedules.find(rows, sender, id));
+        page.charge(record);
+        return List.of(Schedules.view(sender, id, record));
+    }
+
+    @Override
+    public SchedulePage failedSchedules(String sender, String conversation, ByteString after, int schedulesMax) {
+        byte[] prefix = KeyCodec.prefix(sender);
+        try (ReadSnapshot rows = store.snapshot()) {
+            PageScan<Schedule> page = new PageScan<>(rows, after, schedulesMax);
+            page.scan(Tables.SCHEDULES, prefix, prefix, row -> {
+                ScheduleRecord record = row.value();
+                boolean listed = record.getState() == ScheduleState.SCHEDULE_FAILED
+                        && (conversation.isEmpty() || conversation.equals(record.getConversation()));
+                return listed ? List.of(Schedules.view(sender, row.lastNumber(), record)) : List.of();
+            });
+            return new SchedulePage(page.items(), page.next());
+        }
+    }
+
+    @Override
+    public boolean isOnHold() {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return Hold.isOn(rows);
+        }
+    }
+
+    @Override
+    public Optional<StateView.RecipientView> erasedRecipient(String sender, String conversation, long sequence) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return Conversations.otherSide(conversation, sender)
+                    .filter(peer -> sequence > 0 && rows.get(Tables.ERASURES, KeyCodec.name(peer)) != null)
+                    .map(peer -> StatusReader.recipient(rows, conversation, sequence, peer, 0))
+                    .filter(recipient -> recipient.state() != StateView.RecipientState.SENT)
+                    // Below the floor, an ending may have been pruned, and the watermark alone would claim a delivery.
+                    .filter(recipient ->
+                            recipient.deliveredAtMs() == 0 || sequence >= Floors.of(rows, conversation, 1));
+        }
+    }
+
+    @Override
+    public ReasonPage failureReasons(String peer, String conversation, ByteString after, int reasonsMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return FailureReasonReader.read(rows, peer, conversation, after, reasonsMax);
+        }
     }
 
     @Override

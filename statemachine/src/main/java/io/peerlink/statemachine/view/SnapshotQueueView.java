@@ -24,8 +24,6 @@ import java.util.Optional;
 final class SnapshotQueueView implements QueueView {
     /** The maximum number of rows of expired jobs that the search for the oldest new job skips. */
     private static final int SKIPPED_MAX = 100;
-    /** Sorts after every name, because names are ASCII. */
-    private static final byte[] END = {(byte) 0xff};
 
     private final RocksStore store;
     private final RunCache runs;
@@ -60,7 +58,7 @@ final class SnapshotQueueView implements QueueView {
 
     private static List<Summary> all(Rows rows, String afterQueue, int queuesMax) {
         List<Summary> queues = new ArrayList<>();
-        rows.scan(Tables.QUEUES, KeyCodec.after(KeyCodec.name(afterQueue)), END, row -> {
+        rows.scan(Tables.QUEUES, KeyCodec.after(KeyCodec.name(afterQueue)), KeyCodec.endOfNames(), row -> {
             summary(rows, KeyCodec.nameAt(row.key(), 0)).ifPresent(queues::add);
             return queues.size() < queuesMax;
         });
@@ -92,7 +90,8 @@ final class SnapshotQueueView implements QueueView {
                         queue.getExpiredTotal(),
                         queue.getCancelledTotal()),
                 oldestReadyAtMs(rows, name, queue),
-                queue.getPaused()));
+                queue.getPaused(),
+                queue.getScheduledJobs()));
     }
 
     /** Jobs are first leased in order, so every retry is older than every new job. */

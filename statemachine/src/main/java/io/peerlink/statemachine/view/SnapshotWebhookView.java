@@ -3,10 +3,12 @@ package io.peerlink.statemachine.view;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.WebhookRecord;
 import io.peerlink.statemachine.WebhookView;
+import io.peerlink.statemachine.state.Hold;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
+import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,8 +16,6 @@ import java.util.Optional;
 
 /** Reads webhooks. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotWebhookView implements WebhookView {
-    /** Sorts after every name, because names are ASCII. */
-    private static final byte[] END = {(byte) 0xff};
 
     private final RocksStore store;
     private final RunCache runs;
@@ -29,7 +29,7 @@ final class SnapshotWebhookView implements WebhookView {
     public Optional<Webhook> webhook(String owner) {
         try (ReadSnapshot rows = store.snapshot()) {
             return Optional.ofNullable(rows.get(Tables.WEBHOOKS, KeyCodec.name(owner)))
-                    .map(record -> view(owner, record));
+                    .map(record -> view(rows, owner, record));
         }
     }
 
@@ -40,13 +40,13 @@ final class SnapshotWebhookView implements WebhookView {
             rows.scan(
                     Tables.WEBHOOKS,
                     KeyCodec.after(KeyCodec.name("")),
-                    END,
-                    row -> webhooks.add(view(KeyCodec.nameAt(row.key(), 0), row.value())));
+                    KeyCodec.endOfNames(),
+                    row -> webhooks.add(view(rows, KeyCodec.nameAt(row.key(), 0), row.value())));
         }
         return webhooks;
     }
 
-    private static Webhook view(String owner, WebhookRecord record) {
+    private static Webhook view(Rows rows, String owner, WebhookRecord record) {
         return new Webhook(
                 owner,
                 record.getUrl(),
@@ -54,7 +54,7 @@ final class SnapshotWebhookView implements WebhookView {
                 record.getSecret(),
                 record.getPreviousSecret(),
                 record.getPreviousUntilMs(),
-                record.getPaused(),
+                record.getPaused() || Hold.isOn(rows),
                 record.getGeneration(),
                 record.getCreatedAtMs());
     }
@@ -82,7 +82,7 @@ final class SnapshotWebhookView implements WebhookView {
         String[] last = {""};
         int[] scanned = {0};
         try (ReadSnapshot rows = store.snapshot()) {
-            rows.scan(Tables.CURSORS, KeyCodec.after(KeyCodec.name(afterPeer)), END, row -> {
+            rows.scan(Tables.CURSORS, KeyCodec.after(KeyCodec.name(afterPeer)), KeyCodec.endOfNames(), row -> {
                 last[0] = KeyCodec.nameAt(row.key(), 0);
                 PeerRecord peer =
                         row.value().getHead() > row.value().getConfirmed() ? rows.get(Tables.PEERS, row.key()) : null;

@@ -16,6 +16,7 @@ import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
+import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,7 +73,7 @@ final class StatusReader {
                             .toList()
                     : Entitlements.recipients(rows, conversation, sequence, sender, after, BATCH_SIZE);
             for (String peer : batch) {
-                RecipientView recipient = recipient(peer, sentAtMs);
+                RecipientView recipient = recipient(rows, conversation, sequence, peer, sentAtMs);
                 if (!lackingOnly || recipient.state() == RecipientState.SENT) {
                     recipients.add(recipient);
                 }
@@ -106,7 +107,7 @@ final class StatusReader {
                 found.isRetracted(sequence));
     }
 
-    private RecipientView recipient(String peer, long sentAtMs) {
+    static RecipientView recipient(Rows rows, String conversation, long sequence, String peer, long sentAtMs) {
         var ending = UndeliveredRanges.covering(rows, conversation, peer, sequence);
         if (ending != null) {
             return new RecipientView(

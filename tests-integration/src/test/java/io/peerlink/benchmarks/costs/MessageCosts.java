@@ -1,5 +1,6 @@
 package io.peerlink.benchmarks.costs;
 
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
@@ -51,7 +52,10 @@ public final class MessageCosts implements Callable<Integer> {
     @Option(names = "--ttl", defaultValue = "2592000", description = "time to live in seconds")
     private int ttl;
 
-    @Option(names = "--format", defaultValue = "14", description = "log format; before 14, ticks trim the history")
+    @Option(
+            names = "--format",
+            defaultValue = "" + Formats.NEWEST,
+            description = "log format; before 14, ticks trim the history")
     private int format;
 
     public static void main(String[] arguments) {

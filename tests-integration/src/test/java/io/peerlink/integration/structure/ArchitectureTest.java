@@ -274,7 +274,7 @@ final class ArchitectureTest {
                 .haveNameNotMatching(
                         ".*\\.edge\\.\\w+\\.(\\w+Mapper|Signals|SessionSignals|QueueHandler|"
                                 + "QueueAdministration|OutboxHandler|ErasureHandler|"
-                                + "CommandFuture|TokenHandler|SubmitHandler|InboxHandler|AccessChanges|CommandWriter|AttachedSession)(\\$.*)?")
+                                + "CommandFuture|TokenHandler|SubmitHandler|InboxHandler|AccessChanges|OperatorChanges|CommandWriter|AttachedSession)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.peerlink.log.."));

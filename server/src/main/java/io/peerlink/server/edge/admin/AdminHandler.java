@@ -21,6 +21,7 @@ import io.peerlink.protocol.v1.RevokeInviteRequest;
 import io.peerlink.protocol.v1.RevokeInviteResponse;
 import io.peerlink.protocol.v1.TransferLeadershipRequest;
 import io.peerlink.protocol.v1.TransferLeadershipResponse;
+import io.peerlink.server.config.ServerConfig.Operator;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
@@ -183,6 +184,11 @@ public final class AdminHandler {
     /** Runs a read on the leader without auditing it, because consoles repeat it every second. */
     public <T> CompletableFuture<T> onLeaderUnaudited(
             OperatorCall<?> call, Function<String, CompletableFuture<T>> task) {
+        return readAs(call, operator -> task.apply(operator.name()));
+    }
+
+    /** Like {@link #onLeaderUnaudited}, for a read whose result depends on the operator's role. */
+    public <T> CompletableFuture<T> readAs(OperatorCall<?> call, Function<Operator, CompletableFuture<T>> task) {
         return CompletableFuture.supplyAsync(() -> gate.requireAndAuditDenial(call), context.work())
                 .thenCompose(operator -> {
                     requireReadyFor(call);

@@ -97,7 +97,7 @@ public final class OperatorGate {
      */
     public <T> CompletableFuture<T> admit(
             OperatorCall<?> call, Executor work, Function<String, CompletableFuture<T>> task) {
-        String operator = requireAndAuditDenial(call);
+        String operator = requireAndAuditDenial(call).name();
         CompletableFuture<Void> requestAudited = write(operator, call, "asked");
         return requestAudited
                 .thenComposeAsync(written -> task.apply(operator), work)
@@ -125,7 +125,7 @@ public final class OperatorGate {
      * @return false if this router needs no proof, and so has not redeemed the challenge
      */
     boolean admitForRelay(OperatorCall<?> call) {
-        String unused = requireAndAuditDenial(call);
+        Operator unused = requireAndAuditDenial(call);
         return proofNeeded;
     }
 
@@ -161,10 +161,10 @@ public final class OperatorGate {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    /** Returns the operator's name. Audits only a refusal. */
-    String requireAndAuditDenial(OperatorCall<?> call) {
+    /** Audits only a refusal. */
+    Operator requireAndAuditDenial(OperatorCall<?> call) {
         try {
-            return require(call);
+            return requireOperator(call);
         } catch (RouterException e) {
             refused.write(
                     call.from(),

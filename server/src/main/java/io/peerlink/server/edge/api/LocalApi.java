@@ -20,7 +20,9 @@ import io.peerlink.server.edge.outbox.ErasureHandler;
 import io.peerlink.server.edge.outbox.OutboxHandler;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.FrameMapper;
+import io.peerlink.server.edge.protocol.OperatorChanges;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.ExportQueries;
 import io.peerlink.server.edge.query.OperatorQueries;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.QueryHandler;
@@ -146,6 +148,7 @@ public final class LocalApi implements ClientApi, BackupApi {
             this.admin = new AdminHandler(adminContext, cluster, gate, changes);
             bindClusterOperations(new ClusterHandler(adminContext, cluster, gate), admin);
             bindInspection(admin, queues, tokens);
+            bindOperatorChanges(admin, new OperatorChanges(context.batcher(), mapper, config.limits()));
             bindQueueInspection(admin, queueChanges, outbox);
             bindErasures(admin, erasures, cluster.purges()::waitingFor);
             bindApplications(
@@ -177,6 +180,8 @@ public final class LocalApi implements ClientApi, BackupApi {
         query(Operations.LIST_INVITATIONS, PeerQueries::listInvitations);
         query(Operations.LIST_BLOCKED, PeerQueries::listBlocked);
         query(Operations.GET_PEER_KEYS, PeerQueries::getPeerKeys);
+        query(Operations.LIST_FORMER_GROUPS, ExportQueries::listFormerGroups);
+        query(Operations.LIST_FAILURE_REASONS, ExportQueries::listFailureReasons);
 
         peer(
                 Operations.ROTATE_KEY,
@@ -187,7 +192,8 @@ public final class LocalApi implements ClientApi, BackupApi {
                 (caller, request, call) -> CompletableFuture.completedFuture(PeerQueries.getSelf(caller)));
         peer(Operations.CREATE_TOKEN, (caller, request, call) -> tokens.create(caller, request));
         query(Operations.LIST_TOKENS, (caller, view, request) -> PeerQueries.listTokens(caller, view));
-        peer(Operations.REVOKE_TOKEN, (caller, request, call) -> tokens.revoke(caller, request));
+        peer(Operations.REVOKE_TOKEN, (caller, request, call) -> tokens.revoke(caller, request, false));
+        peer(Operations.REVOKE_COMPROMISED_TOKEN, (caller, request, call) -> tokens.revoke(caller, request, true));
     }
 
     private void bindQueueOperations(QueueHandler queues, QueueAdministration changes) {
@@ -205,6 +211,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                 (caller, request, call) -> changes.changeDead(changes.peer(caller), request, true));
         peer(Operations.UPDATE_QUEUE, (caller, request, call) -> changes.update(changes.peer(caller), request));
         query(Operations.LIST_JOBS, queues::listJobs);
+        query(Operations.LIST_SCHEDULED_JOBS, queues::listScheduledJobs);
         peer(Operations.PURGE_JOBS, (caller, request, call) -> changes.purge(changes.peer(caller), request));
     }
 
@@ -212,6 +219,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(Operations.CANCEL_MESSAGE, (caller, request, call) -> outbox.withdraw(caller, request, false));
         peer(Operations.RETRACT_MESSAGE, (caller, request, call) -> outbox.withdraw(caller, request, true));
         query(Operations.LIST_SCHEDULED, outbox::listScheduled);
+        query(Operations.LIST_FAILED_SCHEDULES, outbox::listFailed);
         query(Operations.GET_SCHEDULED, outbox::getScheduled);
         peer(Operations.CANCEL_SCHEDULED, (caller, request, call) -> outbox.cancelScheduled(caller, request));
         peer(Operations.ERASE_SELF, (caller, request, call) -> erasures.eraseSelf(caller, request));
@@ -254,7 +262,17 @@ public final class LocalApi implements ClientApi, BackupApi {
         inspect(Operations.LIST_PEER_TOKENS, admin::onLeaderUnaudited, OperatorQueries::listPeerTokens);
         inspect(Operations.TRACE_MESSAGE, admin::onLeader, OperatorQueries::traceMessage);
         inspect(Operations.LIST_ANY_JOBS, admin::onLeaderUnaudited, queues::listAnyJobs);
+        inspect(Operations.LIST_ANY_SCHEDULED_JOBS, admin::onLeaderUnaudited, queues::listAnyScheduledJobs);
+        inspect(Operations.LIST_PEER_SCHEDULES, admin::onLeaderUnaudited, OperatorQueries::listPeerSchedules);
+        inspect(Operations.GET_HOLD, admin::onLeaderUnaudited, OperatorQueries::getHold);
         audited(admin, Operations.REVOKE_PEER_TOKEN, tokens::revokeAsOperator);
+    }
+
+    private void bindOperatorChanges(AdminHandler admin, OperatorChanges changes) {
+        audited(admin, Operations.CANCEL_PEER_SCHEDULE, (name, request) -> changes.cancelSchedule(request));
+        audited(admin, Operations.REMOVE_ANY_WEBHOOK, (name, request) -> changes.removeWebhook(request));
+        audited(admin, Operations.APPOINT_OWNER, (name, request) -> changes.appointOwner(request));
+        audited(admin, Operations.RELEASE_HOLD, (name, request) -> changes.releaseHold());
     }
 
     private void bindQueueInspection(AdminHandler admin, QueueAdministration changes, OutboxHandler outbox) {
@@ -302,7 +320,8 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(Operations.TEST_WEBHOOK, (caller, request, call) -> webhooks.test(caller, request));
         peer(Operations.REMOVE_WEBHOOK, (caller, request, call) -> webhooks.remove(caller, request));
         operator(
-                Operations.LIST_WEBHOOKS, call -> admin.onLeaderUnaudited(call, name -> webhooks.list(call.request())));
+                Operations.LIST_WEBHOOKS,
+                call -> admin.readAs(call, operator -> webhooks.list(call.request(), operator.readOnly())));
     }
 
     /** Binds a change that an operator makes on the leader. The handler gets the operator's name. */

@@ -6,6 +6,7 @@ import static io.peerlink.statemachine.Formats.APPLICATIONS;
 import static io.peerlink.statemachine.Formats.BASELINE;
 import static io.peerlink.statemachine.Formats.QUEUES_AND_CHAT;
 import static io.peerlink.statemachine.Formats.TOKENS_AND_HEADERS;
+import static io.peerlink.statemachine.Formats.VERSION_0_4;
 
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
@@ -15,11 +16,14 @@ import io.peerlink.protocol.v1.AcknowledgeResponse;
 import io.peerlink.protocol.v1.AddMembersRequest;
 import io.peerlink.protocol.v1.AddMembersResponse;
 import io.peerlink.protocol.v1.AdministrationGrpc;
+import io.peerlink.protocol.v1.AppointOwnerRequest;
+import io.peerlink.protocol.v1.AppointOwnerResponse;
 import io.peerlink.protocol.v1.AssignPeerRequest;
 import io.peerlink.protocol.v1.AssignPeerResponse;
 import io.peerlink.protocol.v1.AwaitReplyRequest;
 import io.peerlink.protocol.v1.AwaitReplyResponse;
 import io.peerlink.protocol.v1.BackEndsGrpc;
+import io.peerlink.protocol.v1.CancelPeerScheduleRequest;
 import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.ChangeMembersResponse;
 import io.peerlink.protocol.v1.ChatGrpc;
@@ -68,6 +72,8 @@ import io.peerlink.protocol.v1.GrantBackEndRequest;
 import io.peerlink.protocol.v1.GrantBackEndResponse;
 import io.peerlink.protocol.v1.GroupInfo;
 import io.peerlink.protocol.v1.GroupsGrpc;
+import io.peerlink.protocol.v1.HoldRequest;
+import io.peerlink.protocol.v1.HoldState;
 import io.peerlink.protocol.v1.InspectionGrpc;
 import io.peerlink.protocol.v1.IntroduceRequest;
 import io.peerlink.protocol.v1.IntroduceResponse;
@@ -80,6 +86,8 @@ import io.peerlink.protocol.v1.ListConversationsResponse;
 import io.peerlink.protocol.v1.ListDeadJobsResponse;
 import io.peerlink.protocol.v1.ListDeadLettersRequest;
 import io.peerlink.protocol.v1.ListDeadLettersResponse;
+import io.peerlink.protocol.v1.ListFailureReasonsRequest;
+import io.peerlink.protocol.v1.ListFailureReasonsResponse;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListGroupsResponse;
 import io.peerlink.protocol.v1.ListInvitationsRequest;
@@ -90,6 +98,7 @@ import io.peerlink.protocol.v1.ListJobsRequest;
 import io.peerlink.protocol.v1.ListJobsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListPeerSchedulesRequest;
 import io.peerlink.protocol.v1.ListPeerTokensRequest;
 import io.peerlink.protocol.v1.ListPeersRequest;
 import io.peerlink.protocol.v1.ListPeersResponse;
@@ -120,6 +129,7 @@ import io.peerlink.protocol.v1.ReceiveResponse;
 import io.peerlink.protocol.v1.RegisterRequest;
 import io.peerlink.protocol.v1.RejectRequest;
 import io.peerlink.protocol.v1.RejectResponse;
+import io.peerlink.protocol.v1.RemoveAnyWebhookRequest;
 import io.peerlink.protocol.v1.RemoveWebhookResponse;
 import io.peerlink.protocol.v1.RevokeInviteRequest;
 import io.peerlink.protocol.v1.RevokeInviteResponse;
@@ -199,6 +209,8 @@ public final class Operations {
             read(QueuesGrpc.getListJobsMethod(), Access.RECEIVE, APPLICATIONS);
     public static final Operation<PurgeJobsRequest, PurgeJobsResponse> PURGE_JOBS =
             change(QueuesGrpc.getPurgeJobsMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<ListScheduledRequest, ListScheduledResponse> LIST_SCHEDULED_JOBS =
+            read(QueuesGrpc.getListScheduledJobsMethod(), Access.RECEIVE, VERSION_0_4);
 
     public static final Operation<ListConversationsRequest, ListConversationsResponse> LIST_CONVERSATIONS =
             read(ChatGrpc.getListConversationsMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
@@ -227,6 +239,10 @@ public final class Operations {
             read(QueriesGrpc.getListBlockedMethod(), Access.MANAGE, BASELINE);
     public static final Operation<GetPeerKeysRequest, GetPeerKeysResponse> GET_PEER_KEYS =
             read(QueriesGrpc.getGetPeerKeysMethod(), Access.ANY_PEER, BASELINE);
+    public static final Operation<ListGroupsRequest, ListGroupsResponse> LIST_FORMER_GROUPS =
+            read(QueriesGrpc.getListFormerGroupsMethod(), Access.RECEIVE, VERSION_0_4);
+    public static final Operation<ListFailureReasonsRequest, ListFailureReasonsResponse> LIST_FAILURE_REASONS =
+            read(QueriesGrpc.getListFailureReasonsMethod(), Access.RECEIVE, VERSION_0_4);
 
     public static final Operation<RotateKeyRequest, RotateKeyResponse> ROTATE_KEY =
             change(AccountsGrpc.getRotateKeyMethod(), Access.ANY_PEER, BASELINE);
@@ -242,6 +258,8 @@ public final class Operations {
             change(AccountsGrpc.getRevokeTokenMethod(), Access.MANAGE, TOKENS_AND_HEADERS);
     public static final Operation<EraseSelfRequest, EraseSelfResponse> ERASE_SELF =
             change(AccountsGrpc.getEraseSelfMethod(), Access.MANAGE, APPLICATIONS);
+    public static final Operation<RevokeTokenRequest, RevokeTokenResponse> REVOKE_COMPROMISED_TOKEN =
+            change(AccountsGrpc.getRevokeCompromisedTokenMethod(), Access.MANAGE, VERSION_0_4);
 
     public static final Operation<GetLeaderRequest, GetLeaderResponse> GET_LEADER =
             define(ClusterGrpc.getGetLeaderMethod(), Access.ANYONE, BASELINE, READ_ONLY);
@@ -307,6 +325,20 @@ public final class Operations {
             change(InspectionGrpc.getCancelAnyJobMethod(), Access.OPERATOR, APPLICATIONS);
     public static final Operation<ListWebhooksRequest, ListWebhooksResponse> LIST_WEBHOOKS =
             read(InspectionGrpc.getListWebhooksMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<ListPeerSchedulesRequest, ListScheduledResponse> LIST_PEER_SCHEDULES =
+            read(InspectionGrpc.getListPeerSchedulesMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<HoldRequest, HoldState> GET_HOLD =
+            read(InspectionGrpc.getGetHoldMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<HoldRequest, HoldState> RELEASE_HOLD =
+            change(InspectionGrpc.getReleaseHoldMethod(), Access.OPERATOR, VERSION_0_4);
+    public static final Operation<ListScheduledRequest, ListScheduledResponse> LIST_ANY_SCHEDULED_JOBS =
+            read(InspectionGrpc.getListAnyScheduledJobsMethod(), Access.OPERATOR, VERSION_0_4);
+    public static final Operation<CancelPeerScheduleRequest, ScheduledMessage> CANCEL_PEER_SCHEDULE =
+            change(InspectionGrpc.getCancelPeerScheduleMethod(), Access.OPERATOR, VERSION_0_4);
+    public static final Operation<RemoveAnyWebhookRequest, RemoveWebhookResponse> REMOVE_ANY_WEBHOOK =
+            change(InspectionGrpc.getRemoveAnyWebhookMethod(), Access.OPERATOR, VERSION_0_4);
+    public static final Operation<AppointOwnerRequest, AppointOwnerResponse> APPOINT_OWNER =
+            change(InspectionGrpc.getAppointOwnerMethod(), Access.OPERATOR, VERSION_0_4);
 
     public static final Operation<MessageSelection, GetStatusResponse> CANCEL_MESSAGE =
             change(OutboxGrpc.getCancelMessageMethod(), Access.SEND_OR_MANAGE, APPLICATIONS);
@@ -318,6 +350,8 @@ public final class Operations {
             read(OutboxGrpc.getGetScheduledMethod(), Access.SEND, BASELINE);
     public static final Operation<ScheduleSelection, ScheduledMessage> CANCEL_SCHEDULED =
             change(OutboxGrpc.getCancelScheduledMethod(), Access.SEND, APPLICATIONS);
+    public static final Operation<ListScheduledRequest, ListScheduledResponse> LIST_FAILED_SCHEDULES =
+            read(OutboxGrpc.getListFailedSchedulesMethod(), Access.SEND, BASELINE);
 
     public static final Operation<GetGroupRequest, GroupInfo> GET_GROUP =
             read(GroupsGrpc.getGetGroupMethod(), Access.ANY_PEER, BASELINE);

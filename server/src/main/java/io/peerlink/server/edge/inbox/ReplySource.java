@@ -7,6 +7,7 @@ import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.edge.protocol.FailureMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateView;
@@ -41,6 +42,7 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
     public AwaitReplyResponse read(StateView view) {
         started = true;
         StateView.MessageStatus status = view.status(peer, conversation, sequence, false, "", RECIPIENTS_MAX)
+                .or(() -> PeerQueries.statusAfterErasure(view, peer, conversation, sequence))
                 .filter(found -> found.sender().equals(peer))
                 .orElseThrow(() -> new RouterException(
                         ErrorCode.UNKNOWN_MESSAGE,

@@ -101,12 +101,19 @@ public final class OutboxHandler {
                         conversation(peer, view, request.getConversation()),
                         PageCursors.decode(request.getAfter()),
                         Pages.size(request.getPageSize()));
-        return ListScheduledResponse.newBuilder()
-                .addAllScheduled(page.schedules().stream()
-                        .map(schedule -> scheduled(caller, schedule))
-                        .toList())
-                .setCursor(PageCursors.encode(page.next()))
-                .build();
+        return Pages.of(page, caller.has(Scope.RECEIVE));
+    }
+
+    public ListScheduledResponse listFailed(Principal caller, StateView view, ListScheduledRequest request) {
+        String conversation = conversation(caller.peer(), view, request.getConversation());
+        return Pages.of(
+                view.outbox()
+                        .failedSchedules(
+                                caller.peer(),
+                                conversation,
+                                PageCursors.decode(request.getAfter()),
+                                Pages.size(request.getPageSize())),
+                false);
     }
 
     public ScheduledMessage getScheduled(Principal caller, StateView view, ScheduleSelection selection) {
@@ -131,7 +138,7 @@ public final class OutboxHandler {
     }
 
     private static ScheduledMessage scheduled(Principal caller, OutboxView.Schedule schedule) {
-        return ScheduleMapper.scheduled(caller.peer(), schedule, caller.has(Scope.RECEIVE));
+        return ScheduleMapper.scheduled(schedule, caller.has(Scope.RECEIVE));
     }
 
     private PeerQuota admit(Principal caller) {

@@ -32,7 +32,7 @@ public final class ErrorMapper {
             case NAME_RESERVED, NAME_IN_USE -> ErrorCode.NAME_TAKEN;
             case OTHER_SUBJECT -> ErrorCode.BAD_TOKEN;
             case SCHEDULE_BYTES_FULL -> ErrorCode.TOO_MANY_SCHEDULES;
-            case NOT_THE_SENDER, NOT_A_BACK_END -> ErrorCode.NOT_PERMITTED;
+            case NOT_THE_SENDER, NOT_A_BACK_END, SCHEDULE_REVOKED, SCHEDULE_CANCELLED -> ErrorCode.NOT_PERMITTED;
             case ERASED -> ErrorCode.WRONG_KEY;
             default -> ErrorCode.valueOf(rejection.name());
         };
@@ -147,6 +147,8 @@ public final class ErrorMapper {
             case UPGRADE_PENDING -> "the request needs a newer log format than the cluster uses";
             case UNKNOWN_SCHEDULE -> "you have no schedule with this id";
             case SCHEDULE_EXPIRED -> "the time to live ended before the cluster could send the scheduled message";
+            case SCHEDULE_REVOKED -> "the credential that scheduled the message was revoked";
+            case SCHEDULE_CANCELLED -> "an operator or an admin of the queue cancelled the schedule";
             case UNKNOWN_MESSAGE -> "you have no message with this id";
             case NOT_THE_SENDER ->
                 "only the sender, or an owner or admin of the group, can cancel or retract a message";
@@ -224,7 +226,7 @@ public final class ErrorMapper {
             case BAD_SCHEDULE -> "choose an earlier time";
             case TOO_MANY_SCHEDULES, SCHEDULE_BYTES_FULL -> "cancel some, or wait until they are sent";
             case UNKNOWN_SCHEDULE -> "list your schedules with: peerlink scheduled ls";
-            case SCHEDULE_EXPIRED -> "send it again if it is still useful";
+            case SCHEDULE_EXPIRED, SCHEDULE_REVOKED, SCHEDULE_CANCELLED -> "send it again if it is still useful";
             case UNKNOWN_MESSAGE -> "check the id; messages leave the history after retention.history";
             case NOT_THE_SENDER -> "ask the sender or an admin";
             case NOT_A_BACK_END -> "ask an operator to run: peerlink admin grant NAME --issuer ISSUER";

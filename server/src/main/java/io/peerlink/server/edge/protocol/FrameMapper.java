@@ -39,6 +39,7 @@ import io.peerlink.server.dispatch.InboxPump;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Outcome.RequestRun;
 import io.peerlink.statemachine.Rejection;
@@ -272,7 +273,10 @@ public final class FrameMapper {
             outcome.getScheduledBuilder()
                     .setConversation(scheduled.conversation())
                     .setSchedule(scheduled.schedule())
-                    .setDueAtMs(scheduled.dueAtMs());
+                    .setDueAtMs(scheduled.dueAtMs())
+                    .setSequence(scheduled.sequence())
+                    .setCancelled(scheduled.state() == OutboxView.State.CANCELLED);
+            scheduled.failure().map(ErrorMapper::error).ifPresent(outcome.getScheduledBuilder()::setError);
         } else if (run.result() instanceof RequestResult.Done done) {
             outcome.setDone(Done.newBuilder().setSubject(done.subject()).setAtMs(done.atMs()));
         } else if (run.result() instanceof RequestResult.Refused refused) {

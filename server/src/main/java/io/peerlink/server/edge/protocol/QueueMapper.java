@@ -161,6 +161,13 @@ public final class QueueMapper {
                 command.setPurgeWaiting(QueueCommand.PurgeWaiting.newBuilder().setLast(last)));
     }
 
+    public static Command purgeScheduled(QueueCommand.Builder command, long upToMs) {
+        return Command.newBuilder()
+                .setQueueCommand(command.setPurgeScheduled(
+                        QueueCommand.PurgeScheduled.newBuilder().setUpToMs(upToMs)))
+                .build();
+    }
+
     public static Command changeDead(QueueCommand.Builder command, DeadLetterSelection selection, boolean purge) {
         return build(command.setChangeDead(QueueCommand.ChangeDead.newBuilder()
                 .setFirst(sequence(selection.getFirstSequence()))

@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.protocol;
 
 import io.peerlink.log.v1.Schedule;
+import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.ScheduleState;
 import io.peerlink.protocol.v1.ScheduledMessage;
 import io.peerlink.protocol.v1.Send;
@@ -8,6 +9,7 @@ import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.StateView.MessagesView;
 import java.time.Duration;
+import java.util.List;
 
 /** Validates schedules, and translates them between the public protocol and the log. */
 public final class ScheduleMapper {
@@ -29,9 +31,17 @@ public final class ScheduleMapper {
                 .setBytesMax(limits.scheduleBytesPerPeer());
     }
 
+    public static ListScheduledResponse.Builder list(List<OutboxView.Schedule> schedules, boolean withContent) {
+        return ListScheduledResponse.newBuilder()
+                .addAllScheduled(schedules.stream()
+                        .map(schedule -> scheduled(schedule, withContent))
+                        .toList());
+    }
+
     /** @param withContent whether the caller may read bodies and headers */
-    public static ScheduledMessage scheduled(String sender, OutboxView.Schedule schedule, boolean withContent) {
+    public static ScheduledMessage scheduled(OutboxView.Schedule schedule, boolean withContent) {
         ScheduledMessage.Builder scheduled = ScheduledMessage.newBuilder()
+                .setSender(schedule.sender())
                 .setSchedule(schedule.id())
                 .setConversation(schedule.conversation())
                 .setState(state(schedule.state()))
@@ -44,7 +54,7 @@ public final class ScheduleMapper {
                 .ifPresent(send -> scheduled.setMessage(FrameMapper.messages(new MessagesView(
                         schedule.conversation(),
                         0,
-                        sender,
+                        schedule.sender(),
                         0,
                         schedule.dueAtMs() + send.getTtlMs(),
                         send.getContentType(),

@@ -103,11 +103,12 @@ public final class TokenMapper {
         return scopes;
     }
 
-    public static Command revoke(Principal caller, ByteString id) {
+    public static Command revoke(Principal caller, ByteString id, boolean compromised) {
         return Command.newBuilder()
                 .setRevokeToken(RevokeToken.newBuilder()
                         .setCaller(FrameMapper.caller(caller))
-                        .setId(id))
+                        .setId(id)
+                        .setCompromised(compromised))
                 .build();
     }
 

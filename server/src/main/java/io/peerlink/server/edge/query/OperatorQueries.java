@@ -3,11 +3,15 @@ package io.peerlink.server.edge.query;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
+import io.peerlink.protocol.v1.HoldRequest;
+import io.peerlink.protocol.v1.HoldState;
+import io.peerlink.protocol.v1.ListPeerSchedulesRequest;
 import io.peerlink.protocol.v1.ListPeerTokensRequest;
 import io.peerlink.protocol.v1.ListPeersRequest;
 import io.peerlink.protocol.v1.ListPeersResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
 import io.peerlink.protocol.v1.ListPendingResponse;
+import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.ListTokensResponse;
 import io.peerlink.protocol.v1.PeerCredential;
 import io.peerlink.protocol.v1.Presence;
@@ -60,6 +64,19 @@ public final class OperatorQueries {
 
     public static ListTokensResponse listPeerTokens(StateView view, ListPeerTokensRequest request) {
         return PeerQueries.tokens(view, PeerQueries.requirePeer(view, Names.require(request.getPeer())));
+    }
+
+    public static ListScheduledResponse listPeerSchedules(StateView view, ListPeerSchedulesRequest request) {
+        String peer =
+                request.getPeer().isEmpty() ? "" : PeerQueries.requirePeer(view, Names.require(request.getPeer()));
+        return Pages.of(
+                view.outbox()
+                        .schedules(peer, "", PageCursors.decode(request.getAfter()), Pages.size(request.getPageSize())),
+                false);
+    }
+
+    public static HoldState getHold(StateView view, HoldRequest request) {
+        return HoldState.newBuilder().setHeld(view.outbox().isOnHold()).build();
     }
 
     public ListPeersResponse listPeers(StateView view, ListPeersRequest request) {

@@ -1,7 +1,10 @@
 package io.peerlink.server.edge.query;
 
 import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.protocol.ScheduleMapper;
+import io.peerlink.statemachine.OutboxView;
 
 /** The limits that all paged queries and long polls share. */
 public final class Pages {
@@ -22,5 +25,11 @@ public final class Pages {
                     ErrorCode.BAD_REQUEST, "the wait must be at most 60 s", "repeat the request to wait longer");
         }
         return requested;
+    }
+
+    public static ListScheduledResponse of(OutboxView.SchedulePage page, boolean withContent) {
+        return ScheduleMapper.list(page.schedules(), withContent)
+                .setCursor(PageCursors.encode(page.next()))
+                .build();
     }
 }

@@ -36,6 +36,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.protocol.TokenMapper;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.GroupView;
+import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.HistoryPage;
@@ -70,8 +71,20 @@ public final class PeerQueries {
                         request.getLackingOnly(),
                         request.getAfterPeer(),
                         Pages.size(request.getPageSize()))
+                .or(() -> request.getReportErased()
+                        ? statusAfterErasure(view, caller, conversation, request.getSequence())
+                        : Optional.empty())
                 .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.UNKNOWN_MESSAGE)));
         return response(conversation, status, request.getReportFailures());
+    }
+
+    /** Returns what is known of the sender's message to an erased peer: only the recipient's final state. */
+    public static Optional<MessageStatus> statusAfterErasure(
+            StateView view, String sender, String conversation, long sequence) {
+        return view.outbox()
+                .erasedRecipient(sender, conversation, sequence)
+                .map(recipient -> new MessageStatus(
+                        sender, LogPosition.NONE, 0, 0, List.of(recipient), false, Optional.empty(), false));
     }
 
     public static GetStatusResponse response(String conversation, MessageStatus status, boolean reportFailures) {

@@ -17,10 +17,12 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /** Changes a queue for its admins and for operators. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class QueueAdministration {
@@ -79,39 +81,26 @@ public final class QueueAdministration {
                 .thenApplyAsync(proven -> reads.read(view -> queues.info(view, request.getQueue())), work);
     }
 
+    /** Cancels the scheduled jobs first, so that none escapes by falling due during the purge. */
     public CompletableFuture<PurgeJobsResponse> purge(Actor actor, PurgeJobsRequest request) {
-        CompletableFuture<PurgeJobsResponse> result = new CompletableFuture<>();
-        purge(actor, actor.command().apply(request.getQueue()), new Outcome.JobsPurged(0, 0), result);
-        return result;
+        QueueCommand.Builder command = actor.command().apply(request.getQueue());
+        CompletableFuture<Long> scheduled = writes.admission().hasFormat(Formats.VERSION_0_4)
+                ? purge(actor, upTo -> QueueMapper.purgeScheduled(command, upTo), 0, 0)
+                : CompletableFuture.completedFuture(0L);
+        return scheduled
+                .thenCompose(count -> purge(actor, last -> QueueMapper.purgeWaiting(command, last), 0, count))
+                .thenApply(
+                        count -> PurgeJobsResponse.newBuilder().setCount(count).build());
     }
 
-    /** Repeats the command until no job is left, because each cancels a bounded number. */
-    private void purge(
-            Actor actor,
-            QueueCommand.Builder command,
-            Outcome.JobsPurged before,
-            CompletableFuture<PurgeJobsResponse> result) {
-        submit(
-                        actor,
-                        QueueMapper.purgeWaiting(command, before.continueUpTo()),
-                        Outcome.JobsPurged.class,
-                        "list the jobs to check")
-                .whenComplete((purged, failure) -> {
-                    if (failure != null) {
-                        result.completeExceptionally(
-                                before.count() == 0 ? failure : interrupted(before.count(), failure));
-                    } else if (purged.continueUpTo() == 0) {
-                        result.complete(PurgeJobsResponse.newBuilder()
-                                .setCount(before.count() + purged.count())
-                                .build());
-                    } else {
-                        purge(
-                                actor,
-                                command,
-                                new Outcome.JobsPurged(before.count() + purged.count(), purged.continueUpTo()),
-                                result);
-                    }
-                });
+    /** Repeats the command until no job is left, because each cancels a bounded number. Returns the total count. */
+    private CompletableFuture<Long> purge(Actor actor, LongFunction<Command> command, long upTo, long count) {
+        return submit(actor, command.apply(upTo), Outcome.JobsPurged.class, "list the jobs to check")
+                .exceptionallyCompose(
+                        failure -> CompletableFuture.failedFuture(count == 0 ? failure : interrupted(count, failure)))
+                .thenCompose(purged -> purged.continueUpTo() == 0
+                        ? CompletableFuture.completedFuture(count + purged.count())
+                        : purge(actor, command, purged.continueUpTo(), count + purged.count()));
     }
 
     /** The cause's own code could claim that nothing changed. */

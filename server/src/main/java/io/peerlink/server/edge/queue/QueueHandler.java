@@ -14,6 +14,8 @@ import io.peerlink.protocol.v1.ListJobsRequest;
 import io.peerlink.protocol.v1.ListJobsResponse;
 import io.peerlink.protocol.v1.ListQueuesRequest;
 import io.peerlink.protocol.v1.ListQueuesResponse;
+import io.peerlink.protocol.v1.ListScheduledRequest;
+import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.QueueInfo;
 import io.peerlink.protocol.v1.SettleJobsRequest;
 import io.peerlink.protocol.v1.SettleJobsResponse;
@@ -24,12 +26,14 @@ import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.QueueMapper;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.query.PageCursors;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.QueryHandler;
 import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.Rejection;
@@ -192,6 +196,21 @@ public final class QueueHandler {
                                 FrameMapper.unsigned(request.getAfterSequence()),
                                 Pages.size(request.getPageSize())),
                 withContent);
+    }
+
+    public ListScheduledResponse listScheduledJobs(Principal caller, StateView view, ListScheduledRequest request) {
+        return Pages.of(scheduled(view, requireMember(caller, view, request.getConversation()), request), true);
+    }
+
+    /** Lists a queue's scheduled jobs without their content. The caller must have authenticated an operator. */
+    public ListScheduledResponse listAnyScheduledJobs(StateView view, ListScheduledRequest request) {
+        return Pages.of(scheduled(view, requireQueue(view, request.getConversation()), request), false);
+    }
+
+    private static OutboxView.SchedulePage scheduled(
+            StateView view, QueueView.Summary queue, ListScheduledRequest request) {
+        return view.outbox()
+                .scheduledJobs(queue.name(), PageCursors.decode(request.getAfter()), Pages.size(request.getPageSize()));
     }
 
     QueueInfo info(StateView view, String queue) {

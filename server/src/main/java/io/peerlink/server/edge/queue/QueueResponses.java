@@ -60,6 +60,7 @@ final class QueueResponses {
                 .setExpiredTotal(queue.totals().expired())
                 .setCancelledTotal(queue.totals().cancelled())
                 .setPaused(queue.paused())
+                .setScheduled(queue.scheduled())
                 .setOldestReadyAtMs(queue.oldestReadyAtMs())
                 .build();
     }

@@ -24,6 +24,8 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates and revokes API tokens, and registers peers that have no key.
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * with, {@link RouterException}. Thread-safe.
  */
 public final class TokenHandler {
+    private static final Logger LOGGER = LoggerFactory.getLogger(TokenHandler.class);
+
     /** The length of 128 bits in Base64. */
     private static final int RANDOM_KEY_LENGTH_MIN = 22;
 
@@ -103,11 +107,12 @@ public final class TokenHandler {
     }
 
     /** Revokes a token and ends the sessions that it opened. */
-    public CompletableFuture<RevokeTokenResponse> revoke(Principal caller, RevokeTokenRequest request) {
+    public CompletableFuture<RevokeTokenResponse> revoke(
+            Principal caller, RevokeTokenRequest request, boolean compromised) {
         String peer = caller.peer();
         ByteString id = tokenId(request.getId());
         admission.admit(peer, 0, 1);
-        return revoke(peer, id, peer, TokenMapper.revoke(caller, id));
+        return revoke(peer, id, peer, TokenMapper.revoke(caller, id, compromised));
     }
 
     /** Revokes any peer's token for an authenticated operator. */
@@ -125,6 +130,8 @@ public final class TokenHandler {
         return new CommandFuture<>(Outcome.AccessChanged.class, mapper::error, "the request is safe to repeat")
                 .submit(batcher, source, command)
                 .thenApply(revoked -> {
+                    // After a restore, operators repeat the revocations that the log shows.
+                    LOGGER.info("revoked token {} of peer {}", ApiTokens.id(id), peer);
                     sessions.end(
                             session -> session.peer().equals(peer)
                                     && session.tokenHash().startsWith(id),

@@ -47,6 +47,10 @@ public final class UnaryAdmission {
         this.mapper = mapper;
     }
 
+    public boolean hasFormat(int format) {
+        return clusterFormat.inForce() >= format;
+    }
+
     /** Throws {@code UPGRADE_PENDING} unless this log format is in force. */
     public void requireFormat(int format) {
         requireFormat(clusterFormat, format);

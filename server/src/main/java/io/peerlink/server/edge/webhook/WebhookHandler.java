@@ -101,14 +101,26 @@ public final class WebhookHandler {
     }
 
     /** Lists the webhooks for an authenticated operator. */
-    public CompletableFuture<ListWebhooksResponse> list(ListWebhooksRequest request) {
+    public CompletableFuture<ListWebhooksResponse> list(ListWebhooksRequest request, boolean readOnly) {
         int size = Pages.size(request.getPageSize());
         return reads.awaitReadIndex()
                 .thenCompose(proven -> dispatcher.list(request.getAfter(), size + 1))
                 .thenApply(page -> ListWebhooksResponse.newBuilder()
-                        .addAllWebhooks(page.subList(0, Math.min(size, page.size())))
+                        .addAllWebhooks(page.stream()
+                                .limit(size)
+                                .map(webhook -> readOnly ? withOriginOnly(webhook) : webhook)
+                                .toList())
                         .setMore(page.size() > size)
                         .build());
+    }
+
+    /** The path and the query of a URL often hold a secret. */
+    private static WebhookInfo withOriginOnly(WebhookInfo webhook) {
+        return webhook.toBuilder()
+                .setUrl(Destination.parse(webhook.getUrl())
+                        .map(Destination::origin)
+                        .orElse(""))
+                .build();
     }
 
     /** Returns the owner of the selected webhook, once the applied state shows all earlier changes. */

@@ -121,7 +121,8 @@ final class UpgradePendingTest extends EdgeFixture {
                                 bob,
                                 RevokeTokenRequest.newBuilder()
                                         .setId("0".repeat(16))
-                                        .build()),
+                                        .build(),
+                                false),
                         () -> new SubmitHandler(
                                         writes,
                                         new NoReads(),

@@ -5,6 +5,7 @@ import io.peerlink.log.v1.AdvanceCursor;
 import io.peerlink.log.v1.WebhookCommand;
 import io.peerlink.log.v1.WebhookProgress;
 import io.peerlink.state.v1.WebhookRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.WebhookView;
@@ -13,6 +14,7 @@ import io.peerlink.statemachine.apply.message.EndDeliveryApplier;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.state.Tokens;
 import io.peerlink.statemachine.store.KeyCodec;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +41,13 @@ public final class WebhookApplier {
         String owner = WebhookView.owner(peer, command.getIssuer());
         WebhookRecord before = state.webhooks().find(owner);
         switch (command.getKindCase()) {
-            case SET ->
-                state.webhooks().put(owner, set(before, command.getSet()).setSetBy(peer));
+            case SET -> {
+                WebhookRecord.Builder webhook = set(before, command.getSet()).setSetBy(peer);
+                if (state.entry().reached(Formats.VERSION_0_4)) {
+                    webhook.setToken(Tokens.id(command.getCaller().getToken())).clearRevoked();
+                }
+                state.webhooks().put(owner, webhook);
+            }
             case ROTATE -> {
                 if (before == null) {
                     return new Outcome.Refused(Rejection.UNKNOWN_WEBHOOK);
@@ -103,7 +110,7 @@ public final class WebhookApplier {
     }
 
     private Outcome setPaused(String owner, WebhookRecord webhook, String url, boolean paused) {
-        if (webhook.getUrl().equals(url)) {
+        if (webhook.getUrl().equals(url) && !webhook.getRevoked()) {
             state.webhooks().put(owner, webhook.toBuilder().setPaused(paused));
         }
         return new Outcome.Done();

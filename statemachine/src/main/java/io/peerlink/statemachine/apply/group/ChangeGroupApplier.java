@@ -104,7 +104,7 @@ public final class ChangeGroupApplier {
             return null;
         }
         GroupRecord record = state.groups().find(group);
-        if ((record != null && reaches(record.getInvited(), limits.getInvitedMax()))
+        if ((record != null && reaches(state.groups().invited(record), limits.getInvitedMax()))
                 || isInvitationLimitReached(invitee, peer, caller, limits.getInvitationsMax())) {
             return Rejection.TOO_MANY_INVITED;
         }

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.apply.message;
 import io.peerlink.log.v1.AdvanceCursor;
 import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.ReceiptKind;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
@@ -34,6 +35,22 @@ public final class AdvanceCursorApplier {
     }
 
     public Outcome apply(AdvanceCursor command) {
+        return advance(command, state.entry().reached(Formats.VERSION_0_4));
+    }
+
+    /** Drops the receipts and notices up to this sequence, or up to the first pending message. */
+    public void expire(String peer, long inboxSequence) {
+        advance(
+                AdvanceCursor.newBuilder()
+                        .setPeer(peer)
+                        .setInboxSequence(inboxSequence)
+                        .setReceiptsOnly(true)
+                        .build(),
+                false);
+    }
+
+    /** @param keepsRetractions whether a caller that gets only receipts stops at a retraction notice, which it has not seen */
+    private Outcome advance(AdvanceCursor command, boolean keepsRetractions) {
         String peer = command.getPeer();
         OpenInbox inbox = state.inboxes().find(peer);
         if (inbox == null) {
@@ -49,7 +66,7 @@ public final class AdvanceCursorApplier {
         long upTo = Math.min(requested, inbox.confirmed() + entriesMax());
         state.inboxes().seal(inbox);
         if (command.getReceiptsOnly()) {
-            upTo = lastBeforePending(inbox, upTo);
+            upTo = lastBeforePending(inbox, upTo, keepsRetractions);
             state.chargeScan(1);
         }
         state.chargeScan(upTo - inbox.confirmed());
@@ -79,9 +96,13 @@ public final class AdvanceCursorApplier {
     }
 
     /** Returns the sequence just before the first pending message, or {@code upTo} if only receipts and ended messages precede it. */
-    private long lastBeforePending(OpenInbox inbox, long upTo) {
+    private long lastBeforePending(OpenInbox inbox, long upTo, boolean keepsRetractions) {
         AtomicLong end = new AtomicLong(upTo);
         InboxRows.walk(state.transaction(), inbox.peer(), inbox.confirmed() + 1, upTo, (at, span) -> {
+            if (keepsRetractions && span.getNotice().hasRetraction()) {
+                end.set(at - 1);
+                return false;
+            }
             if (!span.hasMessages()) {
                 return true;
             }

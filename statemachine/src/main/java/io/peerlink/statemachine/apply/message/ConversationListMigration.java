@@ -18,8 +18,6 @@ import java.util.List;
 public final class ConversationListMigration {
     private static final int CONVERSATIONS_MAX = 200;
     private static final int ROWS_PER_CONVERSATION = 5;
-    /** Sorts after every name, because names are ASCII. */
-    private static final byte[] END = {(byte) 0xff};
 
     private final EntryState state;
 
@@ -30,10 +28,11 @@ public final class ConversationListMigration {
     /** Migrates one batch, schedules the next one, and returns the cost in rows. */
     public long listAfter(String after) {
         List<String> batch = new ArrayList<>();
-        state.transaction().scan(Tables.CONVERSATIONS, KeyCodec.after(KeyCodec.name(after)), END, row -> {
-            batch.add(KeyCodec.nameAt(row.key(), 0));
-            return batch.size() < CONVERSATIONS_MAX;
-        });
+        state.transaction()
+                .scan(Tables.CONVERSATIONS, KeyCodec.after(KeyCodec.name(after)), KeyCodec.endOfNames(), row -> {
+                    batch.add(KeyCodec.nameAt(row.key(), 0));
+                    return batch.size() < CONVERSATIONS_MAX;
+                });
         for (String id : batch) {
             OpenConversation conversation = state.messages().of(id);
             if (conversation.needsListing()) {

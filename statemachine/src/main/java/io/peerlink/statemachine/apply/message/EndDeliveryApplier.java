@@ -11,6 +11,7 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Receipts;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.OpenInbox;
@@ -61,7 +62,9 @@ public final class EndDeliveryApplier {
         ReceiptKind kind = request.getFailed() ? ReceiptKind.FAILED : ReceiptKind.DELIVERED;
         ReceiptEntry.Builder receipt = Receipts.of(state, kind, peer, conversation, range).toBuilder();
         if (request.getFailed()) {
-            receipt.getFailureBuilder().setReason(request.getReason()).setAttempts(request.getAttempts());
+            receipt.getFailureBuilder()
+                    .setReason(FailureReasons.storable(state, message.getSender(), request.getReason()))
+                    .setAttempts(request.getAttempts());
             UndeliveredRanges.putFailure(
                     state.transaction(), conversation, peer, range.first(), receipt.getFailure(), state.clockMs());
             state.replies().answered(conversation, range);
@@ -71,6 +74,8 @@ public final class EndDeliveryApplier {
         state.inboxes().messagesEnded(peer);
         if (!message.getNoReceipts()) {
             state.inboxes().of(message.getSender()).appendReceipt(receipt.build());
+            FailureReasons.receiptAdded(
+                    state, message.getSender(), peer, receipt.getFailure().getReason());
         }
     }
 

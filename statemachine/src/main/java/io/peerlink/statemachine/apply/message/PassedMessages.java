@@ -189,6 +189,9 @@ public final class PassedMessages {
         conversations.forEach((conversation, passed) -> {
             for (Interval range : passed.ranges) {
                 UndeliveredRanges.put(transaction, conversation, peer, range, kind, state.clockMs());
+                if (kind == ReceiptKind.EXPIRED) {
+                    state.replies().expired(conversation, range);
+                }
             }
             state.inboxes().messagesEnded(peer);
         });

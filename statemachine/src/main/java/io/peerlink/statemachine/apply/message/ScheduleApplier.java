@@ -6,20 +6,22 @@ import io.peerlink.log.v1.Schedule;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.GroupRecord;
 import io.peerlink.state.v1.NameKind;
-import io.peerlink.state.v1.NoticeEntry;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.ScheduleRecord;
 import io.peerlink.state.v1.ScheduleState;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.apply.shared.RowBudget;
+import io.peerlink.statemachine.apply.shared.ScheduleEndings;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.OpenConversation;
 import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.Schedules;
+import io.peerlink.statemachine.state.Tokens;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,8 @@ public final class ScheduleApplier {
         this.sends = sends;
     }
 
-    public RequestResult add(String sender, SendMessage request, ByteString body) {
+    /** @param token the hash of the caller's API token; empty for another credential */
+    public RequestResult add(String sender, ByteString token, SendMessage request, ByteString body) {
         NameKind kind = state.nameKind(request.getTo());
         Schedule schedule = request.getSchedule();
         Rejection refusal = sends.refusal(sender, request.getTo(), kind);
@@ -51,6 +54,7 @@ public final class ScheduleApplier {
         long delayMs = Math.max(schedule.getDelayMs(), Math.max(0, schedule.getAtMs()) - state.clockMs());
         long dueAtMs = state.clockMs() + Math.max(0, Math.min(delayMs, DELAY_MS_MAX));
         String conversation = kind == NameKind.PEER ? Conversations.direct(sender, request.getTo()) : request.getTo();
+        boolean tracked = state.entry().reached(Formats.VERSION_0_4);
         long id = state.schedules()
                 .add(
                         sender,
@@ -60,7 +64,11 @@ public final class ScheduleApplier {
                                 .clearSchedule()
                                 .clearBodies()
                                 .addBodies(body)
-                                .build());
+                                .build(),
+                        tracked ? Tokens.id(token) : 0);
+        if (tracked && kind == NameKind.QUEUE) {
+            state.schedules().listInQueue(sender, id);
+        }
         GroupRecord group = kind == NameKind.GROUP ? state.groups().find(conversation) : null;
         return new RequestResult.Scheduled(conversation, id, dueAtMs, group == null ? 1 : group.getMemberCount() - 1);
     }
@@ -92,7 +100,7 @@ public final class ScheduleApplier {
             schedule = state.schedules()
                     .end(sender, id, schedule, schedule.toBuilder().setState(ScheduleState.SCHEDULE_CANCELLED));
         }
-        return new Outcome.ScheduleEnded(Schedules.view(id, schedule));
+        return new Outcome.ScheduleEnded(Schedules.view(sender, id, schedule));
     }
 
     /** Returns false once this entry has reached its fan-out limit, which would fail a release to a group. A later tick continues. */
@@ -110,30 +118,26 @@ public final class ScheduleApplier {
             state.schedules().delete(sender, due.number());
             return;
         }
-        SendMessage message = Schedules.message(schedule);
-        long ttlMs = schedule.getDueAtMs() + OpenConversation.ttlMs(message) - state.clockMs();
-        RequestResult result = ttlMs <= 0
-                ? new RequestResult.Refused(Rejection.SCHEDULE_EXPIRED)
-                : sends.apply(sender, message.toBuilder().setTtlMs(ttlMs).build(), message.getBodiesList());
-        ScheduleRecord.Builder ended = schedule.toBuilder();
+        RequestResult result = send(sender, due.number(), schedule);
         if (result instanceof RequestResult.Sent sent) {
-            ended.setState(ScheduleState.SCHEDULE_SENT).setSequence(sent.firstMessageSequence());
+            ScheduleEndings.sent(state, sender, due.number(), schedule, sent.firstMessageSequence());
             budget.charge(sent.recipients());
         } else {
-            ended.setState(ScheduleState.SCHEDULE_FAILED)
-                    .setRejection(((RequestResult.Refused) result).rejection().number());
+            ScheduleEndings.unsent(state, sender, due.number(), schedule, ((RequestResult.Refused) result).rejection());
         }
-        state.schedules().end(sender, due.number(), schedule, ended);
-        if (!message.getNoReceipts()) {
-            state.inboxes()
-                    .of(sender)
-                    .appendNotice(NoticeEntry.newBuilder()
-                            .setConversation(schedule.getConversation())
-                            .setAtMs(state.clockMs())
-                            .setRelease(NoticeEntry.Release.newBuilder()
-                                    .setSchedule(due.number())
-                                    .setSequence(ended.getSequence())
-                                    .setRejection(ended.getRejection())));
+    }
+
+    private RequestResult send(String sender, long id, ScheduleRecord schedule) {
+        if (new ScheduleRevocation(state).covers(sender, id, schedule)) {
+            return new RequestResult.Refused(Rejection.SCHEDULE_REVOKED);
         }
+        if (state.entry().reached(Formats.VERSION_0_4) && state.schedules().isNameFreed(schedule)) {
+            return new RequestResult.Refused(Rejection.UNKNOWN_NAME);
+        }
+        SendMessage message = Schedules.message(schedule);
+        long ttlMs = schedule.getDueAtMs() + OpenConversation.ttlMs(message) - state.clockMs();
+        return ttlMs <= 0
+                ? new RequestResult.Refused(Rejection.SCHEDULE_EXPIRED)
+                : sends.apply(sender, message.toBuilder().setTtlMs(ttlMs).build(), message.getBodiesList());
     }
 }

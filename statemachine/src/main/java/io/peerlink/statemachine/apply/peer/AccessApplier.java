@@ -10,6 +10,7 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.message.ScheduleRevocation;
 import io.peerlink.statemachine.apply.shared.Names;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Invites;
@@ -75,6 +76,7 @@ public final class AccessApplier {
             return new Outcome.Refused(Rejection.INVITE_INVALID);
         }
         state.invites().remove(state.peers().lock(command.getPeer(), command.getInvite()));
+        new ScheduleRevocation(state).ofName(command.getPeer());
         return add(
                 command.getInvite(),
                 InviteRecord.newBuilder()

@@ -6,6 +6,8 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.message.ScheduleRevocation;
+import io.peerlink.statemachine.apply.queue.ScheduledJobs;
 import io.peerlink.statemachine.state.EntryState;
 
 /** Applies the operator commands that recover a name from the wrong owner. */
@@ -34,7 +36,8 @@ public final class NameRecoveryApplier {
         if (kind != NameKind.DELETED_GROUP || state.messages().of(name).lastSequence() > 0) {
             return new Outcome.Refused(Rejection.NAME_IN_USE);
         }
-        boolean done = state.groups().free(name, ROWS_MAX);
+        boolean done =
+                new ScheduledJobs(state, name).failSome() && state.groups().free(name, ROWS_MAX);
         if (done) {
             state.queues().free(name);
         }
@@ -52,6 +55,7 @@ public final class NameRecoveryApplier {
             return new Outcome.Refused(unused ? Rejection.UNKNOWN_NAME : Rejection.NOT_A_PEER);
         }
         state.invites().remove(state.peers().assign(name, command.getIssuer(), command.getSubject()));
+        new ScheduleRevocation(state).ofName(name);
         return new Outcome.AccessChanged(state.clockMs());
     }
 }

@@ -2,6 +2,7 @@ package io.peerlink.statemachine.apply.peer;
 
 import io.peerlink.log.v1.SetBlocked;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Names;
@@ -40,8 +41,11 @@ public final class SetBlockedApplier {
         if (fresh) {
             // Otherwise the blocked peer's invitations would occupy the caller's invitation list permanently.
             for (String group : state.peers().invitationsBy(peer, other)) {
+                // An invitation to an earlier group of this name is not in the count.
+                if (state.peers().isInvited(peer, group) || !state.entry().reached(Formats.VERSION_0_4)) {
+                    state.groups().countInvited(group, -1);
+                }
                 state.peers().uninvite(peer, group);
-                state.groups().countInvited(group, -1);
             }
         }
         state.peers().setBlocked(peer, other, request.getBlocked());

@@ -6,13 +6,17 @@ import io.peerlink.log.v1.CreateToken;
 import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.log.v1.RevokeToken;
 import io.peerlink.log.v1.TokenGrant;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView.TokenView;
+import io.peerlink.statemachine.WebhookView;
+import io.peerlink.statemachine.apply.message.ScheduleRevocation;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tokens;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and revokes API tokens. Creating one also deletes the peer's expired tokens. */
@@ -72,6 +76,19 @@ public final class TokenApplier {
             return new Outcome.Refused(Rejection.UNKNOWN_TOKEN);
         }
         state.tokens().removeIf(peer, token -> token.hash().startsWith(command.getId()));
+        if ((byOperator || command.getCompromised()) && state.entry().reached(Formats.VERSION_0_4)) {
+            endAuthority(peer, Tokens.id(command.getId()));
+        }
         return new Outcome.AccessChanged(state.clockMs());
+    }
+
+    private void endAuthority(String peer, long token) {
+        String issuer = Objects.requireNonNull(state.peers().find(peer)).getBackEndOf();
+        long index = state.entry().position().index();
+        state.webhooks().revoke(peer, peer, token, index);
+        if (!issuer.isEmpty()) {
+            state.webhooks().revoke(WebhookView.owner(peer, issuer), peer, token, index);
+        }
+        new ScheduleRevocation(state).ofToken(peer, token);
     }
 }

@@ -9,6 +9,8 @@ import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
 import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ public final class JobCancellation {
     private final EntryState state;
     private final OpenQueue queue;
     private final JobLifecycle lifecycle;
+    private final SortedSet<String> workers = new TreeSet<>();
 
     public JobCancellation(EntryState state, OpenQueue queue) {
         this.state = state;
@@ -37,6 +40,7 @@ public final class JobCancellation {
         long rows = 0;
         JobRange row = JobRange.find(state.transaction(), queue.name(), jobs.first(), jobs.last());
         while (row != null) {
+            row.attempts().forEach(attempt -> workers.add(attempt.getWorker()));
             if (row.isWaiting()) {
                 lifecycle.cancel(queue.isolate(row, jobs.first(), jobs.last()));
             } else if (row.state() == JobState.JOB_DEAD) {
@@ -48,6 +52,11 @@ public final class JobCancellation {
             row = JobRange.find(state.transaction(), queue.name(), row.last() + 1, jobs.last());
         }
         return rows;
+    }
+
+    /** Returns the workers that have leased any of the jobs passed to {@link #cancel}. */
+    public SortedSet<String> workers() {
+        return workers;
     }
 
     private void requestCancellation(JobRange row) {

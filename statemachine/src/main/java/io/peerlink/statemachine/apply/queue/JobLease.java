@@ -10,11 +10,13 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenQueue;
 import io.peerlink.statemachine.state.ScheduledTask;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
@@ -205,16 +207,17 @@ final class JobLease {
     }
 
     private void apply(JobRange row, QueueCommand.Result result) {
+        String reason = FailureReasons.storable(state, row.run().getSender(), result.getReason());
         switch (result.getAction()) {
             case CONFIRM -> lifecycle.confirm(row);
             case RELEASE ->
                 lifecycle.release(
                         row,
-                        result.getReason(),
+                        reason,
                         result.hasDelayMs()
                                 ? OptionalLong.of(QueueApplier.clampMs(result.getDelayMs()))
                                 : OptionalLong.empty());
-            case REJECT -> lifecycle.reject(row, result.getReason());
+            case REJECT -> lifecycle.reject(row, reason);
             default -> lifecycle.giveBack(row);
         }
     }
@@ -270,6 +273,13 @@ final class JobLease {
         LastLeaseRecord behind = lease.getPrefetch().getBehind();
         JobRange before = JobRange.find(state.transaction(), queue.name(), behind.getSequence(), behind.getSequence());
         return before != null && before.isUnsettledIn(worker, behind.getLeaseId());
+    }
+
+    /** Requeues the held jobs, and returns the cost in rows. The empty lease stays until its task ends it. */
+    long giveBack() {
+        List<JobRange> rows = rows(Objects.requireNonNull(queue.lease(worker, id)));
+        rows.stream().filter(row -> row.isHeldBy(worker, id)).forEach(lifecycle::giveBack);
+        return 1 + 3L * rows.size();
     }
 
     private void forgetIfLast(long incarnation) {

@@ -10,6 +10,7 @@ import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.apply.shared.Receipts;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.OpenConversation;
@@ -35,8 +36,6 @@ public final class JobLifecycle {
 
     private static final long BACKOFF_MS_MAX = 5 * 60_000;
     private static final int DOUBLINGS_MAX = 20;
-    private static final String TIMED_OUT = "the lease timed out";
-    private static final String QUEUE_DELETED = "the queue was deleted";
 
     private final EntryState state;
     private final OpenQueue queue;
@@ -105,7 +104,7 @@ public final class JobLifecycle {
     }
 
     void timeOut(JobRange row) {
-        afterFailedAttempt(row, AttemptResult.ATTEMPT_TIMED_OUT, TIMED_OUT, 0);
+        afterFailedAttempt(row, AttemptResult.ATTEMPT_TIMED_OUT, FailureReasons.TIMED_OUT, 0);
     }
 
     /** Like {@link #timeOut} for jobs that the worker may not have started, so that the attempt does not count. */
@@ -186,9 +185,10 @@ public final class JobLifecycle {
         if (run.getCancelRequested()) {
             cancel(row, run);
         } else if (queue.record().getDeleted()) {
-            fail(row, run, QUEUE_DELETED);
+            fail(row, run, FailureReasons.QUEUE_DELETED);
         } else if (mustEnd(row)) {
             end(row, run, JobState.JOB_EXPIRED);
+            state.replies().answered(queue.name(), row.interval());
         } else if (delayMs > 0) {
             queue.update(row, run.setState(JobState.JOB_DELAYED).setAtMs(state.clockMs() + delayMs));
             checkAt(run.getAtMs(), row.interval());
@@ -242,6 +242,7 @@ public final class JobLifecycle {
                         .setJob(true);
         if (kind == ReceiptKind.FAILED) {
             receipt.getFailureBuilder().setReason(run.getReason()).setAttempts(run.getAttempts());
+            FailureReasons.receiptAdded(state, run.getSender(), receipt.getPeer(), run.getReason());
         }
         state.inboxes().of(run.getSender()).appendReceipt(receipt.build());
     }

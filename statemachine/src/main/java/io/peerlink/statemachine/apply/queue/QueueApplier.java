@@ -84,6 +84,11 @@ public final class QueueApplier {
                         ? new Outcome.Refused(Rejection.RATE_LIMITED)
                         : new JobCancellation(state, queue)
                                 .purgeWaiting(command.getPurgeWaiting().getLast());
+            case PURGE_SCHEDULED ->
+                state.scanBudgetLeft() == 0
+                        ? new Outcome.Refused(Rejection.RATE_LIMITED)
+                        : new ScheduledJobs(state, queue.name())
+                                .purge(command.getPurgeScheduled().getUpToMs());
             case KIND_NOT_SET -> new Outcome.Refused(Rejection.BAD_REQUEST);
         };
     }
@@ -115,7 +120,10 @@ public final class QueueApplier {
     }
 
     private static boolean isAdministrative(QueueCommand command) {
-        return command.hasChangeDead() || command.hasUpdate() || command.hasPurgeWaiting();
+        return command.hasChangeDead()
+                || command.hasUpdate()
+                || command.hasPurgeWaiting()
+                || command.hasPurgeScheduled();
     }
 
     private static Outcome update(OpenQueue queue, QueueCommand.Update update) {
@@ -177,6 +185,11 @@ public final class QueueApplier {
             next = dead.last() + 1;
         }
         return new Outcome.DeadLettersChanged(count, 0);
+    }
+
+    /** Requeues the jobs of an erased worker's lease, without counting the attempts. */
+    public void revokeLease(String queue, String worker, long id, RowBudget budget) {
+        budget.charge(new JobLease(state, state.queues().of(queue), worker, id).giveBack());
     }
 
     public void timeOutLease(ScheduledTask task, long nowMs, long servingSinceMs, RowBudget budget) {

@@ -92,6 +92,7 @@ public final class MessageExpiry {
         ExpiringMessages.Ended ended = messages.endedFor(peer, unconfirmed, state.transaction());
         for (Interval range : ended.ranges()) {
             UndeliveredRanges.put(state.transaction(), conversation, peer, range, ReceiptKind.EXPIRED, state.clockMs());
+            state.replies().expired(conversation, range);
         }
         if (!ended.ranges().isEmpty()) {
             state.inboxes().messagesEnded(peer);

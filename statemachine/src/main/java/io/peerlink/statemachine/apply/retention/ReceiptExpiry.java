@@ -1,6 +1,5 @@
 package io.peerlink.statemachine.apply.retention;
 
-import io.peerlink.log.v1.AdvanceCursor;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.apply.message.AdvanceCursorApplier;
 import io.peerlink.statemachine.apply.shared.RowBudget;
@@ -44,12 +43,7 @@ public final class ReceiptExpiry {
         state.inboxes().seal(inbox);
         long before = inbox.confirmed();
         scan(inbox, Math.min(inbox.head(), before + ENTRIES_MAX));
-        new AdvanceCursorApplier(state)
-                .apply(AdvanceCursor.newBuilder()
-                        .setPeer(inbox.peer())
-                        .setInboxSequence(lastExpired)
-                        .setReceiptsOnly(true)
-                        .build());
+        new AdvanceCursorApplier(state).expire(inbox.peer(), lastExpired);
         budget.charge(lastExpired - before);
         if (inbox.confirmed() == inbox.head()) {
             inbox.receiptExpiryFinished();

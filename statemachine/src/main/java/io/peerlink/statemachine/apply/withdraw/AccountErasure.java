@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.apply.withdraw;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.peerlink.log.v1.AdvanceCursor;
 import io.peerlink.state.v1.ErasureRecord;
@@ -9,11 +10,13 @@ import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.apply.message.AdvanceCursorApplier;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
 import io.peerlink.statemachine.apply.shared.Receipts;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.OpenInbox;
@@ -22,6 +25,7 @@ import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -30,8 +34,9 @@ import java.util.Optional;
 /** The steps of an erasure that concern the peer's own rows. Each method takes one step, and returns true once nothing is left. */
 final class AccountErasure {
     private static final int ROWS_PER_STEP = 100;
-    private static final FailureRecord ERASED =
-            FailureRecord.newBuilder().setReason("the recipient was erased").build();
+    private static final FailureRecord ERASED = FailureRecord.newBuilder()
+            .setReason(FailureReasons.RECIPIENT_ERASED)
+            .build();
 
     private final EntryState state;
     private final String peer;
@@ -58,6 +63,39 @@ final class AccountErasure {
         budget.charge(3L * ids.size());
         erasure.setSequence(ids.isEmpty() ? 0 : ids.get(ids.size() - 1) + 1);
         return ids.isEmpty();
+    }
+
+    /** Requeues the jobs of one lease, or seeks to the next queue. A worker keeps its leases when it leaves a queue, so all queues count. */
+    boolean revokeLeases(ErasureRecord.Builder erasure) {
+        var row = state.transaction()
+                .ceiling(Tables.LEASES, KeyCodec.after(erasure.getResumeAt().toByteArray()), KeyCodec.endOfNames());
+        if (row == null) {
+            return true;
+        }
+        String queue = KeyCodec.nameAt(row.key(), 0);
+        byte[] own = KeyCodec.prefix(queue, peer);
+        int order = Arrays.compareUnsigned(row.key(), 0, row.key().length - Long.BYTES, own, 0, own.length);
+        byte[] passed = order < 0 ? own : KeyCodec.endOf(KeyCodec.prefix(queue));
+        if (order == 0) {
+            new QueueApplier(state).revokeLease(queue, peer, row.lastNumber(), budget);
+            passed = row.key();
+        }
+        erasure.setResumeAt(ByteString.copyFrom(passed));
+        budget.charge(2);
+        return false;
+    }
+
+    /** The row of an idempotency key holds a hash of the message. */
+    boolean deleteIdempotencyKeys(ErasureRecord.Builder erasure) {
+        byte[] from =
+                erasure.getResumeAt().isEmpty() ? prefix : erasure.getResumeAt().toByteArray();
+        var rows = state.transaction().page(Tables.IDEMPOTENCY_KEYS, from, KeyCodec.endOf(prefix), ROWS_PER_STEP);
+        for (var row : rows) {
+            state.transaction().delete(Tables.IDEMPOTENCY_KEYS, row.key());
+            erasure.setResumeAt(ByteString.copyFrom(row.key()));
+        }
+        budget.charge(2L * rows.size());
+        return rows.isEmpty();
     }
 
     /** Ends one membership, or else some invitations and blocks. */
@@ -91,7 +129,7 @@ final class AccountErasure {
         return names;
     }
 
-    /** Leaves a group. The last owner passes it on, or deletes it if nobody can take it. */
+    /** Leaves a group. The last owner passes it on, but not to a reader. A group without other members is deleted. */
     private void leave(String group) {
         MemberRecord member = Objects.requireNonNull(state.groups().member(group, peer));
         long last = state.messages().of(group).lastSequence();
@@ -104,7 +142,10 @@ final class AccountErasure {
                 state.groups().delete(group, last);
                 return;
             }
-            state.groups().setRole(group, heir.get().peer(), heir.get().member(), Role.ROLE_OWNER);
+            if (heir.get().member().getRole() != Role.ROLE_READER
+                    || !state.entry().reached(Formats.VERSION_0_4)) {
+                state.groups().setRole(group, heir.get().peer(), heir.get().member(), Role.ROLE_OWNER);
+            }
         }
         state.groups().leave(group, peer, member, last);
     }

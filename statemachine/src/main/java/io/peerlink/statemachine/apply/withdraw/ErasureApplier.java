@@ -5,12 +5,14 @@ import io.peerlink.state.v1.ErasurePhase;
 import io.peerlink.state.v1.ErasureRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.ProfileRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.Directory;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -43,7 +45,7 @@ public final class ErasureApplier {
         return erase(peer, command.getPurgeNow());
     }
 
-    /** Starts the erasure of a registered peer, or expedites its purge. */
+    /** Starts the erasure of a registered peer, or expedites its purge. Repeating an erasure from before log format 15 also erases its failure reasons. */
     public Outcome erase(String peer, boolean purgeNow) {
         ErasureRecord erasure = state.transaction().get(Tables.ERASURES, KeyCodec.name(peer));
         if (erasure == null) {
@@ -52,9 +54,21 @@ public final class ErasureApplier {
             Directory.replace(state.transaction(), peer, ProfileRecord.getDefaultInstance());
             store(
                     peer,
-                    ErasureRecord.newBuilder().setRequestedAtMs(state.clockMs()).setPurgeNow(purgeNow));
+                    ErasureRecord.newBuilder()
+                            .setPhase(erasesReasons() ? ErasurePhase.ERASING_LEASES : ErasurePhase.ERASING_SCHEDULES)
+                            .setLocatesReasons(erasesReasons())
+                            .setRequestedAtMs(state.clockMs())
+                            .setPurgeNow(purgeNow));
             // The first step runs in a later entry, because this one lists its new conversations only when it commits.
             continueAt(state.clockMs() + 1, peer);
+        } else if (erasesReasons() && !erasure.getLocatesReasons() && erasure.getPhase() == ErasurePhase.ERASING_DONE) {
+            store(
+                    peer,
+                    erasure.toBuilder()
+                            .setPhase(ErasurePhase.LOCATING_REASONS)
+                            .setPurgeNow(purgeNow)
+                            .clearDeletedAtMs());
+            continueAt(state.clockMs(), peer);
         } else if (purgeNow && !erasure.getPurgeNow()) {
             ErasureRecord.Builder urgent = erasure.toBuilder().setPurgeNow(true);
             store(peer, urgent);
@@ -68,8 +82,9 @@ public final class ErasureApplier {
     /** Takes the next step of an erasure, and schedules the one after it. */
     public void resume(ScheduledTask due, RowBudget budget) {
         String peer = due.name();
-        if (ScheduledTask.exists(state.transaction(), ScheduledTask.Type.LISTING)) {
-            // The erasure finds direct conversations through the lists, which are incomplete until this migration ends.
+        if (ScheduledTask.exists(state.transaction(), ScheduledTask.Type.LISTING)
+                || ScheduledTask.exists(state.transaction(), ScheduledTask.Type.INDEXING)) {
+            // The erasure finds conversations through indexes, which are incomplete until these migrations end.
             continueAt(state.clockMs() + MIGRATION_RETRY_MS, peer);
             return;
         }
@@ -77,21 +92,32 @@ public final class ErasureApplier {
                 Objects.requireNonNull(state.transaction().get(Tables.ERASURES, KeyCodec.name(peer))).toBuilder();
         AccountErasure account = new AccountErasure(state, peer, budget);
         MessageErasure messages = new MessageErasure(state, peer, erasure, budget);
+        ReasonErasure reasons = new ReasonErasure(state, peer, erasure, budget);
         boolean finished = switch (erasure.getPhase()) {
+            case ERASING_LEASES -> account.revokeLeases(erasure);
             case ERASING_SCHEDULES -> account.deleteSchedules(erasure);
             case ERASING_RELATIONS -> account.endRelations();
             case ERASING_INBOX -> account.failInbox();
             case ERASING_DIRECT_MESSAGES -> messages.deleteDirect();
             case ERASING_GROUP_MESSAGES -> messages.retractInGroups();
+            case LOCATING_REASONS -> reasons.locate();
+            case ERASING_REASONS -> reasons.erase();
+            case ERASING_IDEMPOTENCY_KEYS -> account.deleteIdempotencyKeys(erasure);
             case ERASING_DONE, UNRECOGNIZED ->
                 throw new IllegalStateException("no step left in the erasure of " + peer);
         };
         if (finished) {
-            erasure.setPhaseValue(erasure.getPhaseValue() + 1)
+            erasure.setPhase(nextPhase(erasure))
+                    .clearResumeAt()
                     .clearConversation()
                     .clearSequence()
                     .clearRetracted()
                     .clearListFrom();
+            if (erasure.getPhase() == ErasurePhase.ERASING_REASONS) {
+                // Confirmed rows can stay in the peer's own inbox.
+                FailureReasons.addLocation(state, peer, peer);
+                erasure.setLocatesReasons(true);
+            }
         }
         if (erasure.getPhase() == ErasurePhase.ERASING_DONE) {
             erasure.setDeletedIndex(state.entry().position().index()).setDeletedAtMs(state.clockMs());
@@ -100,6 +126,29 @@ public final class ErasureApplier {
             continueAt(state.clockMs(), peer);
         }
         store(peer, erasure);
+    }
+
+    private boolean erasesReasons() {
+        return state.entry().reached(Formats.VERSION_0_4);
+    }
+
+    private ErasurePhase nextPhase(ErasureRecord.Builder erasure) {
+        return switch (erasure.getPhase()) {
+            case ERASING_LEASES -> ErasurePhase.ERASING_SCHEDULES;
+            case ERASING_SCHEDULES -> ErasurePhase.ERASING_RELATIONS;
+            case ERASING_RELATIONS -> ErasurePhase.ERASING_INBOX;
+            case ERASING_INBOX -> ErasurePhase.ERASING_DIRECT_MESSAGES;
+            case ERASING_DIRECT_MESSAGES -> ErasurePhase.ERASING_GROUP_MESSAGES;
+            case ERASING_GROUP_MESSAGES -> {
+                if (!erasesReasons()) {
+                    yield ErasurePhase.ERASING_DONE;
+                }
+                yield erasure.getLocatesReasons() ? ErasurePhase.ERASING_REASONS : ErasurePhase.LOCATING_REASONS;
+            }
+            case LOCATING_REASONS -> ErasurePhase.ERASING_REASONS;
+            case ERASING_REASONS -> ErasurePhase.ERASING_IDEMPOTENCY_KEYS;
+            case ERASING_IDEMPOTENCY_KEYS, ERASING_DONE, UNRECOGNIZED -> ErasurePhase.ERASING_DONE;
+        };
     }
 
     private void schedulePurge(String peer, ErasureRecord.Builder erasure) {

@@ -1,9 +1,14 @@
 package io.peerlink.statemachine.apply.withdraw;
 
 import io.peerlink.state.v1.ErasureRecord;
+import io.peerlink.state.v1.FormerMemberRecord;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.apply.shared.RowBudget;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
+import io.peerlink.statemachine.state.FailureReasons;
+import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Messages;
 import io.peerlink.statemachine.state.Participants;
@@ -21,8 +26,6 @@ final class MessageErasure {
     private static final int GROUPS_PER_STEP = 50;
     /** Limits the product of message ranges and members in one step. A step always takes at least one range. */
     private static final int ENDINGS_PER_STEP = 1_000;
-    /** Sorts after every name, because names are ASCII. */
-    private static final byte[] END = {(byte) 0xff};
 
     private final EntryState state;
     private final String peer;
@@ -42,6 +45,18 @@ final class MessageErasure {
 
     /** @param next the first sequence that the step did not cover */
     private record Window(List<Run> runs, long next) {
+        /** Returns true if a message between this sequence and the window's end is not stored. */
+        boolean hasGapFrom(long first) {
+            long expected = first;
+            for (Run run : runs) {
+                if (run.first() > expected) {
+                    return true;
+                }
+                expected = run.first() + run.stored().length();
+            }
+            return expected < next;
+        }
+
         List<Withdrawals.Part> parts() {
             return runs.stream().flatMap(run -> run.parts().stream()).toList();
         }
@@ -75,26 +90,74 @@ final class MessageErasure {
                         state.transaction().delete(Tables.MESSAGES, KeyCodec.numbered(conversation, run.first())));
         if (advance(withdrawals, window, all)) {
             state.messages().of(conversation).unlist(state.transaction());
+            FailureReasons.addLocation(state, peer, conversation);
         }
         return false;
     }
 
     /** Continues in the current group, or looks for the next group in which the peer was a member. */
     boolean retractInGroups() {
+        if (erasure.hasNotifyAfter()) {
+            notifyNext(erasure.getConversation());
+            return false;
+        }
         if (erasure.getSequence() > 0) {
             retractIn(erasure.getConversation());
             return false;
         }
+        if (knowsFormerMembers()) {
+            List<String> next = FormerMembers.groupsOf(state.transaction(), peer, erasure.getConversation(), 1);
+            next.forEach(this::begin);
+            return next.isEmpty();
+        }
         int[] visited = {0};
-        state.transaction().scan(Tables.GROUPS, KeyCodec.after(KeyCodec.name(erasure.getConversation())), END, row -> {
-            erasure.setConversation(KeyCodec.nameAt(row.key(), 0));
-            if (Entitlements.latest(state.transaction(), erasure.getConversation(), peer, Interval.OPEN) != null) {
-                erasure.setSequence(1);
-            }
-            return ++visited[0] < GROUPS_PER_STEP && erasure.getSequence() == 0;
-        });
+        state.transaction()
+                .scan(
+                        Tables.GROUPS,
+                        KeyCodec.after(KeyCodec.name(erasure.getConversation())),
+                        KeyCodec.endOfNames(),
+                        row -> {
+                            erasure.setConversation(KeyCodec.nameAt(row.key(), 0));
+                            if (Entitlements.latest(state.transaction(), erasure.getConversation(), peer, Interval.OPEN)
+                                    != null) {
+                                erasure.setSequence(1);
+                            }
+                            return ++visited[0] < GROUPS_PER_STEP && erasure.getSequence() == 0;
+                        });
         budget.charge(2L * visited[0]);
         return visited[0] == 0;
+    }
+
+    private boolean knowsFormerMembers() {
+        return state.entry().reached(Formats.VERSION_0_4);
+    }
+
+    private void begin(String group) {
+        Interval trimmed = writable(group).clip(1, state.messages().floor(group) - 1);
+        erasure.setConversation(group).setSequence(1).setRetracted(!trimmed.isEmpty());
+        FailureReasons.addLocation(state, peer, group);
+        budget.charge(3);
+    }
+
+    /** Returns the sequences at which the peer may have sent a message. */
+    private Interval writable(String conversation) {
+        if (Conversations.isDirect(conversation)) {
+            return new Interval(1, Interval.OPEN);
+        }
+        FormerMemberRecord former = FormerMembers.find(state.transaction(), conversation, peer);
+        return former != null && former.getCouldSend() ? FormerMembers.membership(former) : new Interval(1, 0);
+    }
+
+    private void notifyNext(String group) {
+        FormerMemberRecord former = FormerMembers.find(state.transaction(), group, peer);
+        // The row can be missing if the tenure was trimmed while the migration to log format 15 ran.
+        Interval membership = former == null
+                ? new Interval(1, state.messages().of(group).lastSequence())
+                : FormerMembers.membership(former);
+        RetractionNotices notices = new RetractionNotices(state, group, peer);
+        notices.ofErasure(membership, erasure.getNotifyAfter())
+                .ifPresentOrElse(erasure::setNotifyAfter, erasure::clearNotifyAfter);
+        budget.charge(notices.rows());
     }
 
     private void retractIn(String group) {
@@ -170,6 +233,14 @@ final class MessageErasure {
         Window window = new Window(runs, next[0]);
         if (!window.parts().isEmpty()) {
             withdrawals.cancel(window.parts());
+            if (!knowsFormerMembers() || withdrawals.mayHaveCopies()) {
+                erasure.setRetracted(true);
+            }
+        }
+        // Recipients may also hold copies of trimmed messages, whose senders are no longer known.
+        if (knowsFormerMembers()
+                && window.hasGapFrom(range.first())
+                && !writable(conversation).isEmpty()) {
             erasure.setRetracted(true);
         }
         return window;
@@ -179,7 +250,11 @@ final class MessageErasure {
     private boolean advance(Withdrawals withdrawals, Window window, Interval all) {
         boolean finished = window.next() > all.last();
         if (finished && erasure.getRetracted()) {
-            withdrawals.announceRetraction(all);
+            if (knowsFormerMembers() && !Conversations.isDirect(erasure.getConversation())) {
+                erasure.setNotifyAfter("");
+            } else {
+                withdrawals.announceRetraction(all);
+            }
         }
         erasure.setSequence(finished ? 0 : window.next()).setRetracted(erasure.getRetracted() && !finished);
         budget.charge(withdrawals.rows() + window.runs().size());

@@ -1,14 +1,10 @@
 package io.peerlink.statemachine.apply.withdraw;
 
-import io.peerlink.state.v1.MemberRecord;
-import io.peerlink.state.v1.NoticeEntry;
 import io.peerlink.state.v1.ReceiptKind;
-import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.apply.queue.JobCancellation;
 import io.peerlink.statemachine.apply.shared.Receipts;
 import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.EntryState;
-import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
 import io.peerlink.statemachine.state.OpenQueue;
@@ -16,7 +12,8 @@ import io.peerlink.statemachine.state.Participants;
 import io.peerlink.statemachine.state.Participants.Participant;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import java.util.List;
-import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Cancels stored messages of one sender in one conversation, and announces their retraction. Apply thread only. */
 final class Withdrawals {
@@ -25,6 +22,7 @@ final class Withdrawals {
     private final EntryState state;
     private final String conversation;
     private final String sender;
+    private final SortedSet<String> workers = new TreeSet<>();
     private long rows;
 
     /** Consecutive messages of the sender within one span. */
@@ -52,6 +50,7 @@ final class Withdrawals {
         if (queue != null) {
             JobCancellation jobs = new JobCancellation(state, queue);
             parts.forEach(part -> rows += jobs.cancel(part.range()));
+            workers.addAll(jobs.workers());
             return 1;
         }
         int recipients = 0;
@@ -106,32 +105,15 @@ final class Withdrawals {
         }
     }
 
-    /** Notifies the sender and the current participants that the sender's messages in the range are retracted. A queue's members get no notice. */
-    void announceRetraction(Interval range) {
-        if (Conversations.isDirect(conversation)) {
-            Conversations.sides(conversation).stream().distinct().forEach(peer -> notify(peer, range));
-        } else if (state.queues().find(conversation) == null) {
-            for (String peer : state.groups().members(conversation)) {
-                MemberRecord member = Objects.requireNonNull(state.groups().member(conversation, peer));
-                if (GroupVisibility.visibleAfter(state.transaction(), conversation, member) < range.last()
-                        && !peer.equals(sender)) {
-                    notify(peer, range);
-                }
-            }
-            notify(sender, range);
-        }
+    /** Returns false if the cancelled messages are jobs that no worker has leased. */
+    boolean mayHaveCopies() {
+        return state.queues().find(conversation) == null || !workers.isEmpty();
     }
 
-    private void notify(String peer, Interval range) {
-        state.inboxes()
-                .of(peer)
-                .appendNotice(NoticeEntry.newBuilder()
-                        .setConversation(conversation)
-                        .setAtMs(state.clockMs())
-                        .setRetraction(NoticeEntry.Retraction.newBuilder()
-                                .setSender(sender)
-                                .setFromSequence(range.first())
-                                .setUpToSequence(range.last())));
-        rows += 2;
+    /** Announces that the sender's cancelled messages in the range are retracted. */
+    void announceRetraction(Interval range) {
+        RetractionNotices notices = new RetractionNotices(state, conversation, sender);
+        notices.ofStored(range, workers);
+        rows += notices.rows();
     }
 }

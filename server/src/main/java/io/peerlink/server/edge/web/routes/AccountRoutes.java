@@ -42,7 +42,7 @@ final class AccountRoutes {
                 Route.of("PUT /v1/me/keys", AccountRoutes::publishKeys).withFields("encryption_key", "signature"),
                 Route.of("GET /v1/tokens", AccountRoutes::listTokens),
                 Route.of("POST /v1/tokens", AccountRoutes::createToken).withFields("scopes", "ttl", "label"),
-                Route.of("DELETE /v1/tokens/{id}", AccountRoutes::revokeToken),
+                Route.of("DELETE /v1/tokens/{id}", AccountRoutes::revokeToken).withQuery("compromised"),
                 Route.of("GET /v1/blocked", AccountRoutes::listBlocked).withQuery("after", "limit"),
                 Route.of("PUT /v1/blocked/{peer}", exchange -> setBlocked(exchange, true)),
                 Route.of("DELETE /v1/blocked/{peer}", exchange -> setBlocked(exchange, false)));
@@ -120,7 +120,9 @@ final class AccountRoutes {
 
     private static CompletableFuture<Reply> revokeToken(Exchange exchange) {
         return exchange.call(
-                        Operations.REVOKE_TOKEN,
+                        exchange.query().flag("compromised")
+                                ? Operations.REVOKE_COMPROMISED_TOKEN
+                                : Operations.REVOKE_TOKEN,
                         RevokeTokenRequest.newBuilder()
                                 .setId(exchange.path("id"))
                                 .build())

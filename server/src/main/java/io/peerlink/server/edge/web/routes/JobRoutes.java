@@ -11,6 +11,7 @@ import io.peerlink.protocol.v1.PurgeJobsResponse;
 import io.peerlink.server.edge.api.Operation;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.Problem;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import java.util.List;
@@ -24,6 +25,17 @@ final class JobRoutes {
         return List.of(
                 Route.of("GET /v1/queues/{queue}/jobs", exchange -> list(exchange, Operations.LIST_JOBS))
                         .withQuery("state", "after", "limit"),
+                Route.of(
+                                "GET /v1/queues/{queue}/scheduled",
+                                exchange -> OutboxRoutes.list(
+                                        exchange, Operations.LIST_SCHEDULED_JOBS, exchange.path("queue")))
+                        .withQuery("after", "limit"),
+                Route.of(
+                                "GET /v1/cluster/queues/{queue}/scheduled",
+                                exchange -> OutboxRoutes.list(
+                                        exchange, Operations.LIST_ANY_SCHEDULED_JOBS, exchange.path("queue")))
+                        .withQuery("after", "limit")
+                        .withAccess(Route.Access.OPERATOR),
                 Route.of("DELETE /v1/queues/{queue}/jobs", exchange -> purge(exchange, Operations.PURGE_JOBS)),
                 Route.of("GET /v1/cluster/queues/{queue}/jobs", exchange -> list(exchange, Operations.LIST_ANY_JOBS))
                         .withQuery("state", "after", "limit")
@@ -41,6 +53,10 @@ final class JobRoutes {
 
     private static CompletableFuture<Reply> list(
             Exchange exchange, Operation<ListJobsRequest, ListJobsResponse> operation) {
+        if (exchange.query().text("state").filter("scheduled"::equalsIgnoreCase).isPresent()) {
+            throw Problem.badRequest(
+                    "scheduled jobs have no ids yet, so they have their own list", "GET the queue's /scheduled");
+        }
         JobState state = switch (exchange.query()
                 .oneOf("state", "ready", "leased", "delayed", "waiting")
                 .orElse("ready")) {

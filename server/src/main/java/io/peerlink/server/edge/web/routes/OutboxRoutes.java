@@ -5,6 +5,7 @@ import io.peerlink.protocol.v1.AcceptedSchedule;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.ListScheduledRequest;
+import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.MessageSelection;
 import io.peerlink.protocol.v1.ScheduleSelection;
 import io.peerlink.protocol.v1.ScheduleState;
@@ -18,6 +19,7 @@ import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
 import io.peerlink.statemachine.Conversations;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes for cancelling and retracting messages, and for schedules. */
@@ -32,9 +34,9 @@ final class OutboxRoutes {
                 Route.of(
                         "DELETE /v1/conversations/{name}/messages/{n}",
                         exchange -> withdraw(exchange, Operations.RETRACT_MESSAGE, exchange.path("name"))),
-                Route.of("GET /v1/scheduled", exchange -> list(exchange, "")).withQuery("after", "limit"),
+                Route.of("GET /v1/scheduled", exchange -> list(exchange, "")).withQuery("state", "after", "limit"),
                 Route.of("GET /v1/conversations/{name}/scheduled", exchange -> list(exchange, exchange.path("name")))
-                        .withQuery("after", "limit"),
+                        .withQuery("state", "after", "limit"),
                 Route.of("GET /v1/conversations/{name}/scheduled/{schedule}", OutboxRoutes::get),
                 Route.of("DELETE /v1/conversations/{name}/scheduled/{schedule}", OutboxRoutes::cancel));
     }
@@ -50,16 +52,7 @@ final class OutboxRoutes {
     }
 
     static Reply accepted(Exchange exchange, AcceptedSchedule accepted) {
-        return Reply.accepted(warnIfPast(
-                exchange,
-                toJson(
-                        exchange,
-                        ScheduledMessage.newBuilder()
-                                .setSchedule(accepted.getSchedule())
-                                .setConversation(accepted.getConversation())
-                                .setDueAtMs(accepted.getDueAtMs())
-                                .setState(ScheduleState.SCHEDULE_PENDING)
-                                .build())));
+        return Reply.accepted(warnIfPast(exchange, toJson(exchange, scheduled(accepted))));
     }
 
     private static JsonObject warnIfPast(Exchange exchange, JsonObject schedule) {
@@ -72,16 +65,25 @@ final class OutboxRoutes {
     }
 
     private static CompletableFuture<Reply> list(Exchange exchange, String conversation) {
+        boolean failed = exchange.query().oneOf("state", "scheduled", "failed").equals(Optional.of("failed"));
+        return list(exchange, failed ? Operations.LIST_FAILED_SCHEDULES : Operations.LIST_SCHEDULED, conversation);
+    }
+
+    static CompletableFuture<Reply> list(
+            Exchange exchange, Operation<ListScheduledRequest, ListScheduledResponse> operation, String conversation) {
         ListScheduledRequest request = ListScheduledRequest.newBuilder()
                 .setConversation(conversation)
                 .setAfter(exchange.query().text("after").orElse(""))
                 .setPageSize(exchange.query().pageSize())
                 .build();
-        return exchange.call(Operations.LIST_SCHEDULED, request)
-                .thenApply(page -> Reply.ok(Json.page(
-                        "scheduled",
-                        Json.array(page.getScheduledList(), scheduled -> toJson(exchange, scheduled)),
-                        page.getCursor())));
+        return exchange.call(operation, request).thenApply(page -> page(exchange, page));
+    }
+
+    static Reply page(Exchange exchange, ListScheduledResponse page) {
+        return Reply.ok(Json.page(
+                "scheduled",
+                Json.array(page.getScheduledList(), scheduled -> toJson(exchange, scheduled)),
+                page.getCursor()));
     }
 
     private static CompletableFuture<Reply> get(Exchange exchange) {
@@ -92,18 +94,37 @@ final class OutboxRoutes {
     private static CompletableFuture<Reply> cancel(Exchange exchange) {
         ScheduleSelection selection = selection(exchange);
         return exchange.callIdempotent(Operations.CANCEL_SCHEDULED, () -> selection)
-                .thenApply(scheduled -> {
-                    if (scheduled.getState() == ScheduleState.SCHEDULE_SENT) {
-                        String id = MessageJson.id(scheduled.getConversation(), scheduled.getSequence());
-                        throw new Problem(
-                                        409,
-                                        ErrorCode.ALREADY_SENT,
-                                        "the message was already sent as " + id,
-                                        "cancel or retract that message")
-                                .with(Json.object("id", id));
-                    }
-                    return Reply.ok(toJson(exchange, scheduled));
-                });
+                .thenApply(scheduled -> cancelled(exchange, scheduled));
+    }
+
+    static Reply cancelled(Exchange exchange, ScheduledMessage scheduled) {
+        if (scheduled.getState() == ScheduleState.SCHEDULE_SENT) {
+            String id = MessageJson.id(scheduled.getConversation(), scheduled.getSequence());
+            throw new Problem(
+                            409,
+                            ErrorCode.ALREADY_SENT,
+                            "the message was already sent as " + id,
+                            "cancel or retract that message")
+                    .with(Json.object("id", id));
+        }
+        return Reply.ok(toJson(exchange, scheduled));
+    }
+
+    /** A send that repeats an idempotency key can name a schedule that has ended. */
+    private static ScheduledMessage scheduled(AcceptedSchedule accepted) {
+        ScheduledMessage.Builder scheduled = ScheduledMessage.newBuilder()
+                .setSchedule(accepted.getSchedule())
+                .setConversation(accepted.getConversation())
+                .setDueAtMs(accepted.getDueAtMs());
+        if (accepted.hasError()) {
+            scheduled.setState(ScheduleState.SCHEDULE_FAILED).setError(accepted.getError());
+        } else if (accepted.getSequence() > 0) {
+            scheduled.setState(ScheduleState.SCHEDULE_SENT).setSequence(accepted.getSequence());
+        } else {
+            scheduled.setState(
+                    accepted.getCancelled() ? ScheduleState.SCHEDULE_CANCELLED : ScheduleState.SCHEDULE_PENDING);
+        }
+        return scheduled.build();
     }
 
     private static ScheduleSelection selection(Exchange exchange) {
@@ -117,9 +138,10 @@ final class OutboxRoutes {
         String conversation = scheduled.getConversation();
         JsonObject json = new JsonObject();
         json.addProperty("schedule", Long.toString(scheduled.getSchedule()));
+        String sender = scheduled.getSender().isEmpty() ? exchange.peer() : scheduled.getSender();
+        json.addProperty("sender", sender);
         json.addProperty("conversation", conversation);
-        json.addProperty(
-                "to", Conversations.otherSide(conversation, exchange.peer()).orElse(conversation));
+        json.addProperty("to", Conversations.otherSide(conversation, sender).orElse(conversation));
         json.add("due_at", Json.time(scheduled.getDueAtMs()));
         json.addProperty(
                 "state", scheduled.getState().name().replace("SCHEDULE_", "").replace("PENDING", "SCHEDULED"));

@@ -119,6 +119,8 @@ final class QueueRoutes {
                 info.getReady(),
                 "delayed",
                 info.getDelayed(),
+                "scheduled",
+                info.getScheduled(),
                 "leased",
                 info.getLeased(),
                 "dead",

@@ -46,7 +46,8 @@ public final class Routes {
                         AccountRoutes.all(),
                         ErasureRoutes.all(),
                         OperatorRoutes.all(),
-                        InspectionRoutes.all())
+                        InspectionRoutes.all(),
+                        RecoveryRoutes.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -45,6 +45,7 @@ final class StateWait {
         this.request = GetStatusRequest.newBuilder()
                 .setConversation(sent.getConversation())
                 .setReportFailures(true)
+                .setReportErased(true)
                 .setSequence(sent.getFirstMessageSequence());
     }
 

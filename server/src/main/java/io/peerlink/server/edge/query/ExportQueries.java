@@ -1,0 +1,46 @@
+package io.peerlink.server.edge.query;
+
+import io.peerlink.protocol.v1.ListFailureReasonsRequest;
+import io.peerlink.protocol.v1.ListFailureReasonsResponse;
+import io.peerlink.protocol.v1.ListGroupsRequest;
+import io.peerlink.protocol.v1.ListGroupsResponse;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.statemachine.OutboxView;
+import io.peerlink.statemachine.StateView;
+import java.util.List;
+
+/** The queries that complete an export of a peer's data, as functions of the applied state. */
+public final class ExportQueries {
+    private ExportQueries() {}
+
+    public static ListGroupsResponse listFormerGroups(Principal caller, StateView view, ListGroupsRequest request) {
+        int size = Pages.size(request.getPageSize());
+        List<String> groups = view.groups().formerGroupsOf(caller.peer(), request.getAfterGroup(), size + 1);
+        return ListGroupsResponse.newBuilder()
+                .addAllGroups(groups.stream().limit(size).toList())
+                .setMore(groups.size() > size)
+                .build();
+    }
+
+    public static ListFailureReasonsResponse listFailureReasons(
+            Principal caller, StateView view, ListFailureReasonsRequest request) {
+        String conversation = PeerQueries.conversation(caller.peer(), view, request.getConversation());
+        OutboxView.ReasonPage page = view.outbox()
+                .failureReasons(
+                        caller.peer(),
+                        conversation,
+                        PageCursors.decode(request.getAfter()),
+                        Pages.size(request.getPageSize()));
+        ListFailureReasonsResponse.Builder response = ListFailureReasonsResponse.newBuilder()
+                .setConversation(conversation)
+                .setCursor(PageCursors.encode(page.next()));
+        for (OutboxView.Reason reason : page.reasons()) {
+            response.addReasonsBuilder()
+                    .setFromSequence(reason.firstSequence())
+                    .setUpToSequence(reason.lastSequence())
+                    .setAuthor(reason.author())
+                    .setText(reason.text());
+        }
+        return response.build();
+    }
+}

@@ -1,0 +1,309 @@
+package io.peerlink.statemachine;
+
+import static io.peerlink.statemachine.Commands.send;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.AssignPeer;
+import io.peerlink.log.v1.Caller;
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.QueueCommand;
+import io.peerlink.log.v1.Request;
+import io.peerlink.log.v1.Schedule;
+import io.peerlink.state.v1.Role;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * The state for {@link InteractionTest}. The sender alice uses a token, bob receives and works, and carol owns the groups. The group "team" and
+ * the queue "jobs" hold messages. The group "plan" holds none, so its name can be freed.
+ */
+final class InteractionFixture {
+    private static final long TOKEN_MS = 10_000;
+    private static final long TTL_MS = 20_000;
+    private static final long DUE_MS = 30_000;
+    private static final long FOREVER_MS = 1_000_000;
+    private static final String DIRECT = "alice~bob";
+    private static final String GONE = "gone";
+    private static final List<String> GROUPS = List.of("team", "plan", "jobs");
+
+    enum Event {
+        NONE,
+        TOKEN_ROTATED,
+        TOKEN_EXPIRED,
+        TOKEN_COMPROMISED,
+        TOKEN_REVOKED,
+        NAME_LOCKED,
+        NAME_ASSIGNED,
+        NAME_FREED,
+        SENDER_LEAVES,
+        SENDER_BANNED,
+        RECIPIENT_LEAVES,
+        RECIPIENT_BANNED,
+        SENDER_BLOCKED,
+        GROUP_DELETED,
+        CANCELLED,
+        RETRACTED,
+        EXPIRED,
+        TRIMMED,
+        QUEUE_PURGED,
+        SENDER_ERASED,
+        RECIPIENT_ERASED
+    }
+
+    /** In the order of inspection, because the later inspections change the state. */
+    enum Subject {
+        MESSAGE,
+        GROUP_MESSAGE,
+        /** A wait for the reply to the direct message. The edge ends the waits of a revoked credential. */
+        OPEN_WAIT,
+        JOB,
+        LEASE,
+        DEAD_LETTER,
+        REASON,
+        WEBHOOK,
+        INVITATION,
+        ROLE,
+        /** The state once the schedule is due, as for the next two. */
+        SCHEDULE,
+        GROUP_SCHEDULE,
+        SCHEDULED_JOB,
+        /** The result of repeating the request that created the direct schedule. */
+        IDEMPOTENCY_KEY,
+        /** Whether bob, who has a copy of a group message, is told when its sender is erased. */
+        NOTICE
+    }
+
+    private final Scenario scenario;
+    private final List<Effect> effects = new ArrayList<>();
+
+    InteractionFixture(Scenario scenario) {
+        this.scenario = scenario.peers("alice", "bob", "carol");
+        Caller token = TokenCommands.byToken("alice", "token");
+        apply(
+                scenario.next(
+                        "carol",
+                        Commands.createGroup("team"),
+                        Commands.createGroup("plan"),
+                        QueueCommands.create("jobs", 3, FOREVER_MS, 0)),
+                inGroups("alice", Commands::joinGroup),
+                scenario.next("bob", Commands.joinGroup("team"), Commands.joinGroup("jobs")),
+                scenario.next("carol", Commands.setRole("plan", "alice", Role.ROLE_ADMIN, false)),
+                TokenCommands.createToken(TokenCommands.byKey("alice"), "token", 7, TOKEN_MS),
+                OutboxCommands.setWebhook(token),
+                TokenCommands.submit(token, Commands.invite("plan", "bob")),
+                keyedSchedule(token),
+                TokenCommands.submit(token, later("plan")),
+                TokenCommands.submit(token, later("jobs")));
+        Stream.of("bob", "team", "jobs", "jobs")
+                .forEach(to -> apply(TokenCommands.submit(token, send(to, "old", TTL_MS))));
+        apply(
+                scenario.next("bob", OutboxCommands.reject(1, "secret")),
+                QueueCommands.lease("bob", "jobs", 1, 2),
+                QueueCommands.settle(
+                        "bob",
+                        "jobs",
+                        1,
+                        QueueCommands.result(QueueCommand.Action.REJECT, 1, 1).setReason("secret")));
+        Stream.of("bob", "carol").forEach(scenario::confirmAll);
+        Stream.of("bob", "team", "jobs").forEach(to -> apply(TokenCommands.submit(token, send(to, "pending", TTL_MS))));
+    }
+
+    Map<Subject, String> resultsAfter(Event event) {
+        commandsOf(event).forEach(this::apply);
+        tick();
+        Map<Subject, String> results = new EnumMap<>(Subject.class);
+        for (Subject subject : Subject.values()) {
+            assertCountsMatchLists();
+            results.put(subject, inspect(subject));
+        }
+        return results;
+    }
+
+    private Stream<Command> commandsOf(Event event) {
+        Command.Builder revoke = TokenCommands.revoke(TokenCommands.byKey("alice"), "token").toBuilder();
+        return switch (event) {
+            case NONE -> Stream.of();
+            case TOKEN_ROTATED -> Stream.of(revoke.build());
+            case TOKEN_COMPROMISED -> {
+                revoke.getRevokeTokenBuilder().setCompromised(true);
+                yield Stream.of(revoke.build());
+            }
+            case TOKEN_REVOKED -> Stream.of(TokenCommands.revokeByOperator("alice", "token"));
+            case TOKEN_EXPIRED, EXPIRED -> {
+                scenario.timeMs += event == Event.EXPIRED ? TTL_MS : TOKEN_MS;
+                yield Stream.of();
+            }
+            case NAME_LOCKED -> Stream.of(Commands.lock("alice", "code", FOREVER_MS));
+            case NAME_ASSIGNED ->
+                Stream.of(Command.newBuilder()
+                        .setAssignPeer(AssignPeer.newBuilder().setPeer("alice").setIssuer("shop"))
+                        .build());
+            case NAME_FREED ->
+                Stream.of(
+                        scenario.next("carol", Commands.delete("plan")),
+                        Commands.freeName("plan"),
+                        Commands.register("plan", Commands.key("plan")));
+            case SENDER_LEAVES -> Stream.of(inGroups("alice", Commands::leaveGroup));
+            case SENDER_BANNED -> Stream.of(inGroups("carol", group -> Commands.remove(group, "alice", true)));
+            case RECIPIENT_LEAVES -> Stream.of(inGroups("bob", Commands::leaveGroup));
+            case RECIPIENT_BANNED -> Stream.of(inGroups("carol", group -> Commands.remove(group, "bob", true)));
+            case SENDER_BLOCKED -> Stream.of(scenario.next("bob", Commands.setBlocked("alice", true)));
+            case GROUP_DELETED -> Stream.of(inGroups("carol", Commands::delete));
+            case CANCELLED ->
+                Stream.concat(
+                        withdrawals(false),
+                        Stream.of(1, 2, 3).map(id -> OutboxCommands.cancelSchedule("alice", "", id)));
+            case RETRACTED -> withdrawals(true);
+            case TRIMMED -> {
+                scenario.sweep(0);
+                assertThat(scenario.history("bob", "team")).containsExactly("pending");
+                yield Stream.of();
+            }
+            case QUEUE_PURGED ->
+                Stream.of(
+                        QueueCommands.purgeScheduled("carol", "jobs", 0),
+                        QueueCommands.purgeWaiting("carol", "jobs", 0));
+            case SENDER_ERASED -> Stream.of(OutboxCommands.eraseSelf("alice"));
+            case RECIPIENT_ERASED -> Stream.of(OutboxCommands.eraseSelf("bob"));
+        };
+    }
+
+    private String inspect(Subject subject) {
+        StateView view = scenario.view();
+        return switch (subject) {
+            case MESSAGE -> stateAtBob(DIRECT);
+            case GROUP_MESSAGE -> stateAtBob("team");
+            case OPEN_WAIT -> effects.contains(new Effect.RequestsAnswered(DIRECT, 2, 2)) ? "ends" : "waits";
+            case DEAD_LETTER -> job(1);
+            case LEASE -> job(2);
+            case JOB -> job(3);
+            case REASON -> scenario.tablesWith("secret").isEmpty() ? GONE : "stored";
+            case WEBHOOK ->
+                view.webhooks()
+                        .webhook("alice")
+                        .map(webhook -> webhook.paused() ? "paused" : "active")
+                        .orElse(GONE);
+            case INVITATION -> view.invitationsOf("bob", "", 10).isEmpty() ? GONE : "open";
+            case ROLE ->
+                view.groups()
+                        .group("alice", "plan")
+                        .flatMap(GroupView.Group::membership)
+                        .map(member -> member.role().name())
+                        .orElse(GONE);
+            case SCHEDULE -> {
+                scenario.timeMs = DUE_MS;
+                tick();
+                yield schedule(1);
+            }
+            case GROUP_SCHEDULE -> schedule(2);
+            case SCHEDULED_JOB -> schedule(3);
+            case IDEMPOTENCY_KEY ->
+                scenario.one(keyedSchedule(TokenCommands.byKey("alice"))) instanceof Outcome.Executed repeated
+                        ? ((Outcome.RequestResult.Scheduled) repeated.result())
+                                .state()
+                                .name()
+                        : "refused";
+            case NOTICE -> noticeOfErasure();
+        };
+    }
+
+    private String noticeOfErasure() {
+        apply(OutboxCommands.eraseByOperator("alice", false));
+        tick();
+        // A credential that may only send acknowledges as much as it can.
+        apply(Commands.advanceReceipts(
+                "bob", scenario.view().inboxState("bob").orElseThrow().head()));
+        return scenario.inbox("bob").stream()
+                        .anyMatch(entry -> entry instanceof StateView.InboxEntry.NoticeEntry notice
+                                && notice.conversation().equals("team")
+                                && notice.notice().equals(new StateView.Notice.Retracted("alice", 1, 2)))
+                ? "told"
+                : GONE;
+    }
+
+    private String stateAtBob(String conversation) {
+        return scenario.view()
+                .trace(conversation, 2, false, "", 1)
+                .map(status -> status.recipients().get(0))
+                .or(() -> scenario.view().outbox().erasedRecipient("alice", conversation, 2))
+                .map(recipient -> recipient.state().name())
+                .orElse(GONE);
+    }
+
+    private String job(long sequence) {
+        QueueView.Job job = scenario.view()
+                .trace("jobs", sequence, false, "", 1)
+                .flatMap(StateView.MessageStatus::job)
+                .orElseThrow();
+        return job.cancelRequested() ? "aborting" : job.state().name();
+    }
+
+    private String schedule(long id) {
+        OutboxView outbox = scenario.view().outbox();
+        String state = outbox.schedule("alice", id)
+                .map(schedule -> schedule.state().name())
+                .orElse(GONE);
+        assertThat(outbox.failedSchedules("alice", "", ByteString.EMPTY, 10).schedules().stream()
+                        .anyMatch(listed -> listed.id() == id))
+                .as("listed as failed")
+                .isEqualTo(state.equals("FAILED"));
+        return state;
+    }
+
+    private void assertCountsMatchLists() {
+        QueueView queues = scenario.view().queues();
+        OutboxView outbox = scenario.view().outbox();
+        queues.summary("jobs").ifPresent(queue -> {
+            ToLongFunction<QueueView.State> listed =
+                    state -> queues.list("jobs", state, 0, 10).jobs().size();
+            assertThat(queue.counts())
+                    .isEqualTo(new QueueView.Counts(
+                            listed.applyAsLong(QueueView.State.READY),
+                            listed.applyAsLong(QueueView.State.DELAYED),
+                            listed.applyAsLong(QueueView.State.LEASED),
+                            queues.deadLetters("jobs", 0, 10).letters().size()));
+            assertThat(outbox.scheduledJobs("jobs", ByteString.EMPTY, 10).schedules())
+                    .hasSize((int) queue.scheduled())
+                    .isEqualTo(outbox.schedules("alice", "jobs", ByteString.EMPTY, 10)
+                            .schedules());
+        });
+    }
+
+    private static Stream<Command> withdrawals(boolean retract) {
+        return Stream.concat(
+                        Stream.of(DIRECT, "team")
+                                .map(conversation -> OutboxCommands.withdrawal("alice", conversation, 2)),
+                        Stream.of(1, 2, 3).map(job -> OutboxCommands.withdrawal("alice", "jobs", job)))
+                .map(withdrawal -> OutboxCommands.command(withdrawal.setRetract(retract)));
+    }
+
+    private static Request later(String to) {
+        return OutboxCommands.scheduled(
+                send(to, "later", FOREVER_MS), Schedule.newBuilder().setAtMs(DUE_MS));
+    }
+
+    private static Command keyedSchedule(Caller caller) {
+        return TokenCommands.submitOnce(caller, "bob", 1, "later", later("bob"));
+    }
+
+    private Command inGroups(String peer, Function<String, Request> request) {
+        return scenario.next(peer, GROUPS.stream().map(request).toArray(Request[]::new));
+    }
+
+    private void tick() {
+        apply(Commands.tick(FOREVER_MS, FOREVER_MS, 10_000));
+    }
+
+    /** Applies commands that must succeed. */
+    private void apply(Command... commands) {
+        ApplyResult result = scenario.apply(commands);
+        assertThat(result.outcomes().toString()).doesNotContain("Refused");
+        effects.addAll(result.effects());
+    }
+}

@@ -1,0 +1,93 @@
+package io.peerlink.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Crosses everything that outlasts a request with every event that can affect it. The rules that decide the cells are in
+ * statemachine/DESIGN.md. A new feature adds its column or its row to {@link InteractionFixture}, and the test fails until each new cell has a result.
+ */
+@ExtendWith(ScenarioExtension.class)
+final class InteractionTest {
+    // "=" means the same result as without an event.
+    private static final String MESSAGES = """
+            event              MESSAGE    GROUP_MESSAGE  OPEN_WAIT  JOB        LEASE     DEAD_LETTER  REASON  NOTICE
+            NONE               SENT       SENT           waits      READY      LEASED    DEAD         stored  told
+            TOKEN_ROTATED      =          =              =          =          =         =            =       =
+            TOKEN_EXPIRED      =          =              =          =          =         =            =       =
+            TOKEN_COMPROMISED  =          =              =          =          =         =            =       =
+            TOKEN_REVOKED      =          =              =          =          =         =            =       =
+            NAME_LOCKED        =          =              =          =          =         =            =       =
+            NAME_ASSIGNED      =          =              =          =          =         =            =       =
+            NAME_FREED         =          =              =          =          =         =            =       =
+            SENDER_LEAVES      =          =              =          =          =         =            =       =
+            SENDER_BANNED      =          =              =          =          =         =            =       =
+            RECIPIENT_LEAVES   =          LEFT           =          =          =         =            =       =
+            RECIPIENT_BANNED   =          LEFT           =          =          =         =            =       =
+            SENDER_BLOCKED     =          =              =          =          =         =            =       =
+            GROUP_DELETED      =          =              =          FAILED     =         FAILED       =       =
+            CANCELLED          CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =
+            RETRACTED          CANCELLED  CANCELLED      ends       CANCELLED  aborting  FAILED       =       =
+            EXPIRED            EXPIRED    EXPIRED        ends       EXPIRED    =         =            =       =
+            TRIMMED            =          =              =          =          =         =            =       =
+            QUEUE_PURGED       =          =              =          CANCELLED  =         =            =       =
+            SENDER_ERASED      gone       CANCELLED      ends       CANCELLED  aborting  FAILED       gone    =
+            RECIPIENT_ERASED   FAILED     FAILED         ends       =          READY     =            gone    gone
+            """;
+
+    private static final String AUTHORITY = """
+            event              WEBHOOK  INVITATION  ROLE   SCHEDULE   GROUP_SCHEDULE  SCHEDULED_JOB  IDEMPOTENCY_KEY
+            NONE               active   open        ADMIN  SENT       SENT            SENT           SENT
+            TOKEN_ROTATED      =        =           =      =          =               =              =
+            TOKEN_EXPIRED      =        =           =      =          =               =              =
+            TOKEN_COMPROMISED  paused   =           =      FAILED     FAILED          FAILED         FAILED
+            TOKEN_REVOKED      paused   =           =      FAILED     FAILED          FAILED         FAILED
+            NAME_LOCKED        gone     =           =      FAILED     FAILED          FAILED         refused
+            NAME_ASSIGNED      gone     =           =      FAILED     FAILED          FAILED         refused
+            NAME_FREED         =        gone        gone   =          FAILED          =              =
+            SENDER_LEAVES      =        =           gone   =          FAILED          FAILED         =
+            SENDER_BANNED      =        =           gone   =          FAILED          FAILED         =
+            RECIPIENT_LEAVES   =        gone        =      =          =               =              =
+            RECIPIENT_BANNED   =        gone        =      =          =               =              =
+            SENDER_BLOCKED     =        gone        =      FAILED     =               =              FAILED
+            GROUP_DELETED      =        gone        gone   =          FAILED          FAILED         =
+            CANCELLED          =        =           =      CANCELLED  CANCELLED       CANCELLED      CANCELLED
+            RETRACTED          =        =           =      =          =               =              =
+            EXPIRED            =        =           =      =          =               =              =
+            TRIMMED            =        =           =      =          =               =              =
+            QUEUE_PURGED       =        =           =      =          =               CANCELLED      =
+            SENDER_ERASED      gone     =           gone   gone       gone            gone           refused
+            RECIPIENT_ERASED   =        gone        =      FAILED     =               =              FAILED
+            """;
+
+    @ParameterizedTest
+    @EnumSource
+    void everyCellHasItsResult(InteractionFixture.Event event, Scenario scenario) {
+        Map<InteractionFixture.Subject, String> expected = row(InteractionFixture.Event.NONE);
+        row(event)
+                .forEach((subject, cell) -> expected.compute(subject, (any, usual) -> cell.equals("=") ? usual : cell));
+
+        assertThat(new InteractionFixture(scenario).resultsAfter(event)).containsExactlyInAnyOrderEntriesOf(expected);
+    }
+
+    private static Map<InteractionFixture.Subject, String> row(InteractionFixture.Event event) {
+        Map<InteractionFixture.Subject, String> cells = new EnumMap<>(InteractionFixture.Subject.class);
+        for (String table : List.of(MESSAGES, AUTHORITY)) {
+            List<String[]> lines =
+                    table.lines().map(line -> line.split(" +", -1)).toList();
+            lines.stream().filter(line -> line[0].equals(event.name())).forEach(line -> {
+                for (int i = 1; i < line.length; i++) {
+                    cells.put(InteractionFixture.Subject.valueOf(lines.get(0)[i]), line[i]);
+                }
+            });
+        }
+        assertThat(cells).as("the cells of %s", event).containsOnlyKeys(InteractionFixture.Subject.values());
+        return cells;
+    }
+}
