@@ -151,8 +151,8 @@ export class HttpApi {
   }
 
   /**
-   * Lists this peer's pending schedules by conversation and due time.
-   * @param {Page & {to?: string}} [query] `to` selects one conversation, and `after` is the previous page's `cursor`
+   * Lists this peer's pending schedules by conversation and due time, or its failed ones by id.
+   * @param {Page & {to?: string, state?: "scheduled" | "failed"}} [query] `to` selects one conversation, and `after` is the previous page's `cursor`
    * @returns {Promise<{scheduled: Schedule[], more: boolean, cursor?: string}>}
    */
   schedules({ to, ...page } = {}) {

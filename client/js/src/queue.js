@@ -75,7 +75,16 @@ export class Queue {
   }
 
   /**
-   * Cancels the ready and delayed jobs.
+   * Lists the scheduled jobs of all senders, oldest first.
+   * @param {import("./http.js").Page} [query] `after` is the previous page's `cursor`
+   * @returns {Promise<{scheduled: import("./results.js").Schedule[], more: boolean, cursor?: string}>}
+   */
+  scheduled(query) {
+    return this.#host.http.request("GET", `${this.#path}/scheduled`, { query });
+  }
+
+  /**
+   * Cancels the ready, delayed and scheduled jobs.
    * @returns {Promise<{count: number}>}
    */
   purge() {

@@ -56,7 +56,7 @@
 /**
  * A pending schedule has the message's content, one that was sent has `id`, and one that failed has `code` and `reason`.
  * @typedef {{schedule: string, conversation: string, to: string, due_at: string, state: "SCHEDULED" | "SENT" | "FAILED" | "CANCELLED",
- *     id?: string, code?: string, reason?: string, expires_at?: string, content_type?: string, headers?: Record<string, string>,
+ *     sender?: string, id?: string, code?: string, reason?: string, expires_at?: string, content_type?: string, headers?: Record<string, string>,
  *     in_reply_to?: string, text?: string, body_base64?: string}} Schedule
  */
 
@@ -86,7 +86,7 @@
 
 /**
  * @typedef {{queue: string, private: boolean, paused: boolean, max_attempts: number, lease_ms: number, backoff_ms: number, members: number,
- *     workers: number, ready: number, delayed: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
+ *     workers: number, ready: number, delayed: number, scheduled?: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
  *     failed_total: number, expired_total: number, cancelled_total: number, oldest_ready_at: string | null}} QueueInfo
  */
 

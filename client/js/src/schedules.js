@@ -1,4 +1,5 @@
 // Converts scheduled sends between the public types and the JSON form of session.proto.
+import { fromRouter } from "./errors.js";
 import { number, sendRequest } from "./messages.js";
 
 /** @import { SendOptions } from "./messages.js" */
@@ -10,7 +11,12 @@ import { number, sendRequest } from "./messages.js";
  */
 
 /** @typedef {SendOptions & Due} ScheduleOptions */
-/** @typedef {{schedule: string, conversation: string, dueAt: Date}} Scheduled */
+
+/**
+ * The result of a send has a `state`. It is SCHEDULED, unless the send repeats the idempotency key of a schedule that has ended.
+ * @typedef {{schedule: string, conversation: string, dueAt: Date, state?: "SCHEDULED" | "SENT" | "FAILED" | "CANCELLED", id?: string,
+ *     error?: import("./errors.js").PeerLinkError}} Scheduled
+ */
 
 /**
  * @param {string} to
@@ -28,8 +34,11 @@ export function scheduleRequest(to, content, { delayMs, at, ...options }) {
  * @param {AcceptedSchedule} accepted
  * @returns {Scheduled}
  */
-export function toScheduled({ schedule, conversation, due_at_ms: dueAt }) {
-  return { schedule: String(schedule), conversation, dueAt: new Date(number(dueAt)) };
+export function toScheduled({ schedule, conversation, due_at_ms: dueAt, sequence, error, cancelled }) {
+  const accepted = { schedule: String(schedule), conversation, dueAt: new Date(number(dueAt)) };
+  if (error) return { ...accepted, state: "FAILED", error: fromRouter(error) };
+  if (number(sequence) > 0) return { ...accepted, state: "SENT", id: `${conversation}/${sequence}` };
+  return { ...accepted, state: cancelled ? "CANCELLED" : "SCHEDULED" };
 }
 
 /** @param {unknown} at */

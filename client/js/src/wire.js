@@ -9,7 +9,7 @@
  */
 
 /** @typedef {{conversation: string, first_message_sequence: string, sent_at_ms: string, recipients?: number}} AcceptedSends */
-/** @typedef {{schedule: string, conversation: string, due_at_ms: string}} AcceptedSchedule */
+/** @typedef {{schedule: string, conversation: string, due_at_ms: string, sequence?: string, error?: WireError, cancelled?: boolean}} AcceptedSchedule */
 /** @typedef {{runs?: {first_sequence: string, count: number, refused?: WireError, scheduled?: AcceptedSchedule, sent?: AcceptedSends}[]}} Outcomes */
 
 /**

@@ -28,6 +28,7 @@ test("a schedule is listed, cancelled, sent or failed", async (t) => {
   const second = await alice.http.schedules({ after: first.cursor });
   assert.deepEqual([...first.scheduled, ...second.scheduled].map(({ text }) => text).sort(), ["late", "note"]);
   assert.equal((await alice.http.cancelSchedule(late)).state, "CANCELLED");
+  assert.equal((await alice.schedule(bob.name, "late", { at, idempotencyKey: "1" })).state, "CANCELLED");
   await assert.rejects(bob.http.scheduleStatus(late), { code: "UNKNOWN_SCHEDULE" });
   await assert.rejects(alice.schedule(bob.name, "x", { delayMs: 366 * 24 * HOUR_MS }), { code: "BAD_SCHEDULE" });
 
@@ -46,6 +47,7 @@ test("a schedule is listed, cancelled, sent or failed", async (t) => {
   await eventually(() => notices.length === 2);
   assert.deepEqual([notices[1].type, notices[1].error.code], ["schedule_failed", "NOT_A_MEMBER"]);
   assert.equal((await alice.http.scheduleStatus(notices[1])).state, "FAILED");
+  assert.deepEqual((await alice.http.schedules({ state: "failed" })).scheduled.map(({ code }) => code), ["NOT_A_MEMBER"]);
 });
 
 test("a cancelled message does not reach the handler, and a retraction is announced", async (t) => {

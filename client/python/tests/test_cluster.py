@@ -161,6 +161,10 @@ def test_the_other_calls_reach_their_routes(peer):
     ann.schedule("ben", "much later", 360 * 86_400)
     ann.cancel_schedule("ben", later.schedule)
     assert [each["text"] for each in ann.scheduled()["scheduled"]] == ["much later"]
+    ann.schedule("chores", "job", 3_600, idempotency_key="nightly")
+    assert len(ann.scheduled_jobs("chores")["scheduled"]) == ann.purge_waiting("chores")["count"] == 1
+    assert ann.schedule("chores", "job", 3_600, idempotency_key="nightly").state == "CANCELLED"
+    assert ann.scheduled(failed=True)["scheduled"] == []
     ann.set_profile(display_name="Ann Lee")
     assert ben.profile("ann") == ben.search_peers(prefix="lee")["peers"][0]
     assert len(ben.presence("ann", "ben")["peers"]) == 2
@@ -168,7 +172,7 @@ def test_the_other_calls_reach_their_routes(peer):
     ben.block("ann")
     assert ben.blocked()["blocked"] == [{"peer": "ann"}]
     ben.unblock("ann")
-    ben.revoke_token(ben.create_token(scopes=["send"], ttl=60)["id"])
+    ben.revoke_token(ben.create_token(scopes=["send"], ttl=60)["id"], compromised=True)
     assert len(ben.tokens()["tokens"]) == 1
     ben.remove_webhook()
     for code, call in (

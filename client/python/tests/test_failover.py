@@ -149,7 +149,7 @@ def test_a_query_in_the_path_is_kept(router) -> None:
 
 def test_a_timedelta_is_a_duration_and_a_past_time_gets_a_warning(router, caplog) -> None:
     paths: list[str] = []
-    url, _ = router((202, '{"schedule": "1", "to": "b", "due_at": "2027-01-01T00:00:00Z"}'), paths=paths)
+    url, _ = router((202, '{"schedule": "1", "to": "b", "state": "SCHEDULED", "due_at": "2027-01-01T00:00:00Z"}'), paths=paths)
     with Client(url, timeout=timedelta(seconds=30)) as client:
         client.schedule("b", "text", timedelta(minutes=10), ttl=timedelta(weeks=2))
         assert "in the past" not in caplog.text

@@ -26,9 +26,10 @@ class AccountCalls:
         """Lists the messages that wait for this peer, or those that it sent to another."""
         return await self._transport.request("GET", "/pending", query={"peer": peer, "limit": limit})
 
-    async def scheduled(self, *, after: str | None = None, limit: int | None = None) -> Json:
-        """Lists the pending schedules."""
-        return await self._transport.request("GET", "/scheduled", query={"after": after, "limit": limit})
+    async def scheduled(self, *, after: str | None = None, limit: int | None = None, failed: bool = False) -> Json:
+        """Lists the pending schedules, or the failed ones."""
+        query = {"after": after, "limit": limit, "state": "failed" if failed else None}
+        return await self._transport.request("GET", "/scheduled", query=query)
 
     async def typing(self, name: str, *, stopped: bool = False) -> None:
         """Signals typing in a conversation."""
@@ -78,9 +79,9 @@ class AccountCalls:
         """Lists this peer's API tokens."""
         return await self._transport.request("GET", "/tokens")
 
-    async def revoke_token(self, id: str) -> None:
-        """Revokes an API token."""
-        await self._transport.request("DELETE", f"/tokens/{segment(id)}")
+    async def revoke_token(self, id: str, *, compromised: bool = False) -> None:
+        """Revokes an API token. With `compromised`, it also pauses the webhooks and fails the schedules that the token created."""
+        await self._transport.request("DELETE", f"/tokens/{segment(id)}", query={"compromised": "true" if compromised else None})
 
     async def erase(self, *, confirm: str) -> None:
         """Erases this peer permanently. `confirm` must be its name."""

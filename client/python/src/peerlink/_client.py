@@ -131,6 +131,7 @@ class Client:
     queue = _blocking(AsyncClient.queue)
     update_queue = _blocking(AsyncClient.update_queue)
     jobs = _blocking(AsyncClient.jobs)
+    scheduled_jobs = _blocking(AsyncClient.scheduled_jobs)
     purge_waiting = _blocking(AsyncClient.purge_waiting)
     dead_letters = _blocking(AsyncClient.dead_letters)
     retry_dead = _blocking(AsyncClient.retry_dead)

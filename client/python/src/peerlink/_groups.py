@@ -145,8 +145,12 @@ class GroupCalls:
             "GET", f"/queues/{segment(name)}/jobs", query={"state": state, "after": after, "limit": limit}
         )
 
+    async def scheduled_jobs(self, name: str, *, after: str | None = None, limit: int | None = None) -> Json:
+        """Lists the scheduled jobs of all senders."""
+        return await self._transport.request("GET", f"/queues/{segment(name)}/scheduled", query={"after": after, "limit": limit})
+
     async def purge_waiting(self, name: str) -> Json:
-        """Cancels all ready and delayed jobs."""
+        """Cancels all ready, delayed and scheduled jobs."""
         return await self._transport.request("DELETE", f"/queues/{segment(name)}/jobs")
 
     async def dead_letters(self, name: str, *, after: int | None = None, limit: int | None = None) -> Json:

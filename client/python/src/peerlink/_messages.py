@@ -81,7 +81,8 @@ class MessageCalls:
             LOG.warning("%s is in the past, so the message to %s is sent now", when.astimezone().isoformat(), to)
         due = {"at": when.astimezone().isoformat()} if isinstance(when, datetime) else {"delay": duration(when)}
         accepted = await self._submit(to, body, {**due, "ttl": duration(ttl)}, headers, content_type, idempotency_key)
-        return Scheduled(accepted["schedule"], accepted["to"], datetime.fromisoformat(accepted["due_at"]))
+        due_at = datetime.fromisoformat(accepted["due_at"])
+        return Scheduled(accepted["schedule"], accepted["to"], due_at, accepted["state"], accepted.get("id"), accepted.get("reason"))
 
     async def request(
         self,

@@ -66,11 +66,14 @@ class Sent:
 
 @dataclass(frozen=True)
 class Scheduled:
-    """An accepted schedule. Its message gets an id when it is due."""
+    """An accepted schedule. Its message gets an id when it is due. A repeated idempotency key returns the current `state`."""
 
     schedule: str
     to: str
     due_at: datetime
+    state: str = "SCHEDULED"
+    id: str | None = None
+    reason: str | None = None
 
 
 @dataclass(frozen=True)

@@ -36,13 +36,14 @@ export function PeerDialog({ operator, name, onLocked, onErased, onClose }) {
             `,
       )}
       <h3 class="divided">API tokens</h3>
+      <p class="muted">Revoking a token also pauses its webhooks and fails its schedules.</p>
       ${polled(tokens, (page) => html`<${TokenList} tokens=${page.tokens} revoke=${revoke} />`)}
       <h3 class="divided">Lost or stolen credentials</h3>
       ${code
         ? html`<${Secret} label=${`${name} is locked. This code recovers the name.`} value=${code} />`
         : html`
             <div class="row spread">
-              <p class="muted">Locking revokes all credentials. The peer keeps its inbox, groups and history.</p>
+              <p class="muted">Locking ends all credentials, webhooks and schedules. The peer keeps its inbox, groups and history.</p>
               <${ConfirmButton} title=${`Lock ${name}?`} action=${lock}
                 warning="The peer's sessions end at once. You get a code with which its owner can recover the name.">Lock name<//>
             </div>

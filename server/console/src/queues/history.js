@@ -1,7 +1,7 @@
 /**
  * An entry of `GET /v1/cluster/queues`.
  * @typedef {{queue: string, max_attempts: number, lease_ms: number, backoff_ms: number, paused: boolean, members: number,
- *     workers: number, ready: number, delayed: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
+ *     workers: number, ready: number, delayed: number, scheduled: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
  *     failed_total: number, oldest_ready_at: string | null}} Queue
  */
 

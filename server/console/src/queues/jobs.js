@@ -6,6 +6,7 @@ import { Choice, Pager } from "../ui/forms.js";
 import { Empty, polled } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { toast } from "../ui/toasts.js";
+import { ScheduledJobs } from "./scheduled-jobs.js";
 
 /** @import { Operator } from "../operator.js" */
 
@@ -17,9 +18,9 @@ import { toast } from "../ui/toasts.js";
 const POLL_MS = 2_000;
 const PAGE = 10;
 /** @type {Record<string, string>} */
-const STATES = { ready: "Ready", leased: "Leased", delayed: "Retrying" };
+const STATES = { ready: "Ready", leased: "Leased", delayed: "Retrying", scheduled: "Scheduled" };
 const CANCEL_WARNING = "Its sender sees CANCELLED. If a worker is running the job, it gets a cancellation signal, but its confirmation still counts.";
-const PURGE_WARNING = "This cancels all ready and retrying jobs, and their senders see CANCELLED. Leased jobs continue.";
+const PURGE_WARNING = "This cancels all ready, retrying and scheduled jobs, and their senders see CANCELLED. Leased jobs continue.";
 
 /** @param {{operator: Operator, queue: import("./history.js").Queue}} props */
 export function Jobs({ operator, queue }) {
@@ -33,14 +34,16 @@ export function Jobs({ operator, queue }) {
   return html`
     <section class="card flush">
       <header class="card-head">
-        <h3>Jobs <span class="muted">${number(queue.ready + queue.leased + queue.delayed)}</span></h3>
+        <h3>Jobs <span class="muted">${number(queue.ready + queue.leased + queue.delayed + queue.scheduled)}</span></h3>
         <div class="row wrap">
-          ${queue.ready + queue.delayed > 0 &&
+          ${queue.ready + queue.delayed + queue.scheduled > 0 &&
           html`<${ConfirmButton} title=${`Purge the waiting jobs of ${queue.queue}?`} warning=${PURGE_WARNING} action=${purge}>Purge waiting<//>`}
           <${Choice} label="Job state" options=${STATES} value=${state} onChange=${setState} />
         </div>
       </header>
-      <${JobList} key=${`${state} ${purges}`} operator=${operator} path=${path} state=${state} />
+      ${state === "scheduled"
+        ? html`<${ScheduledJobs} key=${purges} operator=${operator} queue=${queue.queue} />`
+        : html`<${JobList} key=${`${state} ${purges}`} operator=${operator} path=${path} state=${state} />`}
     </section>
   `;
 }

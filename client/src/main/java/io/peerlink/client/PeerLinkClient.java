@@ -171,6 +171,11 @@ public interface PeerLinkClient extends AutoCloseable {
         throw new UnsupportedOperationException("this implementation cannot erase its peer");
     }
 
+    /** Returns the queries that complete an export of this peer's data. This call does not contact the router. */
+    default OwnData ownData() {
+        throw new UnsupportedOperationException("this implementation cannot export its peer's data");
+    }
+
     /**
      * Returns a handle for a work queue. This call does not contact the router. It enables {@link ClientBuilder#reportFailures}.
      */

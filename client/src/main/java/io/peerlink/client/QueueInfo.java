@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param totals the counts since the queue was created
  * @param oldestReadyAt when the oldest ready job was sent
  * @param paused true if the queue accepts jobs and leases none
+ * @param scheduled the jobs that are not due yet
  */
 public record QueueInfo(
         String name,
@@ -31,7 +32,24 @@ public record QueueInfo(
         long dead,
         Totals totals,
         Optional<Instant> oldestReadyAt,
-        boolean paused) {
+        boolean paused,
+        long scheduled) {
+    /** Describes a queue without scheduled jobs. */
+    public QueueInfo(
+            String name,
+            QueueOptions options,
+            int members,
+            int workers,
+            long ready,
+            long delayed,
+            long leased,
+            long dead,
+            Totals totals,
+            Optional<Instant> oldestReadyAt,
+            boolean paused) {
+        this(name, options, members, workers, ready, delayed, leased, dead, totals, oldestReadyAt, paused, 0);
+    }
+
     /** Describes a queue that is not paused. */
     public QueueInfo(
             String name,
@@ -85,6 +103,7 @@ public record QueueInfo(
                         info.getExpiredTotal(),
                         info.getCancelledTotal()),
                 Reads.time(info.getOldestReadyAtMs()),
-                info.getPaused());
+                info.getPaused(),
+                info.getScheduled());
     }
 }

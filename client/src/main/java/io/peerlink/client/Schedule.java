@@ -34,9 +34,9 @@ public record Schedule(
         SCHEDULED,
         /** The message was sent. */
         SENT,
-        /** The routers refused the message when it was due, or its time to live had ended. */
+        /** The routers refused the message when it was due, its time to live had ended, or its credential was revoked. */
         FAILED,
-        /** The sender cancelled the schedule in time. */
+        /** The sender, an operator or a queue's purge cancelled the schedule in time. */
         CANCELLED
     }
 
@@ -50,14 +50,23 @@ public record Schedule(
     public record Content(String contentType, int bytes, Optional<String> text) {}
 
     static Schedule of(AcceptedSchedule accepted) {
+        // A send that repeats an idempotency key can name a schedule that has ended.
+        State state = accepted.getCancelled() ? State.CANCELLED : State.SCHEDULED;
+        if (accepted.hasError()) {
+            state = State.FAILED;
+        } else if (accepted.getSequence() > 0) {
+            state = State.SENT;
+        }
         return new Schedule(
                 accepted.getSchedule(),
                 accepted.getConversation(),
                 Instant.ofEpochMilli(accepted.getDueAtMs()),
-                State.SCHEDULED,
+                state,
                 Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+                state == State.SENT
+                        ? Optional.of(new MessageId(accepted.getConversation(), accepted.getSequence()))
+                        : Optional.empty(),
+                state == State.FAILED ? Optional.of(ErrorMapper.of(accepted.getError())) : Optional.empty());
     }
 
     static Schedule of(ScheduledMessage scheduled) {

@@ -3,6 +3,7 @@ package io.peerlink.client;
 import io.peerlink.client.session.Queries;
 import io.peerlink.client.session.Rpc;
 import io.peerlink.protocol.v1.ListScheduledRequest;
+import io.peerlink.protocol.v1.ListScheduledResponse;
 import io.peerlink.protocol.v1.ScheduleSelection;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,12 +68,22 @@ public final class Schedules {
      * @param limit the maximum number of entries, up to 1,000; 0 means 100
      */
     public CompletableFuture<Page<Schedule>> list(String conversation, String cursor, int limit) {
+        return list(Rpc.LIST_SCHEDULED, conversation, cursor, limit);
+    }
+
+    /** Like {@link #list}, for the schedules that failed within the history's retention. A page before the last can be short or empty. */
+    public CompletableFuture<Page<Schedule>> listFailed(String conversation, String cursor, int limit) {
+        return list(Rpc.LIST_FAILED_SCHEDULES, conversation, cursor, limit);
+    }
+
+    private CompletableFuture<Page<Schedule>> list(
+            Rpc<ListScheduledRequest, ListScheduledResponse> rpc, String conversation, String cursor, int limit) {
         ListScheduledRequest request = ListScheduledRequest.newBuilder()
                 .setConversation(conversation)
                 .setAfter(cursor)
                 .setPageSize(Reads.pageSize(limit))
                 .build();
-        return queries.call(Rpc.LIST_SCHEDULED, request)
+        return queries.call(rpc, request)
                 .thenApply(page -> new Page<>(
                         page.getScheduledList().stream().map(Schedule::of).toList(), page.getCursor()));
     }

@@ -189,6 +189,11 @@ final class SessionClient implements PeerLinkClient {
     }
 
     @Override
+    public OwnData ownData() {
+        return new OwnData(parts.session().queries());
+    }
+
+    @Override
     public Groups groupSettings() {
         return new Groups(this, parts.session().queries());
     }

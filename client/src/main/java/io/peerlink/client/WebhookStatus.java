@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param url the endpoint
  * @param notifyAfter empty if the webhook delivers the inbox
- * @param paused whether the endpoint has responded with 410
+ * @param paused whether the endpoint has responded with 410, the token that set it was revoked, or the cluster is on hold
  * @param backlog the inbox entries to deliver, or the peers with a notification that is due
  * @param failures the failed posts since the last success
  * @param lastError why the last failed post failed

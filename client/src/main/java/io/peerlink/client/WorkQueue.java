@@ -13,6 +13,7 @@ import io.peerlink.protocol.v1.GetQueueRequest;
 import io.peerlink.protocol.v1.JobState;
 import io.peerlink.protocol.v1.ListDeadLettersRequest;
 import io.peerlink.protocol.v1.ListJobsRequest;
+import io.peerlink.protocol.v1.ListScheduledRequest;
 import io.peerlink.protocol.v1.PurgeJobsRequest;
 import io.peerlink.protocol.v1.PurgeJobsResponse;
 import io.peerlink.protocol.v1.QueueSettings;
@@ -138,8 +139,24 @@ public final class WorkQueue {
                         page.getNextAfterSequence() == 0 ? "" : Long.toString(page.getNextAfterSequence())));
     }
 
+    /** Returns one page of all senders' scheduled jobs, oldest first. Paging is as in {@link #deadLetters}. */
+    public CompletableFuture<Page<ScheduledJob>> scheduled(String cursor, int limit) {
+        ListScheduledRequest request = ListScheduledRequest.newBuilder()
+                .setConversation(name)
+                .setAfter(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries()
+                .call(Rpc.LIST_SCHEDULED_JOBS, request)
+                .thenApply(page -> new Page<>(
+                        page.getScheduledList().stream()
+                                .map(job -> new ScheduledJob(job.getSender(), Schedule.of(job)))
+                                .toList(),
+                        page.getCursor()));
+    }
+
     /**
-     * Cancels all ready and delayed jobs, and returns their number like {@link #retry()}. Running jobs and dead letters stay. It enables
+     * Cancels all ready, delayed and scheduled jobs, and returns their number like {@link #retry()}. Running jobs and dead letters stay. It enables
      * {@link ClientBuilder#reportCancellations}.
      */
     public CompletableFuture<Long> purgeWaiting() {

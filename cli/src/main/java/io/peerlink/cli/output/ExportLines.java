@@ -1,10 +1,14 @@
 package io.peerlink.cli.output;
 
 import com.google.gson.JsonObject;
+import io.peerlink.client.GroupInvitation;
 import io.peerlink.client.GroupMember;
 import io.peerlink.client.HistoryMessage;
+import io.peerlink.client.OwnData;
 import io.peerlink.client.Profile;
 import io.peerlink.client.Schedule;
+import io.peerlink.client.TokenInfo;
+import io.peerlink.client.WebhookStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -40,6 +44,35 @@ public final class ExportLines {
 
     public void scheduled(Schedule schedule) {
         write(EventType.SCHEDULED, OutboxViews.schedules(List.of(schedule), OutputFormat.JSON));
+    }
+
+    public void failedSchedule(Schedule schedule) {
+        write(EventType.SCHEDULE_FAILED, OutboxViews.failedSchedules(List.of(schedule)));
+    }
+
+    public void invitation(GroupInvitation invitation) {
+        write(
+                EventType.INVITATION,
+                new Table(
+                        List.of("group", "by", "at"),
+                        List.of(List.of(invitation.group(), invitation.by(), invitation.at()))));
+    }
+
+    public void token(TokenInfo token) {
+        write(EventType.TOKEN, TokenTables.tokens(List.of(token)));
+    }
+
+    public void webhook(WebhookStatus webhook) {
+        write(EventType.WEBHOOK, new Table(List.of("url"), List.of(List.of(webhook.url()))));
+    }
+
+    public void reason(OwnData.Reason reason) {
+        write(
+                EventType.FAILURE_REASON,
+                new Table(
+                        List.of("first_id", "id", "peer", "reason"),
+                        List.of(List.of(
+                                reason.first().toString(), reason.last().toString(), reason.author(), reason.text()))));
     }
 
     public void message(HistoryMessage message) {

@@ -2,9 +2,11 @@ package io.peerlink.cli.output;
 
 import com.google.gson.JsonArray;
 import io.peerlink.cli.output.OutputEvent.Described;
+import io.peerlink.client.MessageId;
 import io.peerlink.client.Notice;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.Schedule;
+import io.peerlink.client.ScheduledJob;
 import io.peerlink.client.admin.Erasure;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,11 @@ import java.util.Optional;
 public final class OutboxViews {
     private OutboxViews() {}
 
+    /** Describes the result of a send. If it repeated an idempotency key, the schedule may have ended. */
     public static OutputEvent scheduled(Schedule schedule) {
+        if (schedule.state() != Schedule.State.SCHEDULED) {
+            return schedule.message().map(id -> sent(schedule.id(), id)).orElseGet(() -> ended(schedule));
+        }
         return new Described(
                 EventType.SCHEDULED,
                 "Scheduled " + schedule.id() + " for " + schedule.dueAt(),
@@ -33,6 +39,13 @@ public final class OutboxViews {
                 .map(error -> failed(schedule.id(), error))
                 .orElseGet(() -> new Described(
                         EventType.SCHEDULE_CANCELLED, "Cancelled schedule " + id, List.of("schedule", id)));
+    }
+
+    private static OutputEvent sent(long schedule, MessageId id) {
+        return new Described(
+                EventType.SCHEDULE_SENT,
+                "Schedule " + schedule + " sent as " + id,
+                List.of("schedule", Long.toString(schedule), "id", id.toString()));
     }
 
     private static OutputEvent failed(long schedule, PeerLinkException error) {
@@ -57,10 +70,39 @@ public final class OutboxViews {
                                 Long.toString(schedule.id()),
                                 schedule.conversation(),
                                 schedule.dueAt(),
-                                format == OutputFormat.JSON
-                                        ? schedule.content().flatMap(Schedule.Content::text)
-                                        : Table.orNotKnown(schedule.content().map(OutboxViews::text))))
+                                text(schedule, format)))
                         .toList());
+    }
+
+    public static Table failedSchedules(List<Schedule> schedules) {
+        return new Table(
+                List.of("schedule", "conversation", "due_at", "code", "reason"),
+                schedules.stream()
+                        .map(schedule -> List.<Object>of(
+                                Long.toString(schedule.id()),
+                                schedule.conversation(),
+                                schedule.dueAt(),
+                                Table.orNotKnown(schedule.failure().map(PeerLinkException::code)),
+                                Table.orNotKnown(schedule.failure().map(PeerLinkException::getMessage))))
+                        .toList());
+    }
+
+    public static Table scheduledJobs(List<ScheduledJob> jobs, OutputFormat format) {
+        return new Table(
+                List.of("sender", "schedule", "due_at", "text"),
+                jobs.stream()
+                        .map(job -> List.of(
+                                job.sender(),
+                                Long.toString(job.schedule().id()),
+                                job.schedule().dueAt(),
+                                text(job.schedule(), format)))
+                        .toList());
+    }
+
+    private static Object text(Schedule schedule, OutputFormat format) {
+        return format == OutputFormat.JSON
+                ? schedule.content().flatMap(Schedule.Content::text)
+                : Table.orNotKnown(schedule.content().map(OutboxViews::text));
     }
 
     private static String text(Schedule.Content content) {
@@ -84,14 +126,7 @@ public final class OutboxViews {
                                     List.of("id", last, "first_id", first, "sender", range.sender())));
         }
         if (notice instanceof Notice.ScheduleSent sent) {
-            return Optional.of(new Described(
-                    EventType.SCHEDULE_SENT,
-                    "Schedule " + sent.schedule() + " sent as " + sent.message(),
-                    List.of(
-                            "schedule",
-                            Long.toString(sent.schedule()),
-                            "id",
-                            sent.message().toString())));
+            return Optional.of(sent(sent.schedule(), sent.message()));
         }
         return notice instanceof Notice.ScheduleFailed failed
                 ? Optional.of(failed(failed.schedule(), failed.error()))

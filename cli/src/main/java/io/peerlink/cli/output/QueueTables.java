@@ -34,7 +34,8 @@ public final class QueueTables {
             "expired_total",
             "oldest_ready_at",
             "cancelled_total",
-            "paused");
+            "paused",
+            "scheduled");
 
     private QueueTables() {}
 
@@ -81,7 +82,8 @@ public final class QueueTables {
                 totals.expired(),
                 Table.orNotKnown(queue.oldestReadyAt()),
                 totals.cancelled(),
-                queue.paused());
+                queue.paused(),
+                queue.scheduled());
     }
 
     /** One row per unfinished job. */

@@ -23,6 +23,7 @@ import io.peerlink.protocol.v1.ErasePeerRequest;
 import io.peerlink.protocol.v1.FreeNameRequest;
 import io.peerlink.protocol.v1.GetErasureRequest;
 import io.peerlink.protocol.v1.GrantBackEndRequest;
+import io.peerlink.protocol.v1.InspectionGrpc;
 import io.peerlink.protocol.v1.ListInvitesRequest;
 import io.peerlink.protocol.v1.ListInvitesResponse;
 import io.peerlink.protocol.v1.LockPeerRequest;
@@ -346,6 +347,11 @@ public final class ClusterAdmin {
         onLeader(leader -> mutate(leader, timeout, router -> router.grantBackEnd(request)));
     }
 
+    /** Returns the calls for any peer's tokens, schedules and webhooks, for the owners of groups, and for the hold after a restore. */
+    public Recovery recovery() {
+        return new Recovery(this);
+    }
+
     /** Returns the progress of an erasure. Fails with UNKNOWN_NAME if none was requested. */
     public Erasure erasure(String peer) {
         GetErasureRequest request = GetErasureRequest.newBuilder().setPeer(peer).build();
@@ -517,6 +523,20 @@ public final class ClusterAdmin {
                 pause();
             }
         }
+    }
+
+    <T> T inspect(Function<InspectionGrpc.InspectionBlockingStub, T> task) {
+        return onLeader(leader -> call(leader, timeout, router -> task.apply(inspection(router))));
+    }
+
+    <T> T repair(Function<InspectionGrpc.InspectionBlockingStub, T> task) {
+        return onLeader(leader -> mutate(leader, timeout, router -> task.apply(inspection(router))));
+    }
+
+    /** Returns a stub with the same credential and deadline. */
+    private static InspectionGrpc.InspectionBlockingStub inspection(AdministrationBlockingStub router) {
+        return InspectionGrpc.newBlockingStub(router.getChannel())
+                .withDeadline(router.getCallOptions().getDeadline());
     }
 
     /** Makes a call that changes state. If there is no response, the outcome is unknown. */

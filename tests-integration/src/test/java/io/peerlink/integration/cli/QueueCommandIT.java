@@ -175,7 +175,11 @@ final class QueueCommandIT {
                 .map(line -> WebResponse.values(
                         JsonParser.parseString(line).getAsJsonObject(), "type", "role", "text", "retracted"))
                 .containsExactly("profile", "membership owner", "scheduled later", "message waiting", "message  true");
-        assertThat(cli.run("una queue purge --waiting drafts")).containsExactly("Cancelled 1 waiting job");
+        assertThat(cli.run("una queue jobs drafts --state scheduled"))
+                .singleElement()
+                .asString()
+                .matches("una 1 .* later");
+        assertThat(cli.run("una queue purge --waiting drafts")).containsExactly("Cancelled 2 waiting jobs");
         assertThat(cli.run("una scheduled cancel 1")).containsExactly("Cancelled schedule 1");
         assertThat(cli.run("una erase --confirm una")).containsExactly("Erased una");
         assertThat(cli.run("una admin erasure una")).singleElement().asString().matches("una (HIDDEN|DELETED) .*");

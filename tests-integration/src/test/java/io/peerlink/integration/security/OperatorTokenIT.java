@@ -23,6 +23,7 @@ import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.RawSession;
 import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
+import io.peerlink.integration.support.TestPeer;
 import io.peerlink.protocol.v1.AdministrationGrpc;
 import io.peerlink.protocol.v1.ClusterGrpc;
 import io.peerlink.protocol.v1.InspectionGrpc;
@@ -55,8 +56,10 @@ final class OperatorTokenIT {
     private static final Identity VIEWER = Identity.generate("viewer");
 
     @RegisterExtension
-    static final TestCluster CLUSTER =
-            TestCluster.ofThree().operatedBy(ANN).with("access { " + OperatorEntry.of(VIEWER, true) + " }");
+    static final TestCluster CLUSTER = TestCluster.ofThree()
+            .operatedBy(ANN)
+            .with("access { " + OperatorEntry.of(VIEWER, true) + " }")
+            .with("webhooks.allow = [\"http://127.0.0.1:1\"]");
 
     private final ClusterAdmin withKey =
             new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, RouterTrust.plainText(), Optional.of(ANN));
@@ -132,6 +135,23 @@ final class OperatorTokenIT {
                             call(connection, withKey.createToken(HOUR).secret(), QueriesGrpc.getListGroupsMethod()))
                     .hasMessageContaining("BAD_TOKEN");
         }
+    }
+
+    @Test
+    void aReadOnlyOperatorSeesOnlyTheOriginOfAWebhook() {
+        ClusterAdmin viewer =
+                new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE, RouterTrust.plainText(), Optional.of(VIEWER));
+        try (TestPeer owner = CLUSTER.peer("hooked")) {
+            owner.client()
+                    .webhook()
+                    .deliverTo("http://127.0.0.1:1/secret?key=secret")
+                    .join();
+        }
+
+        assertThat(List.of(viewer, withKey))
+                .extracting(
+                        admin -> admin.recovery().webhooks("").items().get(0).url())
+                .containsExactly("http://127.0.0.1:1", "http://127.0.0.1:1/secret?key=secret");
     }
 
     @Test

@@ -3,20 +3,26 @@ package io.peerlink.integration.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonParser;
 import io.peerlink.cli.local.LocalRouter;
+import io.peerlink.integration.support.CommandResult;
 import io.peerlink.integration.support.FileSearch;
+import io.peerlink.integration.support.ShellProcess;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebResponse;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Schedules, cancellation, retraction, queue administration and erasure, through a follower. */
 @Tag("parallel")
@@ -81,6 +87,90 @@ final class WebOutboxIT {
                         .expect(202)
                         .text("warning"))
                 .contains("past");
+    }
+
+    @Test
+    void anExportCoversFormerGroupsAndFailureReasons(@TempDir Path home) throws Exception {
+        WebClient ida = web.register("ida");
+        WebClient jon = web.register("jon");
+        jon.post("/v1/groups", "{'name':'past'}").expect(201);
+        ida.post("/v1/groups/past/join", "").expect(204);
+        ida.send("past", "mine").expect(201);
+        jon.send("past", "not mine").expect(201);
+        jon.post(
+                        "/v1/inbox/reject",
+                        "{'reason':'too short','cursor':'"
+                                + jon.get("/v1/inbox").column("items", "cursor").get(0) + "'}")
+                .expect(204);
+        ida.post("/v1/groups/past/leave", "").expect(204);
+        ProcessBuilder export = ShellProcess.prepare(CLUSTER.servers(), home, "export");
+        export.environment().put("PEERLINK_TOKEN", ida.token());
+
+        assertThat(CommandResult.run(export, home, new byte[0])
+                        .assertStatus(0)
+                        .output()
+                        .lines())
+                .map(line -> WebResponse.values(
+                        JsonParser.parseString(line).getAsJsonObject(), "type", "label", "text", "reason"))
+                .containsExactly("profile", "token registration", "message mine", "failure_reason too short");
+    }
+
+    @Test
+    void aRepeatedKeyReportsThatTheScheduleHasEnded() {
+        WebClient kim = web.register("kim");
+        kim.send("kim?delay=1h", "x", "Idempotency-Key", "k").expect(202);
+
+        kim.delete("/v1/conversations/kim/scheduled/1").expect(200);
+
+        assertThat(kim.send("kim?delay=1h", "x", "Idempotency-Key", "k")
+                        .expect(202)
+                        .text("state"))
+                .isEqualTo("CANCELLED");
+    }
+
+    @Test
+    void waitsReportTheFailureWhenTheRecipientIsErased() {
+        WebClient wes = web.register("wes");
+        WebClient gus = web.register("gus");
+        CompletableFuture<WebResponse> delivery = CompletableFuture.supplyAsync(
+                () -> wes.send("gus?wait=delivered", "x"), task -> new Thread(task).start());
+        gus.get("/v1/inbox?wait=30s").expect(200);
+        CompletableFuture<WebResponse> reply = wes.getLater("/v1/conversations/gus/messages/1/reply?wait=30s");
+
+        gus.delete("/v1/me?confirm=gus").expect(202);
+
+        assertThat(List.of(delivery, reply))
+                .extracting(response -> WebResponse.values(response.join().json(), "state", "reason"))
+                .containsOnly("FAILED the recipient was erased");
+    }
+
+    @Test
+    void scheduledJobsAreCountedListedRevokedAndPurged() {
+        WebClient liz = web.register("liz");
+        liz.post("/v1/queues", "{'name':'nightly'}").expect(201);
+        WebResponse leaked = liz.post("/v1/tokens", "");
+        web.as(leaked.text("token")).send("nightly?delay=1h", "forged").expect(202);
+        liz.send("nightly?delay=1h", "report").expect(202);
+        assertThat(liz.get("/v1/queues/nightly").text("scheduled")).isEqualTo("2");
+
+        liz.delete("/v1/tokens/" + leaked.text("id") + "?compromised=true").expect(204);
+
+        assertThat(liz.get("/v1/scheduled?state=failed").column("scheduled", "schedule", "code"))
+                .containsExactly("1 NOT_PERMITTED");
+        assertThat(liz.get("/v1/queues/nightly/scheduled").column("scheduled", "sender", "text"))
+                .containsExactly("liz report");
+        for (String path : List.of("queues/nightly", "peers/liz")) {
+            assertThat(web.get("/v1/cluster/" + path + "/scheduled").column("scheduled", "sender", "to", "text"))
+                    .containsExactly("liz nightly");
+        }
+        WebClient max = web.register("max");
+        max.get("/v1/queues/nightly/scheduled").expect(403, "NOT_A_MEMBER");
+        max.post("/v1/queues/nightly/join", "").expect(204);
+        max.delete("/v1/queues/nightly/jobs").expect(403, "ROLE_TOO_LOW");
+        web.put("/v1/cluster/groups/nightly/owners/max", "").expect(204);
+        assertThat(max.delete("/v1/queues/nightly/jobs").text("count")).isEqualTo("1");
+        assertThat(web.delete("/v1/cluster/peers/liz/scheduled/2").text("state"))
+                .isEqualTo("CANCELLED");
     }
 
     @Test

@@ -22,17 +22,15 @@ import picocli.CommandLine.Spec;
 /** {@code peerlink admin}. */
 @Command(
         name = "admin",
-        header = "Manage registration invites, lock or erase peers, and recover names.",
+        header = "Manage invites and names, and any peer's tokens, schedules and webhooks.",
         description = "For operators (see peerlink operator). A code is shown only once; routers store only its hash.")
-public final class AdminCommand implements Runnable {
+public final class AdminCommand extends RecoveryCommands implements Runnable {
     @Spec
     private @Nullable CommandSpec spec;
 
     @Override
     public void run() {
-        throw new ParameterException(
-                spec().commandLine(),
-                "admin needs a command: invite, invites, revoke, lock, free, assign, grant, erase or erasure");
+        throw new ParameterException(spec().commandLine(), "admin needs a command; see peerlink admin --help");
     }
 
     @Command(header = "Create a single-use registration code.")
@@ -165,7 +163,8 @@ public final class AdminCommand implements Runnable {
         }
     }
 
-    private CommonOptions options() {
+    @Override
+    CommonOptions options() {
         return CommonOptions.of(spec());
     }
 

@@ -41,6 +41,11 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     @Option(names = "--other-cluster", description = "allow a cluster id that differs from the backup's")
     private boolean otherCluster;
 
+    @Option(
+            names = "--hold",
+            description = "hold schedules and webhooks until peerlink admin release; use it on all routers or on none")
+    private boolean hold;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
@@ -51,6 +56,9 @@ final class ClusterRestoreCommand implements Callable<Integer> {
                 config.toString()));
         if (otherCluster) {
             command.add("--other-cluster");
+        }
+        if (hold) {
+            command.add("--hold");
         }
         return new ProcessBuilder(command).inheritIO().start().waitFor();
     }

@@ -2,11 +2,13 @@ package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.output.ExportLines;
 import io.peerlink.cli.output.StandardStreams;
+import io.peerlink.client.ErrorCode;
 import io.peerlink.client.GroupMember;
 import io.peerlink.client.HistoryMessage;
 import io.peerlink.client.HistoryPage;
 import io.peerlink.client.Page;
 import io.peerlink.client.PeerLinkClient;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.QueueInfo;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,9 +29,10 @@ import picocli.CommandLine.Spec;
         name = "export",
         header = "Write your profile, memberships, schedules and history as JSON lines.",
         description = {
-            "Each line has a type: profile, membership, blocked, scheduled or message. A conversation's messages are",
-            "written newest first. The history covers your direct conversations, your current groups, and the jobs that",
-            "you sent to your current queues. Sealed messages are decrypted if this machine has the key.%n",
+            "Each line has a type: profile, membership, blocked, invitation, token, webhook, scheduled, message,",
+            "schedule_failed or failure_reason. A conversation's messages are written newest first. The history covers",
+            "your direct conversations, your current groups, and what you sent to queues and to groups that you have",
+            "left. Sealed messages are decrypted if this machine has the key.%n",
             "  peerlink --id alice export > alice.jsonl"
         })
 public final class ExportCommand implements Callable<Integer> {
@@ -62,6 +65,9 @@ public final class ExportCommand implements Callable<Integer> {
             out.membership("queue", queue, self(task, queue));
         }
         task.await(client.blocked()).forEach(out::blocked);
+        task.await(client.invitations()).forEach(out::invitation);
+        task.await(client.tokens().list()).forEach(out::token);
+        unless(ErrorCode.UNKNOWN_WEBHOOK, task, client.webhook().status()).ifPresent(out::webhook);
         forEach(task, cursor -> client.schedules().list("", cursor, PAGE_SIZE), out::scheduled);
         // A conversation that becomes active moves to the first page, so the list is read before the slow histories.
         Set<String> conversations = new LinkedHashSet<>();
@@ -70,12 +76,50 @@ public final class ExportCommand implements Callable<Integer> {
         for (String conversation : conversations) {
             history(task, conversation, out::message);
         }
-        for (String queue : queues) {
-            history(task, queue, job -> {
-                if (job.from().equals(client.name())) {
-                    out.message(job);
-                }
-            });
+        Set<String> others = new LinkedHashSet<>(queues);
+        boolean upgraded = addFormerGroups(task, others);
+        for (String group : others) {
+            if (conversations.add(group)) {
+                history(task, group, message -> {
+                    if (message.from().equals(client.name())) {
+                        out.message(message);
+                    }
+                });
+            }
+        }
+        if (upgraded) {
+            forEach(task, cursor -> client.schedules().listFailed("", cursor, PAGE_SIZE), out::failedSchedule);
+            for (String conversation : conversations) {
+                forEach(task, cursor -> client.ownData().failureReasons(conversation, cursor, PAGE_SIZE), out::reason);
+            }
+        }
+    }
+
+    /** Returns false, after a warning, if the routers are too old for this list. */
+    private static boolean addFormerGroups(PeerTask task, Set<String> groups) throws InterruptedException {
+        try {
+            forEach(task, cursor -> task.client().ownData().formerGroups(cursor, PAGE_SIZE), groups::add);
+            return true;
+        } catch (PeerLinkException e) {
+            if (e.code() != ErrorCode.UPGRADE_PENDING && e.code() != ErrorCode.PROTOCOL_VIOLATION) {
+                throw e;
+            }
+            System.err.println(
+                    "warning: the export lacks former groups, failed schedules and failure reasons until all routers run version 0.4.0");
+            return false;
+        }
+    }
+
+    /** Returns empty if the call fails with this code. */
+    private static <T> Optional<T> unless(ErrorCode code, PeerTask task, CompletableFuture<T> call)
+            throws InterruptedException {
+        try {
+            return Optional.of(task.await(call));
+        } catch (PeerLinkException e) {
+            if (e.code() != code) {
+                throw e;
+            }
+            return Optional.empty();
         }
     }
 
@@ -100,7 +144,12 @@ public final class ExportCommand implements Callable<Integer> {
             throws InterruptedException {
         long before = 0;
         do {
-            HistoryPage page = task.await(task.client().history(conversation, before, PAGE_SIZE));
+            // A former group is unknown once the messages of the membership are trimmed.
+            HistoryPage page = unless(
+                            ErrorCode.UNKNOWN_CONVERSATION,
+                            task,
+                            task.client().history(conversation, before, PAGE_SIZE))
+                    .orElse(new HistoryPage(List.of(), false));
             List<HistoryMessage> messages = page.messages();
             for (int i = messages.size() - 1; i >= 0; i--) {
                 action.accept(messages.get(i));

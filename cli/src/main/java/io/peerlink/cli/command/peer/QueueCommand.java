@@ -3,6 +3,7 @@ package io.peerlink.cli.command.peer;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.output.EventType;
+import io.peerlink.cli.output.OutboxViews;
 import io.peerlink.cli.output.OutputEvent;
 import io.peerlink.cli.output.QueueTables;
 import io.peerlink.client.JobStatus;
@@ -162,7 +163,8 @@ public final class QueueCommand implements Runnable {
     enum Listed {
         READY,
         DELAYED,
-        LEASED
+        LEASED,
+        SCHEDULED
     }
 
     @Command(header = "List a queue's unfinished jobs, oldest first.")
@@ -172,10 +174,19 @@ public final class QueueCommand implements Runnable {
                             names = "--state",
                             paramLabel = "STATE",
                             defaultValue = "ready",
-                            description = "ready (default), delayed (waiting for a retry) or leased")
+                            description = "ready (default), delayed (waiting for a retry), leased or scheduled")
                     Listed state,
             @Mixin ListOptions list)
             throws Exception {
+        if (state == Listed.SCHEDULED) {
+            return PeerTask.run(
+                    spec(),
+                    task -> list.print(
+                            task,
+                            task.client().queue(name)::scheduled,
+                            jobs -> OutboxViews.scheduledJobs(
+                                    jobs, task.printer().format())));
+        }
         return PeerTask.run(
                 spec(),
                 task -> list.print(
@@ -208,7 +219,8 @@ public final class QueueCommand implements Runnable {
     int purge(
             @Option(
                             names = "--waiting",
-                            description = "cancel all ready and delayed jobs instead; their senders see CANCELLED")
+                            description =
+                                    "cancel all ready, delayed and scheduled jobs instead; their senders see CANCELLED")
                     boolean waiting,
             @Parameters(index = "0", paramLabel = "QUEUE") String name,
             @Parameters(index = "1..*", paramLabel = "ID", description = IDS) @Nullable List<String> ids)

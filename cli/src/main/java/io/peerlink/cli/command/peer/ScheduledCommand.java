@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -31,6 +32,7 @@ public final class ScheduledCommand implements Runnable {
     @Command(name = "ls", header = "List your pending schedules by conversation and due time.")
     int list(
             @Parameters(paramLabel = "PEER|GROUP", arity = "0..1", description = "only this conversation") @Nullable String name,
+            @Option(names = "--failed", description = "list the schedules that failed instead") boolean failed,
             @Mixin ListOptions list)
             throws Exception {
         String conversation = name == null ? "" : name.replaceFirst("^#", "");
@@ -38,8 +40,12 @@ public final class ScheduledCommand implements Runnable {
                 spec(),
                 task -> list.print(
                         task,
-                        (cursor, limit) -> task.client().schedules().list(conversation, cursor, limit),
-                        page -> OutboxViews.schedules(page, task.printer().format())));
+                        (cursor, limit) -> failed
+                                ? task.client().schedules().listFailed(conversation, cursor, limit)
+                                : task.client().schedules().list(conversation, cursor, limit),
+                        page -> failed
+                                ? OutboxViews.failedSchedules(page)
+                                : OutboxViews.schedules(page, task.printer().format())));
     }
 
     @Command(header = "Cancel a schedule. Exits with 4 and the message's id if it was already sent.")

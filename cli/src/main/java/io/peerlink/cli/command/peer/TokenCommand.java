@@ -1,18 +1,15 @@
 package io.peerlink.cli.command.peer;
 
 import io.peerlink.cli.output.OutputFormat;
-import io.peerlink.cli.output.Table;
+import io.peerlink.cli.output.TokenTables;
 import io.peerlink.client.TokenInfo;
 import io.peerlink.client.TokenScope;
 import io.peerlink.client.Tokens;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,7 +27,6 @@ import picocli.CommandLine.Spec;
             "PEERLINK_TOKEN if it is set. Rotating your key revokes all your tokens."
         })
 public final class TokenCommand implements Runnable {
-    private static final List<String> COLUMNS = List.of("id", "scopes", "created_at", "expires_at", "label");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -61,12 +57,7 @@ public final class TokenCommand implements Runnable {
                 // Alone on standard output, so that a script can capture it.
                 task.printer().note(secret);
             } else {
-                task.printer()
-                        .print(new Table(
-                                Stream.concat(Stream.of("token"), COLUMNS.stream())
-                                        .toList(),
-                                List.of(Stream.concat(Stream.<Object>of(secret), row(created.info()).stream())
-                                        .toList())));
+                task.printer().print(TokenTables.created(created));
             }
         });
     }
@@ -75,30 +66,23 @@ public final class TokenCommand implements Runnable {
     int list() throws Exception {
         return PeerTask.run(spec(), task -> {
             List<TokenInfo> tokens = task.await(task.client().tokens().list());
-            task.printer()
-                    .print(new Table(
-                            COLUMNS, tokens.stream().map(TokenCommand::row).toList()));
+            task.printer().print(TokenTables.tokens(tokens));
         });
     }
 
     @Command(header = "Revoke a token and close its sessions.")
-    int revoke(@Parameters(paramLabel = "ID", description = "as token ls shows it") String id) throws Exception {
+    int revoke(
+            @Parameters(paramLabel = "ID", description = "as token ls shows it") String id,
+            @Option(
+                            names = "--compromised",
+                            description = "also pause the webhooks and fail the schedules that it created")
+                    boolean compromised)
+            throws Exception {
         return PeerTask.run(spec(), task -> {
-            task.await(task.client().tokens().revoke(id));
+            Tokens tokens = task.client().tokens();
+            task.await(compromised ? tokens.revokeCompromised(id) : tokens.revoke(id));
             task.printer().note("Revoked");
         });
-    }
-
-    private static List<Object> row(TokenInfo token) {
-        return List.of(
-                token.id(),
-                token.scopes().stream()
-                        .sorted()
-                        .map(scope -> scope.name().toLowerCase(Locale.ROOT))
-                        .collect(Collectors.joining(",")),
-                token.createdAt(),
-                token.expiresAt().<Object>map(time -> time).orElse(Table.NOT_KNOWN),
-                token.label());
     }
 
     private CommandSpec spec() {

@@ -1,0 +1,56 @@
+package io.peerlink.client;
+
+import io.peerlink.client.session.Queries;
+import io.peerlink.client.session.Rpc;
+import io.peerlink.protocol.v1.ListFailureReasonsRequest;
+import io.peerlink.protocol.v1.ListGroupsRequest;
+import java.util.concurrent.CompletableFuture;
+
+/** The queries that complete an export of a peer's data. Obtain an instance from {@link PeerLinkClient#ownData}. Paging is as in {@link Chat}. Thread-safe. */
+public final class OwnData {
+    private final Queries queries;
+
+    OwnData(Queries queries) {
+        this.queries = queries;
+    }
+
+    /**
+     * The reason that a recipient or a worker gave for a failure.
+     *
+     * @param first the first of the consecutive messages that failed for this reason
+     * @param last the last of them
+     * @param author the peer that gave the reason
+     * @param text the reason
+     */
+    public record Reason(MessageId first, MessageId last, String author, String text) {}
+
+    /** Returns one page of the groups and queues with messages that this peer has left at least once. */
+    public CompletableFuture<Page<String>> formerGroups(String cursor, int limit) {
+        ListGroupsRequest request = ListGroupsRequest.newBuilder()
+                .setAfterGroup(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.LIST_FORMER_GROUPS, request)
+                .thenApply(page -> new Page<>(
+                        page.getGroupsList(), page.getMore() ? page.getGroups(page.getGroupsCount() - 1) : ""));
+    }
+
+    /** Returns one page of the reasons that this peer gave in a conversation, and of those for its messages. A page before the last can be empty. */
+    public CompletableFuture<Page<Reason>> failureReasons(String conversation, String cursor, int limit) {
+        ListFailureReasonsRequest request = ListFailureReasonsRequest.newBuilder()
+                .setConversation(conversation)
+                .setAfter(cursor)
+                .setPageSize(Reads.pageSize(limit))
+                .build();
+        return queries.call(Rpc.LIST_FAILURE_REASONS, request)
+                .thenApply(page -> new Page<>(
+                        page.getReasonsList().stream()
+                                .map(reason -> new Reason(
+                                        new MessageId(page.getConversation(), reason.getFromSequence()),
+                                        new MessageId(page.getConversation(), reason.getUpToSequence()),
+                                        reason.getAuthor(),
+                                        reason.getText()))
+                                .toList(),
+                        page.getCursor()));
+    }
+}
