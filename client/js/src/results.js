@@ -86,7 +86,7 @@
 
 /**
  * @typedef {{queue: string, private: boolean, paused: boolean, max_attempts: number, lease_ms: number, backoff_ms: number, members: number,
- *     workers: number, ready: number, delayed: number, scheduled?: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
+ *     workers: number, ready: number, delayed: number, scheduled: number, leased: number, dead: number, sent_total: number, confirmed_total: number,
  *     failed_total: number, expired_total: number, cancelled_total: number, oldest_ready_at: string | null}} QueueInfo
  */
 

@@ -80,7 +80,7 @@ class AccountCalls:
         return await self._transport.request("GET", "/tokens")
 
     async def revoke_token(self, id: str, *, compromised: bool = False) -> None:
-        """Revokes an API token. With `compromised`, it also pauses the webhooks and fails the schedules that the token created."""
+        """Revokes an API token. `compromised` also pauses the webhooks and fails the schedules that the token created."""
         await self._transport.request("DELETE", f"/tokens/{segment(id)}", query={"compromised": "true" if compromised else None})
 
     async def erase(self, *, confirm: str) -> None:

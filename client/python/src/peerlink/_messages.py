@@ -82,7 +82,9 @@ class MessageCalls:
         due = {"at": when.astimezone().isoformat()} if isinstance(when, datetime) else {"delay": duration(when)}
         accepted = await self._submit(to, body, {**due, "ttl": duration(ttl)}, headers, content_type, idempotency_key)
         due_at = datetime.fromisoformat(accepted["due_at"])
-        return Scheduled(accepted["schedule"], accepted["to"], due_at, accepted["state"], accepted.get("id"), accepted.get("reason"))
+        return Scheduled(
+            accepted["schedule"], accepted["to"], due_at, accepted["state"], accepted.get("id"), accepted.get("reason")
+        )
 
     async def request(
         self,

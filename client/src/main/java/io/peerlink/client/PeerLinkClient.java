@@ -141,8 +141,7 @@ public interface PeerLinkClient extends AutoCloseable {
      * means that the recipient will never acknowledge it; its handler may already have started. A running job is aborted, and ends as CANCELLED
      * unless its worker still confirms it. The call is safe to repeat, and enables {@link ClientBuilder#reportCancellations}.
      *
-     * <p>Fails with UNKNOWN_MESSAGE, or with NOT_PERMITTED unless this peer is the sender, or an owner or admin of the group or queue. An admin
-     * that joined after the message may not query its status, and gets only the first page of recipients.
+     * <p>Fails with UNKNOWN_MESSAGE, or with NOT_PERMITTED unless this peer is the sender, or an owner or admin of the group or queue.
      */
     default CompletableFuture<MessageStatus> cancel(MessageId id) {
         throw new UnsupportedOperationException("this implementation cannot cancel messages");

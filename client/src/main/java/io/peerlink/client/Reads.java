@@ -74,12 +74,7 @@ final class Reads {
                 .thenCompose(page -> {
                     MessageId id = new MessageId(page.getConversation(), given.sequence());
                     List<MessageStatus.RecipientStatus> items = new ArrayList<>();
-                    // An admin that joined after the message may withdraw it, but cannot query the further recipients.
                     return addPage(id, statusRequest(id, false), page, items).exceptionally(failure -> {
-                        if (unwrap(failure) instanceof PeerLinkException error
-                                && error.code() == ErrorCode.UNKNOWN_MESSAGE) {
-                            return status(id, page, items);
-                        }
                         throw failedAfter(id + " was withdrawn", failure);
                     });
                 });

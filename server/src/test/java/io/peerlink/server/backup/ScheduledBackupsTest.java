@@ -133,7 +133,7 @@ final class ScheduledBackupsTest {
         Path moved = Files.move(backups.resolve("acme-20300101T030000Z"), backups.resolve("lost-cluster"));
         reinstalled.run();
         assertThat(reinstalled.foreign()).isZero();
-        assertThat(Restore.run(config("n2"), moved, false).position()).isEqualTo(POSITION);
+        assertThat(Restore.run(config("n2"), moved, false, false).position()).isEqualTo(POSITION);
     }
 
     @Test

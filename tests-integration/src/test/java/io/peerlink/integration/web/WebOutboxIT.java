@@ -213,6 +213,12 @@ final class WebOutboxIT {
         WebResponse list = member.get("/v1/conversations");
         assertThat(list.column("conversations", "unread")).containsExactly("0");
         assertThat(list.body()).doesNotContain("hunter2");
+
+        outsider.post("/v1/groups/room/join", "").expect(204);
+        outsider.get(message + "/status?after=member").expect(404, "UNKNOWN_MESSAGE");
+        web.put("/v1/cluster/groups/room/owners/outsider", "").expect(204);
+        assertThat(outsider.get(message + "/status?after=member").column("recipients", "peer"))
+                .containsExactly("owner");
     }
 
     @Test

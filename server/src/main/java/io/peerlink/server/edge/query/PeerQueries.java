@@ -71,11 +71,32 @@ public final class PeerQueries {
                         request.getLackingOnly(),
                         request.getAfterPeer(),
                         Pages.size(request.getPageSize()))
+                .or(() -> continuesWithdrawal(principal, view, conversation, request)
+                        ? view.trace(
+                                conversation,
+                                request.getSequence(),
+                                request.getLackingOnly(),
+                                request.getAfterPeer(),
+                                Pages.size(request.getPageSize()))
+                        : Optional.empty())
                 .or(() -> request.getReportErased()
                         ? statusAfterErasure(view, caller, conversation, request.getSequence())
                         : Optional.empty())
                 .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.UNKNOWN_MESSAGE)));
         return response(conversation, status, request.getReportFailures());
+    }
+
+    /** An admin that joined after a message gets its first page of recipients by cancelling it, and needs the further pages too. */
+    private static boolean continuesWithdrawal(
+            Principal caller, StateView view, String group, GetStatusRequest request) {
+        return !request.getAfterPeer().isEmpty()
+                && caller.has(Scope.MANAGE)
+                && view.groups()
+                        .group(caller.peer(), group)
+                        .flatMap(GroupView.Group::membership)
+                        .filter(own ->
+                                own.role() == StateView.GroupRole.ADMIN || own.role() == StateView.GroupRole.OWNER)
+                        .isPresent();
     }
 
     /** Returns what is known of the sender's message to an erased peer: only the recipient's final state. */
