@@ -66,6 +66,16 @@ final class PeerLinkCliTest {
     }
 
     @Test
+    void benchOnlineNamesTheInvalidOption() {
+        assertThat(errorsOf("bench", "online", "--users", "1")).contains("USAGE --users must be 2 to");
+        assertThat(errorsOf("bench", "online", "--duration", "0s")).contains("USAGE --duration must be 1s to 1h");
+        assertThat(errorsOf("bench", "online", "--rate", "20000", "--duration", "1h"))
+                .contains("hint: lower --rate");
+        assertThat(errorsOf("bench", "online", "--users", "2", "--distribution", "/nonexistent"))
+                .contains("USAGE --distribution /nonexistent must contain bin/peerlink-server");
+    }
+
+    @Test
     void jsonOutputAlsoAppliesToErrors() {
         assertThat(errorsOf("send", "-o", "json", "--id", "no-key-of-this-name", "bob", "hi"))
                 .startsWith("{\"type\":\"error\",\"code\":\"NOT_REGISTERED\",\"message\":\"no key for ")

@@ -10,6 +10,7 @@ import io.peerlink.cli.bench.load.MeshCommand;
 import io.peerlink.cli.bench.load.QueueBenchCommand;
 import io.peerlink.cli.bench.load.ScatterCommand;
 import io.peerlink.cli.bench.load.SendLoadCommand;
+import io.peerlink.cli.bench.online.OnlineCommand;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Spec;
             ScatterCommand.class,
             QueueBenchCommand.class,
             ConversationsBenchCommand.class,
+            OnlineCommand.class,
             FailoverCommand.class,
             RecoveryCommand.class
         })
@@ -41,7 +43,7 @@ public final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 Objects.requireNonNull(spec).commandLine(),
-                "bench needs a command: send, latency, deliver, fanout, mesh, scatter, queue, conversations, failover"
-                        + " or recovery");
+                "bench needs a command: send, latency, deliver, fanout, mesh, scatter, queue, conversations, online,"
+                        + " failover or recovery");
     }
 }

@@ -23,7 +23,8 @@ public final class LocalRouter {
     private final Path log;
     private final Path startScript;
     private final RouterPlacement place;
-    private @Nullable Process process;
+    /** Volatile, so that another thread may call {@link #pid} and {@link #isRunning}. */
+    private volatile @Nullable Process process;
 
     private @Nullable Supplier<List<String>> webUrls;
 

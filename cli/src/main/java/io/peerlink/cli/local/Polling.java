@@ -13,12 +13,18 @@ public final class Polling {
 
     /** Returns true if the condition became true within the limit. */
     public static boolean atMost(Duration limit, BooleanSupplier condition) throws InterruptedException {
+        return atMost(limit, Duration.ofMillis(POLL_MS), condition);
+    }
+
+    /** Polls at another interval, for a condition whose cost would disturb a measurement. */
+    public static boolean atMost(Duration limit, Duration interval, BooleanSupplier condition)
+            throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 return false;
             }
-            Thread.sleep(POLL_MS);
+            Thread.sleep(interval.toMillis());
         }
         return true;
     }

@@ -265,6 +265,29 @@ final class BenchIT {
     }
 
     @Test
+    void onlineUsersLeaveAKilledLeaderAndLoseNothing() {
+        try (ShellProcess bench = start("bench online --users 30 --rate 50 --fault kill --warmup 0s --idle 1s"
+                + " --duration 2s --fault-duration 2s --no-progress --json")) {
+            await("the report or an error")
+                    .atMost(Duration.ofMinutes(4))
+                    .until(() -> !bench.output().isEmpty() || !bench.errors().isEmpty());
+            assertThat(bench.end()).as("%s %s", bench.output(), bench.errors()).isEqualTo(OK);
+            JsonObject figures = figures(bench);
+            assertThat(number(figures, "delivered")).isPositive().isEqualTo(number(figures, "sent"));
+            String leader = figures.get("leader").getAsString();
+            JsonObject killed = figures.getAsJsonObject("routers").getAsJsonObject(leader);
+            assertThat(number(killed, "displaced")).isEqualTo(number(killed, "users_before"));
+            assertThat(number(killed, "users_after")).isZero();
+            assertThat(number(figures, "disconnections")).isPositive();
+            assertThat(number(figures.getAsJsonObject("delays").getAsJsonObject("fault"), "max_us"))
+                    .isPositive();
+            JsonObject phases = figures.getAsJsonObject("phases");
+            assertThat(phases.keySet()).containsExactly("attach", "idle", "load", "fault", "settle");
+            assertThat(number(phases.getAsJsonObject("load"), "routers_cpu_ms")).isPositive();
+        }
+    }
+
+    @Test
     void invalidOptionsReportTheAllowedRange() {
         try (ShellProcess bench = ShellProcess.start(CLUSTER.servers(), data, "bench", "send", "--in-flight", "0")) {
             assertThat(bench.end()).isEqualTo(USAGE);

@@ -159,6 +159,8 @@ final class ArchitectureTest {
                         "io.peerlink.protocol..")
                 .and()
                 .doNotHaveFullyQualifiedName(OPERATIONS)
+                .and()
+                .haveNameNotMatching(".*\\.cli\\.bench\\.user\\.GrpcTransport(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.grpc.."));

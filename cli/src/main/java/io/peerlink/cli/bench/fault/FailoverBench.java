@@ -4,6 +4,7 @@ import io.peerlink.cli.bench.load.LoadBench;
 import io.peerlink.cli.bench.load.LoadMeter;
 import io.peerlink.cli.bench.support.BenchCluster;
 import io.peerlink.cli.bench.support.DiskWatch;
+import io.peerlink.cli.bench.support.Disruption;
 import io.peerlink.cli.bench.support.Ledger;
 import io.peerlink.cli.bench.support.Pacer;
 import io.peerlink.cli.local.LocalCluster;

@@ -9,6 +9,7 @@ import io.peerlink.cli.bench.load.LoadPlot;
 import io.peerlink.cli.bench.load.LoadReport;
 import io.peerlink.cli.bench.support.BenchCluster;
 import io.peerlink.cli.bench.support.BenchEnvironment;
+import io.peerlink.cli.bench.support.Disruption;
 import io.peerlink.cli.bench.support.NamedServers;
 import io.peerlink.cli.bench.support.SyncLatency;
 import io.peerlink.cli.error.CliException;

@@ -1,5 +1,6 @@
 package io.peerlink.cli.bench.load;
 
+import io.peerlink.cli.bench.support.WebClients;
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.RouterTrust;
@@ -7,19 +8,13 @@ import io.peerlink.client.identity.ApiToken;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.net.PemTrustOptions;
 import java.net.URI;
-import java.security.cert.CertificateEncodingException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -47,31 +42,13 @@ final class WebConnector implements AutoCloseable {
         httpOptions = new HttpClientOptions().setDefaultHost(address.getHost()).setDefaultPort(address.getPort());
         WebSocketClientOptions webSocketOptions = new WebSocketClientOptions().setMaxConnections(Integer.MAX_VALUE);
         if (trust instanceof RouterTrust.Authorities authorities) {
-            PemTrustOptions trusted = new PemTrustOptions();
-            authorities.certificates().forEach(certificate -> trusted.addCertValue(pem(certificate)));
+            PemTrustOptions trusted = WebClients.trusting(authorities);
             httpOptions.setSsl(true).setTrustOptions(trusted);
             webSocketOptions.setSsl(true).setTrustOptions(trusted);
         }
-        // Resolve names with the JDK, as the gRPC clients do.
-        System.setProperty("vertx.disableDnsResolver", "true");
-        vertx = Vertx.vertx(new VertxOptions()
-                .setEventLoopPoolSize(1)
-                .setUseDaemonThread(true)
-                .setFileSystemOptions(new FileSystemOptions()
-                        .setClassPathResolvingEnabled(false)
-                        .setFileCachingEnabled(false)));
+        vertx = WebClients.startVertx();
         loop = vertx.getOrCreateContext();
         webSockets = vertx.createWebSocketClient(webSocketOptions);
-    }
-
-    private static Buffer pem(X509Certificate certificate) {
-        try {
-            return Buffer.buffer("-----BEGIN CERTIFICATE-----\n"
-                    + Base64.getMimeEncoder().encodeToString(certificate.getEncoded())
-                    + "\n-----END CERTIFICATE-----\n");
-        } catch (CertificateEncodingException e) {
-            throw new IllegalArgumentException("cannot encode a CA certificate: " + e.getMessage(), e);
-        }
     }
 
     SendChannel http(ApiToken token, String to) throws InterruptedException {

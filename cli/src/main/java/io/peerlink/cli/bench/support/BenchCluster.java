@@ -1,7 +1,9 @@
 package io.peerlink.cli.bench.support;
 
 import io.peerlink.cli.local.LocalCluster;
+import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.Polling;
+import io.peerlink.cli.local.RouterPlacement;
 import io.peerlink.cli.tls.ClusterCertificates;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.RouterTrust;
@@ -9,9 +11,12 @@ import io.peerlink.client.identity.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /** Three routers in a temporary directory. The directory is deleted on close and on Ctrl-C, but not after SIGKILL. */
 public final class BenchCluster implements AutoCloseable {
@@ -34,6 +39,12 @@ public final class BenchCluster implements AutoCloseable {
      * @param tls true to use TLS for clients and between routers
      */
     public BenchCluster(String extraConfig, boolean keep, boolean tls) throws IOException {
+        this(LocalCluster.home(), Map.of(), extraConfig, keep, tls);
+    }
+
+    /** Configures routers from the distribution in {@code home}, with further environment variables. */
+    public BenchCluster(Path home, Map<String, String> environment, String extraConfig, boolean keep, boolean tls)
+            throws IOException {
         this.keep = keep;
         this.directory = Files.createTempDirectory("peerlink-bench-");
         String config = extraConfig;
@@ -43,7 +54,8 @@ public final class BenchCluster implements AutoCloseable {
                     + ClusterCertificates.configuration(directory.resolve("tls").resolve(HOST));
             trust = RouterTrust.authority(created.authority());
         }
-        this.cluster = LocalCluster.prepare(LocalCluster.home(), directory, ROUTERS, config)
+        RouterPlacement place = new RouterPlacement(HOST, List.of(), environment);
+        this.cluster = LocalCluster.prepare(home, directory, Collections.nCopies(ROUTERS, place), config)
                 .trusting(trust);
         // Ctrl-C must not leave router processes or gigabytes of data behind.
         this.cleanUp = new Thread(
@@ -64,6 +76,13 @@ public final class BenchCluster implements AutoCloseable {
             return created;
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot create certificates: " + e.getMessage(), e);
+        }
+    }
+
+    /** Adds HOCON lines under {@code peerlink} for each router, from its next start. They override earlier settings. */
+    public void configure(String config) throws IOException {
+        for (LocalRouter router : cluster.routers()) {
+            Files.writeString(router.config(), "peerlink {\n" + config + "\n}\n", StandardOpenOption.APPEND);
         }
     }
 

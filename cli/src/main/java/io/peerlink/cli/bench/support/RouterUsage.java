@@ -2,6 +2,7 @@ package io.peerlink.cli.bench.support;
 
 import io.peerlink.cli.local.LocalRouter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,11 +19,12 @@ import java.util.stream.Stream;
  */
 public record RouterUsage(String id, long pid, long cpuMs, OptionalLong residentMb) {
     public static RouterUsage of(LocalRouter router) {
-        long cpu = ProcessHandle.of(router.pid())
+        long pid = router.pid();
+        long cpu = ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
                 .map(Duration::toMillis)
                 .orElse(0L);
-        return new RouterUsage(router.id(), router.isRunning() ? router.pid() : 0, cpu, resident(router.pid()));
+        return new RouterUsage(router.id(), router.isRunning() ? pid : 0, cpu, resident(pid));
     }
 
     private static OptionalLong resident(long pid) {
@@ -30,7 +32,7 @@ public record RouterUsage(String id, long pid, long cpuMs, OptionalLong resident
             return lines.filter(line -> line.startsWith("VmRSS:"))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024 / 1_000_000)
                     .findFirst();
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             return OptionalLong.empty();
         }
     }

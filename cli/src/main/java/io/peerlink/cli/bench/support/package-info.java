@@ -1,4 +1,4 @@
-/** The temporary cluster, pacing and resource probes that all benchmarks share. */
+/** The temporary cluster, faults, pacing and resource probes that all benchmarks share. */
 @NullMarked
 package io.peerlink.cli.bench.support;
 

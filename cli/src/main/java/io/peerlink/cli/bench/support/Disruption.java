@@ -1,4 +1,4 @@
-package io.peerlink.cli.bench.fault;
+package io.peerlink.cli.bench.support;
 
 import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
@@ -10,61 +10,61 @@ import java.util.List;
 import java.util.Optional;
 
 /** A fault that is injected into the leader, and reverted after the failover. */
-enum Disruption {
+public enum Disruption {
     /** SIGKILL: the process exits and its ports close. */
     KILL {
         @Override
-        void inject(LocalRouter leader) {
+        public void inject(LocalRouter leader) {
             leader.kill();
         }
 
         @Override
-        void heal(LocalRouter router) {
+        public void heal(LocalRouter router) {
             router.start();
         }
     },
     /** SIGSTOP: the process stops responding, but its connections stay open. It resumes after the failover. */
     PAUSE {
         @Override
-        void inject(LocalRouter leader) throws InterruptedException {
+        public void inject(LocalRouter leader) throws InterruptedException {
             signal("STOP", leader);
         }
 
         @Override
-        void heal(LocalRouter router) throws InterruptedException {
+        public void heal(LocalRouter router) throws InterruptedException {
             signal("CONT", router);
         }
     },
     /** An operator transfers the leadership, and the router keeps running. */
     TRANSFER {
         @Override
-        void inject(LocalRouter leader) {
+        public void inject(LocalRouter leader) {
             new ClusterAdmin(List.of(leader.clientAddress()), TRANSFER_LIMIT).transferLeadership(Optional.empty());
         }
 
         @Override
-        void heal(LocalRouter router) {
+        public void heal(LocalRouter router) {
             // Nothing was broken.
         }
     },
     /** SIGTERM, as for a planned restart: the leader transfers its leadership first. */
     RESTART {
         @Override
-        void inject(LocalRouter leader) {
+        public void inject(LocalRouter leader) {
             leader.stop();
         }
 
         @Override
-        void heal(LocalRouter router) {
+        public void heal(LocalRouter router) {
             router.start();
         }
     };
 
     private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(10);
 
-    abstract void inject(LocalRouter leader) throws InterruptedException;
+    public abstract void inject(LocalRouter leader) throws InterruptedException;
 
-    abstract void heal(LocalRouter router) throws InterruptedException;
+    public abstract void heal(LocalRouter router) throws InterruptedException;
 
     private static void signal(String name, LocalRouter router) throws InterruptedException {
         try {

@@ -1,0 +1,27 @@
+package io.peerlink.cli.bench.online;
+
+import io.peerlink.cli.bench.user.Protocol;
+import io.peerlink.cli.local.LocalRouter;
+import java.time.Duration;
+
+/**
+ * The parameters of a run.
+ *
+ * @param followersOnly true if the users do not know the address of the first leader
+ * @param rate messages per second, of all users together
+ * @param faultTime the length of the fault phase, unless the fault itself takes longer
+ */
+record OnlinePlan(
+        int users,
+        Protocol via,
+        boolean followersOnly,
+        int rate,
+        Fault fault,
+        Duration warmUp,
+        Duration idleTime,
+        Duration loadTime,
+        Duration faultTime) {
+    String addressOf(LocalRouter router) {
+        return via == Protocol.GRPC ? router.clientAddress() : router.webAddress();
+    }
+}

@@ -1,0 +1,7 @@
+package io.peerlink.cli.bench.user;
+
+/** How users reach the routers. */
+public enum Protocol {
+    WEBSOCKET,
+    GRPC
+}
