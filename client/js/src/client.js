@@ -35,6 +35,7 @@ export function connect(options) {
 export class PeerLinkClient {
   #options;
   #connection;
+  /** @type {Outbox} */
   #outbox;
   #tracker;
   #requests;
@@ -95,6 +96,7 @@ export class PeerLinkClient {
         attached: (attached) => this.#onAttached(attached),
         frame: (frame) => this.#onFrame(frame),
         progress: () => this.#outbox.progressed(),
+        isIdle: () => this.#outbox.size === 0,
         detached: () => this.#setState("reconnecting"),
         incarnationLost: () => this.#outbox.forgetIncarnation("the routers no longer know this session"),
         warning: (error) => this.#report(error),

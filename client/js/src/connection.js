@@ -11,6 +11,7 @@ import { backoff } from "./time.js";
  * @property {(attached: Attached) => void} attached
  * @property {(frame: Frame) => void} frame
  * @property {() => void} progress a part of a large frame was sent or received
+ * @property {() => boolean} isIdle whether all requests are settled
  * @property {() => void} detached
  * @property {() => void} incarnationLost
  * @property {(error: PeerLinkError) => void} warning
@@ -53,6 +54,7 @@ export class Connection {
   #urlIndex = 0;
   #failures = 0;
   #liveness;
+  #idlePingMs = 0;
   #pieces = "";
   /** Consecutive WebSockets that failed to open, and what is known about the cause. */
   #unopened = { count: 0, httpWorks: false, reported: false };
@@ -209,6 +211,8 @@ export class Connection {
       return;
     }
     this.#liveness.heard(!frame.pong);
+    const pacing = frame.attached ?? frame.pong;
+    if (pacing) this.#idlePingMs = pacing.idle_ping_ms ?? 0;
     if (frame.attached) this.#onAttached(frame.attached);
     else if (frame.error) this.#onError(fromRouter(frame.error));
     else if (frame.going_away) this.reconnect(unavailable(`the router is going away: ${frame.going_away.reason}`));
@@ -268,7 +272,7 @@ export class Connection {
   #watch() {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
-      const action = this.#liveness.tick(this.#socket?.bufferedAmount ?? 0);
+      const action = this.#liveness.tick(this.#socket?.bufferedAmount ?? 0, this.#listener.isIdle() ? this.#idlePingMs : 0);
       if (action === "dead") {
         this.reconnect(unavailable("the router stopped responding"));
         return;

@@ -19,6 +19,7 @@ export class Liveness {
   #sincePingMs = 0;
   #buffered = 0;
   #busy = false;
+  #awaitsPong = false;
 
   /** @param {import("./options.js").Limits} limits */
   constructor(limits) {
@@ -28,15 +29,17 @@ export class Liveness {
   /** @param {boolean} busy false for a pong */
   heard(busy) {
     this.#silentMs = 0;
+    this.#awaitsPong = false;
     this.#busy ||= busy;
   }
 
   /**
    * Call it once per ping interval.
    * @param {number} buffered the socket's unsent bytes
+   * @param {number} idlePingMs the router's ping interval for idle clients; 0 while requests are unsettled
    * @returns {"dead" | "ping" | "wait"}
    */
-  tick(buffered) {
+  tick(buffered, idlePingMs) {
     const { pingIntervalMs, silenceTimeoutMs } = this.#limits;
     if (buffered < this.#buffered) this.#silentMs = 0;
     this.#buffered = buffered;
@@ -49,13 +52,18 @@ export class Liveness {
       this.#factor = Math.min(PATIENCE_FACTOR_MAX, this.#factor * 2);
       return "dead";
     }
-    this.#silentMs += pingIntervalMs;
     this.#sincePingMs += pingIntervalMs;
+    if (!this.#awaitsPong && this.#sincePingMs < Math.min(idlePingMs, BUSY_PING_INTERVAL_MS)) {
+      this.#busy = false;
+      return "wait";
+    }
+    this.#silentMs += pingIntervalMs;
     // A router that waits for a slow reader reads few frames, so needless pings would delay confirmations and sends.
     const skip = this.#busy && this.#sincePingMs < BUSY_PING_INTERVAL_MS && 2 * pingIntervalMs < silenceTimeoutMs;
     this.#busy = false;
     if (skip) return "wait";
     this.#sincePingMs = 0;
+    this.#awaitsPong = true;
     return "ping";
   }
 }

@@ -25,6 +25,7 @@ import io.peerlink.protocol.v1.Watch;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,6 +107,7 @@ final class LiveStream implements Connection.Events {
         long now = nanoTime.getAsLong();
         this.acker = new CursorAcker(attached.getCursor(), now);
         this.liveness = new LivenessMonitor(ackTimeoutNanos, silenceLimitNanos, now);
+        liveness.setIdlePingNanos(TimeUnit.MILLISECONDS.toNanos(attached.getIdlePingMs()));
         this.unsettledMax = Math.max(1, attached.getUnsettledRequestsMax());
         outbox.limitBodies(attached.getBodyBytesMax());
         outbox.routerSupports(attached.getSupportedFormat());
@@ -320,7 +322,9 @@ final class LiveStream implements Connection.Events {
                                 true),
                         frame.getGoingAway().getLeaderAddress());
             case SIGNAL -> owner.onSignal(frame.getSignal());
-            case PONG -> {}
+            case PONG ->
+                liveness.setIdlePingNanos(
+                        TimeUnit.MILLISECONDS.toNanos(frame.getPong().getIdlePingMs()));
             case CHALLENGE, ATTACHED, KIND_NOT_SET -> LOGGER.debug("unexpected frame {}", frame.getKindCase());
         }
     }

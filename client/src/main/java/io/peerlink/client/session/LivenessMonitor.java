@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * Detects an unresponsive leader by timeout, since a frozen leader keeps its connections open.
  *
  * <p>Silence is measured from the last frame or, if later, from when a request or a Ping became outstanding. An idle
- * session pings only after a full timeout, so that thousands of idle sessions cost a router almost nothing. A leader
+ * session pings only after a full timeout, or after the longer interval that a crowded router sets. A leader
  * that responds to Pings but completes no requests may have lost its majority; the session then probes for another
  * leader and keeps the stream.
  *
@@ -35,6 +35,7 @@ final class LivenessMonitor {
 
     private final long timeoutNanos;
     private final long silenceLimitNanos;
+    private long idlePingNanos;
     private boolean slow;
     private boolean pinged;
     private long pingNanos;
@@ -58,6 +59,11 @@ final class LivenessMonitor {
     static long tickNanos(long timeoutNanos, boolean busy) {
         long part = timeoutNanos / (busy ? 16 : 8);
         return Math.max(5_000_000, Math.min(busy ? 100_000_000 : 250_000_000, part));
+    }
+
+    /** Sets the router's ping interval for idle sessions. */
+    void setIdlePingNanos(long nanos) {
+        idlePingNanos = nanos;
     }
 
     /** Records that outcomes arrived. */
@@ -118,7 +124,7 @@ final class LivenessMonitor {
                 return Verdict.PROBE;
             }
         }
-        boolean pingDue = silent > (pending ? timeoutNanos / 4 : timeoutNanos);
+        boolean pingDue = silent > (pending ? timeoutNanos / 4 : Math.max(timeoutNanos, idlePingNanos));
         return pingDue && !pinged ? Verdict.PING : Verdict.HEALTHY;
     }
 }

@@ -79,4 +79,20 @@ class LivenessMonitorTest {
 
         assertThat(now - lastByte).isEqualTo(TIMEOUT + TICK);
     }
+
+    @Test
+    void idleSessionPingsAtTheRoutersInterval() {
+        liveness.setIdlePingNanos(8_000);
+
+        assertThat(next(0, false)).isEqualTo(Verdict.PING);
+        assertThat(now).isEqualTo(8_100);
+    }
+
+    @Test
+    void routersIntervalDoesNotDelayAPingWhileOutcomesArePending() {
+        liveness.setIdlePingNanos(8_000);
+
+        assertThat(next(0, true)).isEqualTo(Verdict.PING);
+        assertThat(now).isLessThan(TIMEOUT / 2);
+    }
 }

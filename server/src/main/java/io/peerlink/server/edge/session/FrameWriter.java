@@ -35,9 +35,9 @@ final class FrameWriter {
         }
     }
 
-    void pong(Ping ping) {
+    void pong(Ping ping, int idlePingMs) {
         write(RouterFrame.newBuilder()
-                .setPong(Pong.newBuilder().setNonce(ping.getNonce()))
+                .setPong(Pong.newBuilder().setNonce(ping.getNonce()).setIdlePingMs(idlePingMs))
                 .build());
     }
 

@@ -87,7 +87,7 @@ public final class PeerStream implements SessionListener {
                 if (now instanceof StreamState.Open open) {
                     open.session().onFrame(frame);
                 } else if (frame.hasPing() && unattachedPings++ < UNATTACHED_PINGS_MAX) {
-                    writer.pong(frame.getPing());
+                    writer.pong(frame.getPing(), context.sessions().idlePingMs());
                     writer.requestNext();
                 } else {
                     violation("send Hello and Attach before " + frame.getKindCase());
@@ -300,7 +300,7 @@ public final class PeerStream implements SessionListener {
                 .setBodyBytesMax(limits.bodyBytes())
                 .setUnsettledRequestsMax(limits.unsettledRequests())
                 .setTtlMsMax(limits.ttl().toMillis())
-                .setRegistered(registered)
+                .setRegistered(registered).setIdlePingMs(context.sessions().idlePingMs())
                 .setSupportedFormat(Formats.NEWEST)
                 .addAllRouterAddresses(context.members().get())
                 .build();

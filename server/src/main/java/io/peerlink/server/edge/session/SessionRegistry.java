@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  * peer. Concurrent attaches may slightly exceed these limits. Thread-safe.
  */
 public final class SessionRegistry {
-    private final int sessionsMax;
+    private static final int IDLE_PING_MS_MIN = 1_000;
+private static final int IDLE_PING_MS_MAX = 10_000;
+
+private final int sessionsMax;
     private final int perPeerMax;
     private final RandomGenerator random;
     private final AgentLog agents = new AgentLog();
@@ -184,7 +187,10 @@ public final class SessionRegistry {
         end(session -> session.hasExpired(nowMs), Rejection.BAD_TOKEN);
     }
 
-    public int size() {
+    /** Returns the ping interval for idle clients, or 0 for their own. A millisecond per session makes 1,000 pings per second in total. */
+int idlePingMs() { int sessions = size(); return sessions < IDLE_PING_MS_MIN ? 0 : Math.min(sessions, IDLE_PING_MS_MAX); }
+
+public int size() {
         return byToken.size();
     }
 
