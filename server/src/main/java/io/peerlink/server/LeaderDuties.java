@@ -66,13 +66,17 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
         if (current == null) {
             return;
         }
-        if (current.leadership().isServing()) {
-            current.applied().accept(effects);
-        }
+
         for (Effect effect : effects) {
             if (effect instanceof Effect.StateCompared compared) {
                 current.compared().accept(compared);
+            } else if (effect instanceof Effect.AccessEnded ended) {
+                current.sessions().end(ended);
             }
+        }
+        // This wakes pumps and polls, so it follows the revocations.
+        if (current.leadership().isServing()) {
+            current.applied().accept(effects);
         }
     }
 

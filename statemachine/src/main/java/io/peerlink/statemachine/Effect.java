@@ -25,6 +25,18 @@ public sealed interface Effect {
     /** The entry used the queue and left this many jobs available. It is {@code Long.MAX_VALUE} for a deleted queue. */
     record JobsAvailable(String queue, long count) implements Effect {}
 
+    /**
+     * Credentials of the peer became invalid, so the sessions and waiting calls that use them must end.
+     *
+     * @param tokenId the start of the revoked token's hash; empty for all credentials
+     * @param sparedIncarnation the session that continues; 0 for none
+     */
+    record AccessEnded(String peer, ByteString tokenId, long sparedIncarnation, Rejection reason) implements Effect {
+        public static AccessEnded ofPeer(String peer, long sparedIncarnation, Rejection reason) {
+            return new AccessEnded(peer, ByteString.EMPTY, sparedIncarnation, reason);
+        }
+    }
+
     /** The webhook was set, changed or removed. */
     record WebhookChanged(String owner) implements Effect {}
 

@@ -155,11 +155,12 @@ final class ModelTest {
                 outcomes.add(bounded ? new Outcome.Ticked(false) : outcome);
             }
         }
-        // The model has no waits for replies.
+        // The model has no connections and no waits for replies.
         return new ApplyResult(
                 outcomes,
                 result.effects().stream()
-                        .filter(effect -> !(effect instanceof Effect.RequestsAnswered))
+                        .filter(effect ->
+                                !(effect instanceof Effect.RequestsAnswered || effect instanceof Effect.AccessEnded))
                         .toList());
     }
 

@@ -37,6 +37,7 @@ public final class EntryState {
     private final Schedules schedules;
     private final TaskQueue taskQueue;
     private final RunningHash hashes;
+    private final List<Effect> endedAccess = new ArrayList<>();
     private long scanned;
 
     /**
@@ -184,6 +185,10 @@ public final class EntryState {
         return record == null ? NameKind.NAME_KIND_UNSPECIFIED : record.getKind();
     }
 
+    public void report(Effect.AccessEnded ended) {
+        endedAccess.add(ended);
+    }
+
     /** Commits all changes atomically with the log position, and returns the entry's effects. */
     public List<Effect> commit() {
         messages.store(inboxes);
@@ -205,6 +210,7 @@ public final class EntryState {
                         .build());
         List<Effect> effects = new ArrayList<>(inboxes.effects());
         effects.addAll(jobs);
+        effects.addAll(endedAccess);
         effects.addAll(replies.effects());
         effects.addAll(webhooks.effects());
         effects.addAll(hashes.takeComparisons());

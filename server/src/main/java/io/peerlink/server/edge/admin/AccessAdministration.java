@@ -68,12 +68,9 @@ final class AccessAdministration {
         long ttlMs = ttl(request.getTtlMs());
         String peer = name(request.getPeer());
         return changes.lock(new AccessChanges.Invite(hash(request.getCodeHash()), peer, ttlMs, operator))
-                .thenApply(done -> {
-                    context.sessions().end(session -> session.peer().equals(peer), Rejection.WRONG_KEY);
-                    return LockPeerResponse.newBuilder()
-                            .setExpiresAtMs(done.atMs() + ttlMs)
-                            .build();
-                });
+                .thenApply(done -> LockPeerResponse.newBuilder()
+                        .setExpiresAtMs(done.atMs() + ttlMs)
+                        .build());
     }
 
     CompletableFuture<FreeNameResponse> freeName(FreeNameRequest request) {
@@ -93,10 +90,8 @@ final class AccessAdministration {
         }
         ByteString subject =
                 request.getSubject().isEmpty() ? ByteString.EMPTY : JwtIssuers.hashSubject(request.getSubject());
-        return changes.assign(peer, request.getIssuer(), subject).thenApply(done -> {
-            context.sessions().end(session -> session.peer().equals(peer), Rejection.WRONG_KEY);
-            return AssignPeerResponse.getDefaultInstance();
-        });
+        return changes.assign(peer, request.getIssuer(), subject)
+                .thenApply(done -> AssignPeerResponse.getDefaultInstance());
     }
 
     CompletableFuture<ListInvitesResponse> listInvites(ListInvitesRequest request) {

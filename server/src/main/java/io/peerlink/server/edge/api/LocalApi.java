@@ -117,8 +117,8 @@ public final class LocalApi implements ClientApi, BackupApi {
                 context.work());
         this.queries = new QueryHandler(reads, context.queries());
 
-        TokenHandler tokens = new TokenHandler(
-                writes, context.sessions(), context.random(), config.limits().tokensPerPeer());
+        TokenHandler tokens =
+                new TokenHandler(writes, context.random(), config.limits().tokensPerPeer());
         QueueHandler queues = new QueueHandler(writes, polls, queries, context.observer(), context.random());
         bindPeerOperations(
                 new SubmitHandler(
@@ -129,7 +129,7 @@ public final class LocalApi implements ClientApi, BackupApi {
                         context.work(),
                         config.limits().bodyBytes()),
                 new InboxHandler(writes, polls, queries, reads, context.observer(), context.work()),
-                new AccountHandler(config.clusterId(), changes, context.sessions(), context.work()),
+                new AccountHandler(config.clusterId(), changes, context.work()),
                 tokens);
         QueueAdministration queueChanges = new QueueAdministration(writes, queues, reads, context.work());
         OutboxHandler outbox = new OutboxHandler(writes, reads, context.signals(), context.work());
@@ -152,9 +152,7 @@ public final class LocalApi implements ClientApi, BackupApi {
             bindQueueInspection(admin, queueChanges, outbox);
             bindErasures(admin, erasures, cluster.purges()::waitingFor);
             bindApplications(
-                    admin,
-                    new GroupHandler(writes, reads, context.work()),
-                    new BackEndHandler(config, writes, context.sessions()));
+                    admin, new GroupHandler(writes, reads, context.work()), new BackEndHandler(config, writes));
             bindWebhooks(admin, new WebhookHandler(context, writes, reads, cluster.webhooks()));
         }
     }

@@ -17,7 +17,6 @@ import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Outcome;
@@ -33,12 +32,10 @@ public final class BackEndHandler {
 
     private final ServerConfig config;
     private final WritePath writes;
-    private final SessionRegistry sessions;
 
-    public BackEndHandler(ServerConfig config, WritePath writes, SessionRegistry sessions) {
+    public BackEndHandler(ServerConfig config, WritePath writes) {
         this.config = config;
         this.writes = writes;
-        this.sessions = sessions;
     }
 
     /** Grants or revokes for an authenticated operator. */
@@ -78,7 +75,6 @@ public final class BackEndHandler {
                 .submit(writes.batcher(), caller.peer(), ApplicationMapper.eraseUser(caller, issuer, name))
                 .thenApply(done -> {
                     LOGGER.info("erasing peer {} at the request of back end {}", name, caller.peer());
-                    sessions.end(session -> session.peer().equals(name), Rejection.ERASED);
                     return UserResponse.newBuilder().setName(name).build();
                 });
     }

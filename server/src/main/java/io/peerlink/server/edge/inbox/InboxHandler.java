@@ -147,7 +147,7 @@ public final class InboxHandler {
             Permissions.require(caller, Scope.RECEIVE);
         }
         admission.admitAcknowledgement(caller.peer());
-        return verified(caller.peer(), cursor).thenCompose(verified -> advance(caller.peer(), verified, -1));
+        return verified(caller.peer(), cursor).thenCompose(verified -> advance(caller, verified, -1));
     }
 
     private CompletableFuture<InboxCursor> verified(String peer, InboxCursor cursor) {
@@ -161,11 +161,11 @@ public final class InboxHandler {
      * Advances the cursor with as many commands as needed, because each confirms a bounded number of entries. A receipts-only cursor stops
      * before an undelivered message.
      */
-    private CompletableFuture<AcknowledgeResponse> advance(String peer, InboxCursor cursor, long reached) {
+    private CompletableFuture<AcknowledgeResponse> advance(Principal caller, InboxCursor cursor, long reached) {
         return new CommandFuture<>(Outcome.CursorAdvanced.class, mapper::error, "the request is safe to repeat")
-                .submit(batcher, peer, mapper.advanceCursor(peer, cursor.sequence(), cursor.receiptsOnly()))
+                .submit(batcher, caller.peer(), mapper.advanceCursor(caller, cursor.sequence(), cursor.receiptsOnly()))
                 .thenCompose(advanced -> advanced.cursor() < cursor.sequence() && advanced.cursor() > reached
-                        ? advance(peer, cursor, advanced.cursor())
+                        ? advance(caller, cursor, advanced.cursor())
                         : CompletableFuture.completedFuture(AcknowledgeResponse.getDefaultInstance()));
     }
 }

@@ -17,6 +17,7 @@ import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -66,7 +67,7 @@ public final class ErasureHandler {
         return erase(peer, OutboxMapper.eraseSelf(caller)).thenApply(done -> {
             // A client abandons its calls when its session ends, so the caller's session ends after the response.
             timer.schedule(
-                    () -> sessions.end(session -> session.peer().equals(peer), Rejection.ERASED),
+                    () -> sessions.end(Effect.AccessEnded.ofPeer(peer, 0, Rejection.ERASED)),
                     CALLER_GRACE_MS,
                     TimeUnit.MILLISECONDS);
             return EraseSelfResponse.getDefaultInstance();
@@ -95,19 +96,10 @@ public final class ErasureHandler {
                         writes.mapper()::error,
                         "repeat the request; the peer's own credential fails once it is erased")
                 .submit(writes.batcher(), source, erasure)
-                .thenAccept(done -> {
-                    LOGGER.info(
-                            "erasing peer {} at the request of {}",
-                            peer,
-                            command.getOperator().isEmpty() ? "the peer" : "operator " + command.getOperator());
-                    sessions.end(
-                            session -> session.peer().equals(peer) && !isCaller(session, command), Rejection.ERASED);
-                });
-    }
-
-    private static boolean isCaller(Principal session, ErasePeer command) {
-        return session.incarnation() != 0
-                && session.incarnation() == command.getCaller().getIncarnation();
+                .thenAccept(done -> LOGGER.info(
+                        "erasing peer {} at the request of {}",
+                        peer,
+                        command.getOperator().isEmpty() ? "the peer" : "operator " + command.getOperator()));
     }
 
     public static Erasure progress(StateView view, String name, List<String> waitingFor) {

@@ -127,10 +127,11 @@ public final class FrameMapper {
     }
 
     /** Builds a confirmation. If {@code receiptsOnly} is set, the session received no messages and so confirms none. */
-    public Command advanceCursor(String peer, long inboxSequence, boolean receiptsOnly) {
+    public Command advanceCursor(Principal principal, long inboxSequence, boolean receiptsOnly) {
         return Command.newBuilder()
                 .setAdvanceCursor(AdvanceCursor.newBuilder()
-                        .setPeer(peer)
+                        .setPeer(principal.peer())
+                        .setCaller(caller(principal))
                         .setInboxSequence(inboxSequence)
                         .setReceiptsOnly(receiptsOnly))
                 .build();

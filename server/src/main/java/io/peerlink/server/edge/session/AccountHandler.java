@@ -8,7 +8,6 @@ import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Signatures;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.statemachine.Rejection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -19,13 +18,11 @@ public final class AccountHandler {
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("peerlink-rotate-v1");
 
     private final String clusterId;
-    private final SessionRegistry sessions;
     private final Executor work;
     private final AccessChanges changes;
 
-    public AccountHandler(String clusterId, AccessChanges changes, SessionRegistry sessions, Executor work) {
+    public AccountHandler(String clusterId, AccessChanges changes, Executor work) {
         this.clusterId = clusterId;
-        this.sessions = sessions;
         this.work = work;
         this.changes = changes;
     }
@@ -40,12 +37,7 @@ public final class AccountHandler {
         try {
             return CompletableFuture.runAsync(() -> check(peer, token, request), work)
                     .thenCompose(good -> changes.rotate(peer, session.incarnation(), request))
-                    .thenApply(changed -> {
-                        sessions.end(
-                                other -> other.peer().equals(peer) && other.incarnation() != session.incarnation(),
-                                Rejection.WRONG_KEY);
-                        return RotateKeyResponse.getDefaultInstance();
-                    });
+                    .thenApply(changed -> RotateKeyResponse.getDefaultInstance());
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
         }

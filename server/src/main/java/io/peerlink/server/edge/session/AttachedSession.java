@@ -366,7 +366,7 @@ final class AttachedSession implements DeliverySink {
     }
 
     private void submitAck(long sequence) {
-        Command confirmation = mapper.advanceCursor(key.peer(), sequence, receiptsOnly);
+        Command confirmation = mapper.advanceCursor(principal, sequence, receiptsOnly);
         context.batcher().submit(key.peer(), confirmation, new AckOutcome(sequence));
     }
 
@@ -389,7 +389,12 @@ final class AttachedSession implements DeliverySink {
                 }
                 acks.advanced(sequence, advanced.cursor());
             } else if (outcome instanceof Outcome.Refused refused) {
-                sendError(mapper.error(refused.rejection()));
+                switch (refused.rejection()) {
+                    case BAD_TOKEN, WRONG_KEY -> endWith(mapper.error(refused.rejection()));
+                    // A session that erased its own peer must get that response before it ends.
+                    case ERASED -> {}
+                    default -> sendError(mapper.error(refused.rejection()));
+                }
                 acks.ended();
             }
         }

@@ -218,8 +218,21 @@ public final class PeerStream implements SessionListener {
     }
 
     private void onAuthenticated(StreamState.AwaitingLeader waiting, Principal caller) {
-        if (transition(waiting, new StreamState.Attaching(caller))) {
+        // A revocation can be applied after OpenSession but before its outcome arrives, so the stream is indexed first.
+        CredentialHolders.Holder holder = context.sessions().holders().add(caller, this::onAccessEnded);
+        if (transition(waiting, new StreamState.Attaching(caller, holder))) {
             open(caller, waiting.attach());
+        } else {
+            holder.release();
+        }
+    }
+
+    private void onAccessEnded(Rejection reason) {
+        if (state() instanceof StreamState.Open) {
+            end(ErrorMapper.error(reason));
+        } else {
+            // The stream may hold the credential that replaced the revoked one. The next attach decides.
+            goAway("the peer's credentials changed during the attach", Optional.empty());
         }
     }
 
@@ -258,7 +271,8 @@ public final class PeerStream implements SessionListener {
         AttachedSession session = new AttachedSession(
                 context, mapper, writer, before.caller().inSession(opened.incarnation()), this::onClosed);
         SessionKey key = session.key();
-        if (!transition(before, new StreamState.Open(session))) {
+        before.holder().attached(opened.incarnation());
+        if (!transition(before, new StreamState.Open(session, before.holder()))) {
             return;
         }
         attachTimeout.cancel(false);
@@ -300,7 +314,8 @@ public final class PeerStream implements SessionListener {
                 .setBodyBytesMax(limits.bodyBytes())
                 .setUnsettledRequestsMax(limits.unsettledRequests())
                 .setTtlMsMax(limits.ttl().toMillis())
-                .setRegistered(registered).setIdlePingMs(context.sessions().idlePingMs())
+                .setRegistered(registered)
+                .setIdlePingMs(context.sessions().idlePingMs())
                 .setSupportedFormat(Formats.NEWEST)
                 .addAllRouterAddresses(context.members().get())
                 .build();
@@ -396,7 +411,10 @@ public final class PeerStream implements SessionListener {
         }
         attachTimeout.cancel(false);
         context.leadership().forget(onDecided);
-        if (before instanceof StreamState.Open open) {
+        if (before instanceof StreamState.Attaching attaching) {
+            attaching.holder().release();
+        } else if (before instanceof StreamState.Open open) {
+            open.holder().release();
             open.session().close();
             context.sessions().remove(open.session().key(), open.session().token(), this);
         }

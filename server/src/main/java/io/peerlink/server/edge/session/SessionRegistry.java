@@ -8,15 +8,14 @@ import io.peerlink.server.edge.auth.AttachProof;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.Effect;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,17 +25,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionRegistry {
     private static final int IDLE_PING_MS_MIN = 1_000;
-private static final int IDLE_PING_MS_MAX = 10_000;
+    private static final int IDLE_PING_MS_MAX = 10_000;
 
-private final int sessionsMax;
+    private final int sessionsMax;
     private final int perPeerMax;
     private final RandomGenerator random;
     private final AgentLog agents = new AgentLog();
+    private final CredentialHolders holders = new CredentialHolders();
     private final AtomicLong turns = new AtomicLong();
     private final ConcurrentHashMap<String, PeerStream> byToken = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SessionKey, PeerStream> byKey = new ConcurrentHashMap<>();
     /** Long polls that are waiting. They count as sessions and end for the same reasons. */
-    private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
+    private final Map<CredentialHolders.Holder, CompletableFuture<?>> polls = new ConcurrentHashMap<>();
     /** The number of sessions and polls per peer. */
     private final ConcurrentHashMap<String, Integer> byPeer = new ConcurrentHashMap<>();
 
@@ -56,8 +56,6 @@ private final int sessionsMax;
         }
     }
 
-    private record Poll(Principal caller, CompletableFuture<?> result) {}
-
     /** @param random generates session tokens; must be thread-safe and cryptographically secure */
     public SessionRegistry(Limits limits, RandomGenerator random) {
         this.sessionsMax = limits.sessions();
@@ -67,6 +65,10 @@ private final int sessionsMax;
 
     AgentLog agents() {
         return agents;
+    }
+
+    CredentialHolders holders() {
+        return holders;
     }
 
     boolean hasRoom() {
@@ -122,11 +124,13 @@ private final int sessionsMax;
         if (!hasRoomFor(caller.peer())) {
             throw new RouterException(tooMany());
         }
-        Poll poll = new Poll(caller, result);
-        polls.add(poll);
+        CredentialHolders.Holder holder = holders.add(
+                caller, reason -> result.completeExceptionally(new RouterException(ErrorMapper.error(reason))));
+        polls.put(holder, result);
         byPeer.merge(caller.peer(), 1, Integer::sum);
         result.whenComplete((response, failure) -> {
-            polls.remove(poll);
+            holder.release();
+            polls.remove(holder);
             release(caller.peer());
         });
     }
@@ -168,36 +172,30 @@ private final int sessionsMax;
         return stream == null ? Optional.empty() : stream.principal();
     }
 
-    /** Ends the sessions that match. */
-    public void end(Predicate<Principal> matches, Rejection reason) {
-        byToken.values().forEach(stream -> {
-            if (stream.principal().filter(matches).isPresent()) {
-                stream.end(ErrorMapper.error(reason));
-            }
-        });
-        polls.forEach(poll -> {
-            if (matches.test(poll.caller())) {
-                poll.result().completeExceptionally(new RouterException(ErrorMapper.error(reason)));
-            }
-        });
+    /** Ends the sessions and polls that lost their credential. Does not block, so the apply thread may call it. */
+    public void end(Effect.AccessEnded ended) {
+        holders.end(ended);
     }
 
     /** Ends the sessions whose API token or JWT has expired. */
     public void endExpired(long nowMs) {
-        end(session -> session.hasExpired(nowMs), Rejection.BAD_TOKEN);
+        holders.endExpired(nowMs);
     }
 
     /** Returns the ping interval for idle clients, or 0 for their own. A millisecond per session makes 1,000 pings per second in total. */
-int idlePingMs() { int sessions = size(); return sessions < IDLE_PING_MS_MIN ? 0 : Math.min(sessions, IDLE_PING_MS_MAX); }
+    int idlePingMs() {
+        int sessions = size();
+        return sessions < IDLE_PING_MS_MIN ? 0 : Math.min(sessions, IDLE_PING_MS_MAX);
+    }
 
-public int size() {
+    public int size() {
         return byToken.size();
     }
 
     /** Sends GoingAway to all sessions, and fails all polls with {@code NOT_LEADER}. */
     public void goAway(String reason, Optional<String> leaderAddress) {
         List.copyOf(byToken.values()).forEach(stream -> stream.goAway(reason, leaderAddress));
-        polls.forEach(
-                poll -> poll.result().completeExceptionally(new RouterException(ErrorMapper.notLeader(leaderAddress))));
+        polls.values()
+                .forEach(poll -> poll.completeExceptionally(new RouterException(ErrorMapper.notLeader(leaderAddress))));
     }
 }

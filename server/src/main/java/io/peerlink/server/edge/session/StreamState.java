@@ -19,10 +19,10 @@ sealed interface StreamState {
     record AwaitingLeader(String name, Attach attach) implements StreamState {}
 
     /** The session is being opened through the log. */
-    record Attaching(Principal caller) implements StreamState {}
+    record Attaching(Principal caller, CredentialHolders.Holder holder) implements StreamState {}
 
     /** The session is attached. */
-    record Open(AttachedSession session) implements StreamState {}
+    record Open(AttachedSession session, CredentialHolders.Holder holder) implements StreamState {}
 
     /** The stream has ended, for any reason. */
     record Ended() implements StreamState {}

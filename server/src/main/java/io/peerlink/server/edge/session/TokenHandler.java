@@ -40,15 +40,13 @@ public final class TokenHandler {
     private static final int RANDOM_KEY_LENGTH_MIN = 22;
 
     private final CommandBatcher batcher;
-    private final SessionRegistry sessions;
     private final RandomGenerator random;
     private final int tokensPerPeer;
     private final FrameMapper mapper;
     private final UnaryAdmission admission;
 
-    public TokenHandler(WritePath writes, SessionRegistry sessions, RandomGenerator random, int tokensPerPeer) {
+    public TokenHandler(WritePath writes, RandomGenerator random, int tokensPerPeer) {
         this.batcher = writes.batcher();
-        this.sessions = sessions;
         this.random = random;
         this.tokensPerPeer = tokensPerPeer;
         this.mapper = writes.mapper();
@@ -132,10 +130,6 @@ public final class TokenHandler {
                 .thenApply(revoked -> {
                     // After a restore, operators repeat the revocations that the log shows.
                     LOGGER.info("revoked token {} of peer {}", ApiTokens.id(id), peer);
-                    sessions.end(
-                            session -> session.peer().equals(peer)
-                                    && session.tokenHash().startsWith(id),
-                            Rejection.BAD_TOKEN);
                     return RevokeTokenResponse.getDefaultInstance();
                 });
     }

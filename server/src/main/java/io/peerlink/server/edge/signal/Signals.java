@@ -42,6 +42,9 @@ public final class Signals {
     /** Watched peers with a change that the applied state may not show before the next sweep. */
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
+    /** Watchers that dropped a signal, until they can catch up. */
+    private final Set<Watcher> behind = ConcurrentHashMap.newKeySet();
+
     private final AtomicBoolean publishing = new AtomicBoolean();
 
     /**
@@ -113,7 +116,7 @@ public final class Signals {
         for (Watcher watcher : byOwner.getOrDefault(peer, Set.of())) {
             if (!watcher.equals(source) && watcher.selection.getOwnActivity()) {
                 signals = signals == null ? ActivityMapper.signals(peer, command, runs) : signals;
-                signals.forEach(watcher::offer);
+                signals.forEach(signal -> offer(watcher, signal));
             }
         }
     }
@@ -130,7 +133,7 @@ public final class Signals {
                     && !peer.equals(typist)
                     && view.chat().showsPresence(typist, peer)
                     && !view.isBlocked(peer, typist)) {
-                watchers.forEach(watcher -> watcher.offer(signal));
+                watchers.forEach(watcher -> offer(watcher, signal));
             }
         }
     }
@@ -142,7 +145,7 @@ public final class Signals {
                 .build();
         byOwner.getOrDefault(worker, Set.of()).stream()
                 .filter(watcher -> watcher.selection.getCancelledJobs())
-                .forEach(watcher -> watcher.offer(signal));
+                .forEach(watcher -> offer(watcher, signal));
     }
 
     /** Takes peers offline and starts to publish the changes. Does not block. */
@@ -170,17 +173,30 @@ public final class Signals {
                 changing.remove(peer);
                 changed.add(peer);
             }
-            byOwner.values()
-                    .forEach(watchers ->
-                            watchers.stream().filter(Watcher::takeMissed).forEach(this::catchUp));
+            for (Watcher watcher : List.copyOf(behind)) {
+                if (watcher.isWritable() && behind.remove(watcher)) {
+                    catchUp(watcher);
+                }
+            }
         } finally {
             publishing.set(false);
         }
     }
 
+    private boolean offer(Watcher watcher, Signal signal) {
+        if (watcher.offer(signal)) {
+            return true;
+        }
+        behind.add(watcher);
+        if (watcher.closed) {
+            behind.remove(watcher);
+        }
+        return false;
+    }
+
     private void catchUp(Watcher watcher) {
         watcher.selection.getPresenceOfList().forEach(peer -> report(watcher, peer));
-        watcher.offer(Watcher.WATCHING);
+        offer(watcher, Watcher.WATCHING);
     }
 
     /** Sends a peer's presence if it has changed. The lock keeps a watcher's reports in order, and no event loop acquires it. */
@@ -188,13 +204,14 @@ public final class Signals {
         synchronized (watcher) {
             Presence now = reads.read(view -> presence(view, watcher.peer(), peer));
             if (!now.equals(watcher.reported.get(peer))
-                    && watcher.offer(Signal.newBuilder().setPresence(now).build())) {
+                    && offer(watcher, Signal.newBuilder().setPresence(now).build())) {
                 watcher.reported.put(peer, now);
             }
         }
     }
 
     private void remove(Watcher watcher) {
+        behind.remove(watcher);
         remove(byOwner, watcher.peer(), watcher);
         watcher.selection.getPresenceOfList().forEach(peer -> remove(byWatched, peer, watcher));
     }

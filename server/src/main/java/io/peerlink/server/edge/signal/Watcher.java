@@ -6,7 +6,6 @@ import io.peerlink.protocol.v1.Watch;
 import io.peerlink.protocol.v1.Watching;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -23,7 +22,6 @@ public final class Watcher {
     private final String peer;
     private final BooleanSupplier writable;
     private final Consumer<Signal> stream;
-    private final AtomicBoolean missed = new AtomicBoolean();
 
     /** The last presence written for each watched peer, so that a hidden peer's changes do not show as repeats. */
     final Map<String, Presence> reported = new ConcurrentHashMap<>();
@@ -44,15 +42,14 @@ public final class Watcher {
     /** Returns false if the signal was dropped. */
     boolean offer(Signal signal) {
         if (!writable.getAsBoolean()) {
-            missed.set(true);
+
             return false;
         }
         stream.accept(signal);
         return true;
     }
 
-    /** Returns true if signals were dropped and the stream is writable again, once for each such period. */
-    boolean takeMissed() {
-        return missed.get() && writable.getAsBoolean() && missed.compareAndSet(true, false);
+    boolean isWritable() {
+        return writable.getAsBoolean();
     }
 }

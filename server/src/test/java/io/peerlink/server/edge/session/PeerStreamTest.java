@@ -14,6 +14,7 @@ import io.peerlink.protocol.v1.Hello;
 import io.peerlink.protocol.v1.Ping;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.server.edge.auth.AttachProof;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import java.net.InetSocketAddress;
@@ -22,6 +23,8 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -293,5 +296,33 @@ final class PeerStreamTest extends EdgeFixture {
 
         assertThat(client.sent).extracting(RouterFrame::getKindCase).containsExactly(RouterFrame.KindCase.ERROR);
         assertThat(errors().get(0).getCode()).isEqualTo(ErrorCode.NOT_LEADER);
+    }
+
+    @Test
+    void revocationBeforeTheOutcomeOfTheAttachEndsTheStream() throws Exception {
+        attachToALeader();
+
+        context.sessions().end(Effect.AccessEnded.ofPeer("alice", 0, Rejection.WRONG_KEY));
+        log.answer(new Outcome.Registered(true), new Outcome.SessionOpened(3, 0, 0, 0, 0));
+        awaitReplies();
+
+        assertThat(client.sent)
+                .extracting(RouterFrame::getKindCase)
+                .containsExactly(RouterFrame.KindCase.CHALLENGE, RouterFrame.KindCase.GOING_AWAY);
+        assertThat(context.sessions().size()).isZero();
+    }
+
+    @Test
+    void idlePingIntervalGrowsWithTheSessions() {
+        Map<Integer, Integer> intervals = new HashMap<>();
+        for (int count = 1; count <= 11_000; count++) {
+            context.sessions().add(new SessionRegistry.SessionKey("user-" + count, 1), stream);
+            intervals.put(count, context.sessions().idlePingMs());
+        }
+        stream.onFrame(
+                ClientFrame.newBuilder().setPing(Ping.getDefaultInstance()).build());
+
+        assertThat(intervals).containsAllEntriesOf(Map.of(999, 0, 1_000, 1_000, 9_000, 9_000, 11_000, 10_000));
+        assertThat(client.sent.get(0).getPong().getIdlePingMs()).isEqualTo(10_000);
     }
 }

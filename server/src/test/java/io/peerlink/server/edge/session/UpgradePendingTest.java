@@ -110,8 +110,8 @@ final class UpgradePendingTest extends EdgeFixture {
         leadership.gained(1);
         appliedFormat.set(Formats.SESSION_DELIVERY);
         Principal bob = Principal.ofKey("bob").inSession(1);
-        TokenHandler tokens = new TokenHandler(
-                writes, context.sessions(), context.random(), config.limits().tokensPerPeer());
+        TokenHandler tokens =
+                new TokenHandler(writes, context.random(), config.limits().tokensPerPeer());
 
         assertThat(List.<ThrowingCallable>of(
                         () -> tokens.register(

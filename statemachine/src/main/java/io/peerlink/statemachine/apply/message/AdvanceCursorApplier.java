@@ -6,6 +6,7 @@ import io.peerlink.state.v1.ReceiptKind;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
+import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
@@ -35,7 +36,10 @@ public final class AdvanceCursorApplier {
     }
 
     public Outcome apply(AdvanceCursor command) {
-        return advance(command, state.entry().reached(Formats.VERSION_0_4));
+        boolean current = state.entry().reached(Formats.VERSION_0_4);
+        Rejection refusal =
+                current && command.hasCaller() ? Callers.confirmationRefusal(state, command.getCaller()) : null;
+        return refusal == null ? advance(command, current) : new Outcome.Refused(refusal);
     }
 
     /** Drops the receipts and notices up to this sequence, or up to the first pending message. */

@@ -8,6 +8,7 @@ import io.peerlink.log.v1.RotateKey;
 import io.peerlink.state.v1.InviteRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.message.ScheduleRevocation;
@@ -42,6 +43,7 @@ public final class AccessApplier {
         if (callerSession != null) {
             callerSession.openedWith(changes);
         }
+        state.report(Effect.AccessEnded.ofPeer(command.getPeer(), command.getIncarnation(), Rejection.WRONG_KEY));
         return accessChanged();
     }
 
@@ -77,6 +79,7 @@ public final class AccessApplier {
         }
         state.invites().remove(state.peers().lock(command.getPeer(), command.getInvite()));
         new ScheduleRevocation(state).ofName(command.getPeer());
+        state.report(Effect.AccessEnded.ofPeer(command.getPeer(), 0, Rejection.WRONG_KEY));
         return add(
                 command.getInvite(),
                 InviteRecord.newBuilder()

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.apply.peer;
 import io.peerlink.log.v1.AssignPeer;
 import io.peerlink.log.v1.FreeName;
 import io.peerlink.state.v1.NameKind;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -56,6 +57,7 @@ public final class NameRecoveryApplier {
         }
         state.invites().remove(state.peers().assign(name, command.getIssuer(), command.getSubject()));
         new ScheduleRevocation(state).ofName(name);
+        state.report(Effect.AccessEnded.ofPeer(name, 0, Rejection.WRONG_KEY));
         return new Outcome.AccessChanged(state.clockMs());
     }
 }

@@ -6,6 +6,7 @@ import io.peerlink.log.v1.CreateToken;
 import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.log.v1.RevokeToken;
 import io.peerlink.log.v1.TokenGrant;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -76,6 +77,7 @@ public final class TokenApplier {
             return new Outcome.Refused(Rejection.UNKNOWN_TOKEN);
         }
         state.tokens().removeIf(peer, token -> token.hash().startsWith(command.getId()));
+        state.report(new Effect.AccessEnded(peer, command.getId(), 0, Rejection.BAD_TOKEN));
         if ((byOperator || command.getCompromised()) && state.entry().reached(Formats.VERSION_0_4)) {
             endAuthority(peer, Tokens.id(command.getId()));
         }

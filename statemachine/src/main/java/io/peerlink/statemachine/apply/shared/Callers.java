@@ -49,4 +49,17 @@ public final class Callers {
         PeerRecord peer = state.peers().find(caller.getPeer());
         return peer == null || peer.getKeyChanges() != session.keyChanges() ? Rejection.WRONG_KEY : null;
     }
+
+    /** Like {@link #refusal}, but accepts a deleted incarnation of a peer with a key. A session that only receives outlives its incarnation. */
+    public static @Nullable Rejection confirmationRefusal(EntryState state, Caller caller) {
+        PeerRecord peer = state.peers().findActive(caller.getPeer());
+        if (peer == null) {
+            return Rejection.ERASED;
+        }
+        if (caller.hasJwt() || !caller.getToken().isEmpty()) {
+            return refusal(state, caller);
+        }
+        boolean replaced = peer.getKeyChanges() != 0 && refusal(state, caller) == Rejection.WRONG_KEY;
+        return replaced || peer.getPublicKey().isEmpty() ? Rejection.WRONG_KEY : null;
+    }
 }

@@ -5,6 +5,7 @@ import io.peerlink.state.v1.ErasurePhase;
 import io.peerlink.state.v1.ErasureRecord;
 import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.ProfileRecord;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.Rejection;
@@ -42,15 +43,20 @@ public final class ErasureApplier {
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
-        return erase(peer, command.getPurgeNow());
+        return erase(peer, command.getPurgeNow(), command.getCaller().getIncarnation());
     }
 
     /** Starts the erasure of a registered peer, or expedites its purge. Repeating an erasure from before log format 15 also erases its failure reasons. */
     public Outcome erase(String peer, boolean purgeNow) {
+        return erase(peer, purgeNow, 0);
+    }
+
+    private Outcome erase(String peer, boolean purgeNow, long callerIncarnation) {
         ErasureRecord erasure = state.transaction().get(Tables.ERASURES, KeyCodec.name(peer));
         if (erasure == null) {
             state.invites().remove(state.peers().erase(peer));
             state.inboxes().of(peer).close();
+            state.report(Effect.AccessEnded.ofPeer(peer, callerIncarnation, Rejection.ERASED));
             Directory.replace(state.transaction(), peer, ProfileRecord.getDefaultInstance());
             store(
                     peer,

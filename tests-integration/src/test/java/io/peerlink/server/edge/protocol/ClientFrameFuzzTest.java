@@ -78,7 +78,8 @@ final class ClientFrameFuzzTest {
             }
             case REQUESTS -> requests(frame.getRequests());
             case CURSOR_ACK ->
-                List.of(mapper.advanceCursor("alice", frame.getCursorAck().getInboxSequence(), false));
+                List.of(mapper.advanceCursor(
+                        Principal.ofKey("alice"), frame.getCursorAck().getInboxSequence(), false));
             case DETACH ->
                 frame.getDetach().getForgetIncarnation() ? List.of(mapper.closeSession("alice", 1)) : List.of();
             case HELLO, SUBSCRIBE, CREDIT, PING, WATCH, KIND_NOT_SET -> List.of();
