@@ -23,6 +23,7 @@ final class ErrorMapperTest {
                         .replaceFirst("^(QUEUE|SHARE)_", "INBOX_")
                         .replaceFirst("^NAME_.*", "NAME_TAKEN")
                         .replaceFirst("^NOT_(THE_SENDER|A_BACK_END)$", "NOT_PERMITTED")
+                        .replaceFirst("^SCHEDULE_(REVOKED|CANCELLED)$", "NOT_PERMITTED")
                         .replace("SCHEDULE_BYTES_FULL", "TOO_MANY_SCHEDULES")
                         .replace("ERASED", "WRONG_KEY")
                         .replace("OTHER_SUBJECT", "BAD_TOKEN"));
