@@ -48,6 +48,9 @@ resources:
   requests: {cpu: "1", memory: 1536Mi}
   limits: {memory: 1536Mi}
 
+# PEERLINK_MEMORY, such as 3Gi, for routers with thousands of sessions. Set the same amount in resources.
+memory: ""
+
 # More options for the routers' JVM.
 javaOptions: ""
 

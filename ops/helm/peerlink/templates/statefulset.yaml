@@ -77,6 +77,10 @@ spec:
             # A restarted pod has a new address. The JVM and gRPC would each cache the old one for 30 s.
             - name: PEERLINK_JAVA_OPTS
               value: {{ print "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 -Dnetworkaddress.cache.ttl=2 " .Values.javaOptions | trim | quote }}
+            {{- with .Values.memory }}
+            - name: PEERLINK_MEMORY
+              value: {{ quote . }}
+            {{- end }}
           ports:
             - {name: client, containerPort: 7401}
             - {name: raft, containerPort: 7411}

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import io.peerlink.statemachine.MemoryBudget;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -52,6 +53,7 @@ public final class ConfigLoader {
             "PEERLINK_LOCAL_CLUSTER",
             "PEERLINK_LOG_FORMAT",
             "PEERLINK_LOGBACK",
+            "PEERLINK_MEMORY",
             "PEERLINK_STARTED_BY",
             "PEERLINK_SERVERS",
             "PEERLINK_CA",
@@ -198,8 +200,13 @@ public final class ConfigLoader {
     private static Config defaults() {
         try (Reader reader =
                 new InputStreamReader(ConfigLoader.class.getResourceAsStream(DEFAULTS), StandardCharsets.UTF_8)) {
-            return ConfigFactory.parseReader(
+            Config documented = ConfigFactory.parseReader(
                     reader, ConfigParseOptions.defaults().setOriginDescription(BUILT_IN));
+            String key = ROOT + ".limits.sessions";
+            return documented.withValue(
+                    key,
+                    ConfigValueFactory.fromAnyRef(MemoryBudget.scale(documented.getLong(key)))
+                            .withOrigin(documented.getValue(key).origin()));
         } catch (java.io.IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -79,7 +79,7 @@ public final class Doctor {
                     "memory",
                     "raft.waiting-bytes allows " + waiting / 1_000_000
                             + " MB of queued commands, over a quarter of the heap",
-                    "lower raft.waiting-bytes, or increase the heap (PEERLINK_JAVA_OPTS=-Xmx...)");
+                    "lower raft.waiting-bytes, or increase the heap (PEERLINK_MEMORY)");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.store;
 
+import io.peerlink.statemachine.MemoryBudget;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Properties;
@@ -31,7 +32,7 @@ final class RocksSettings implements AutoCloseable {
     private final ColumnFamilyOptions rewritten;
 
     RocksSettings() {
-        LRUCache cache = new LRUCache(32 * MIB, CACHE_SHARD_BITS, false, INDEX_SHARE);
+        LRUCache cache = new LRUCache(MemoryBudget.scale(32 * MIB), CACHE_SHARD_BITS, false, INDEX_SHARE);
         handles.push(cache);
         BloomFilter filter = new BloomFilter(10);
         handles.push(filter);

@@ -1,6 +1,7 @@
 package io.peerlink.statemachine.store;
 
 import com.google.protobuf.MessageLite;
+import io.peerlink.statemachine.MemoryBudget;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -23,12 +24,12 @@ final class RowCache {
     RowCache() {
         for (ColumnFamily family : ColumnFamily.values()) {
             if (budget(family) > 0) {
-                tables.put(family, new CachedTable(budget(family)));
+                tables.put(family, new CachedTable(MemoryBudget.scale(budget(family))));
             }
         }
     }
 
-    /** A MiB holds about 3,000 rows. Apply rarely reads the other tables by key. The total is 36 MiB. */
+    /** A MiB holds about 3,000 rows. Apply rarely reads the other tables by key. The total is 36 MiB with the default memory. */
     private static int budget(ColumnFamily family) {
         return switch (family) {
             case CONVERSATIONS -> 10 * MIB;
@@ -42,7 +43,7 @@ final class RowCache {
         private final Map<RowKey, MessageLite> rows = new LinkedHashMap<>(16, 0.75f, true);
         private long bytesLeft;
 
-        private CachedTable(int budget) {
+        private CachedTable(long budget) {
             this.bytesLeft = budget;
         }
 

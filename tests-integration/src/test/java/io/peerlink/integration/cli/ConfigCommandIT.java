@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code peerlink config} passes on the output and exit status of {@code peerlink-server}. */
 @Tag("parallel")
@@ -24,12 +27,17 @@ final class ConfigCommandIT {
     private record Ended(int status, List<String> lines) {}
 
     private Ended config(String... arguments) throws IOException, InterruptedException {
+        return config(Map.of("PEERLINK_LIMITS_SESSIONS", "12"), arguments);
+    }
+
+    private Ended config(Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
                 List.of(Distribution.home().resolve("bin/peerlink").toString(), "config"));
         command.addAll(List.of(arguments));
         Path output = scratch.resolve("output");
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("PEERLINK_LIMITS_SESSIONS", "12");
+        builder.environment().putAll(environment);
         int status = builder.redirectOutput(output.toFile()).start().waitFor();
         return new Ended(status, Files.readAllLines(output));
     }
@@ -64,5 +72,29 @@ final class ConfigCommandIT {
                         "peerlink.tick = \"2s\"  # " + file + ": 2",
                         "peerlink.limits.sessions = \"12\"  # environment variable PEERLINK_LIMITS_SESSIONS")
                 .anyMatch(line -> line.startsWith("peerlink.limits.ttl = \"30d\"  # built-in defaults: "));
+    }
+
+    @Test
+    void memorySizesTheHeapAndTheSessionLimit() throws IOException, InterruptedException {
+        Ended shown =
+                config(Map.of("PEERLINK_MEMORY", "3Gi", "JDK_JAVA_OPTIONS", "-XX:+PrintCommandLineFlags"), "show");
+
+        assertThat(shown.lines())
+                .contains("peerlink.limits.sessions = 20000")
+                .anyMatch(line -> line.contains("-XX:MaxHeapSize=" + (1536L << 20)) && line.contains("-XX:+UseG1GC"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4", "1g", "1.5g", "129g", "-4g", "99999999999999999999g", "a[$(id)]g"})
+    void invalidMemoryIsRefused(String memory) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(
+                Distribution.home().resolve("bin/peerlink-server").toString(), "config", "show");
+        builder.environment().put("PEERLINK_MEMORY", memory);
+        Process process = builder.start();
+
+        assertThat(process.getErrorStream())
+                .hasContent("error: USAGE PEERLINK_MEMORY must be a whole number of m or g, from 1536m to 128g, not "
+                        + memory);
+        assertThat(process.waitFor()).isEqualTo(USAGE);
     }
 }
