@@ -1,7 +1,5 @@
 package io.peerlink.cli.bench.user;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
 import io.peerlink.protocol.v1.Attach;
 import io.peerlink.protocol.v1.Attached;
 import io.peerlink.protocol.v1.ClientFrame;
@@ -88,12 +86,6 @@ public final class User {
         }
     }
 
-    /** Returns 0 if the frame's schema has no such field. */
-    private static long idlePingMsOf(Message frame) {
-        FieldDescriptor field = frame.getDescriptorForType().findFieldByName("idle_ping_ms");
-        return field == null ? 0 : Integer.toUnsignedLong((Integer) frame.getField(field));
-    }
-
     /** One stream. Its events and timers have no effect once it is no longer the current one. */
     private final class Attempt implements Transport.Events {
         private final Transport.Link link = transport.open(addresses.get(addressIndex), this);
@@ -139,7 +131,7 @@ public final class User {
                 } else if (frame.hasOutcomes()) {
                     onOutcomes(frame.getOutcomes());
                 } else if (frame.hasPong()) {
-                    idlePingMs = idlePingMsOf(frame.getPong());
+                    idlePingMs = frame.getPong().getIdlePingMs();
                 }
             }
         }
@@ -161,7 +153,7 @@ public final class User {
             term = frame.getTerm();
             incarnation = frame.getIncarnation();
             unsettledMax = frame.getUnsettledRequestsMax();
-            idlePingMs = idlePingMsOf(frame);
+            idlePingMs = frame.getIdlePingMs();
             timers.after(Liveness.INTERVAL_MS, this::tick);
             outbox.rewind();
             flush();
