@@ -155,7 +155,6 @@ def test_the_other_calls_reach_their_routes(peer):
     assert ann.purge_waiting("chores")["count"] == ann.queue("chores")["cancelled_total"] == len(ann.queues()["queues"]) == 1
     assert ann.retry_dead("chores")["count"] == ann.purge_dead("chores")["count"] == 0
     assert ann.dead_letters("chores")["dead_letters"] == []
-    ann.delete("chores")
 
     later = ann.schedule("ben", "later", datetime.now() + timedelta(days=300))
     ann.schedule("ben", "much later", 360 * 86_400)
@@ -164,6 +163,7 @@ def test_the_other_calls_reach_their_routes(peer):
     ann.schedule("chores", "job", 3_600, idempotency_key="nightly")
     assert len(ann.scheduled_jobs("chores")["scheduled"]) == ann.purge_waiting("chores")["count"] == 1
     assert ann.schedule("chores", "job", 3_600, idempotency_key="nightly").state == "CANCELLED"
+    ann.delete("chores")
     assert ann.scheduled(failed=True)["scheduled"] == []
     ann.set_profile(display_name="Ann Lee")
     assert ben.profile("ann") == ben.search_peers(prefix="lee")["peers"][0]
