@@ -206,3 +206,19 @@ test("a read-only operator sees the cluster and its queues, but no button that c
   await page.getByRole("heading", { name: "Invites", exact: true }).waitFor();
   assert.equal(await button(page, "Create invite").count(), 0);
 });
+
+test("a scheduled job is listed and removed", async (t) => {
+  const reporter = await program(t, "reporter");
+  await reporter.http.request("POST", "/v1/queues", { json: { name: "reports" } });
+  await reporter.schedule("reports", "monthly", { delayMs: 3_600_000 });
+
+  const page = await openAsOperator(t);
+  await view(page, "Queues");
+  await page.getByRole("link", { name: "reports", exact: true }).click();
+  await click(page, /^Scheduled/);
+  await click(page.getByRole("table", { name: "Scheduled jobs" }).getByRole("row", { name: "reporter" }), "Remove");
+  await click(dialog(page), "Remove");
+
+  await page.getByText("No scheduled jobs").waitFor();
+  assert.deepEqual((await reporter.http.schedules()).scheduled, []);
+});
