@@ -1,6 +1,7 @@
 package io.peerlink.statemachine;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.log.v1.Proposal;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,8 +18,35 @@ public sealed interface Outcome {
      * @param lastSequence the highest client sequence that has an outcome; 0 for a new incarnation
      * @param cursor the peer's highest confirmed inbox sequence
      * @param head the peer's highest inbox sequence
+     * @param leader the router that logged the command; empty if it was not part of a proposal
+     * @param term that router's term; 0 if it was not part of a proposal
      */
-    record SessionOpened(long incarnation, long lastSequence, long cursor, long head, long epoch) implements Outcome {}
+    record SessionOpened(
+            long incarnation, long lastSequence, long cursor, long head, long epoch, String leader, long term)
+            implements Outcome {
+        public SessionOpened(long incarnation, long lastSequence, long cursor, long head, long epoch) {
+            this(incarnation, lastSequence, cursor, head, epoch, "", 0);
+        }
+
+        public SessionOpened loggedBy(String router, long inTerm) {
+            return new SessionOpened(incarnation, lastSequence, cursor, head, epoch, router, inTerm);
+        }
+    }
+
+    /**
+     * A proposal was applied.
+     *
+     * @param outcomes one per command of the proposal, in order
+     * @param atMs cluster time
+     */
+    record Proposed(Proposal proposal, List<Outcome> outcomes, long atMs) implements Outcome {
+        public Proposed {
+            outcomes = List.copyOf(outcomes);
+        }
+    }
+
+    /** A proposal changed nothing, because it does not follow its router's last applied one. */
+    record Skipped() implements Outcome {}
 
     /** The incarnation was deleted or did not exist. */
     record SessionClosed() implements Outcome {}

@@ -28,6 +28,9 @@ public interface StateView {
     /** Returns the active log format: the highest one applied, and at least {@link Formats#BASELINE}. */
     int clusterFormat();
 
+    /** Returns the id of the router's last applied proposal, or 0. Does not read the database. */
+    long lastProposal(String router);
+
     /** Returns the peer's confirmed cursor and head, or empty if there is no such peer. */
     Optional<InboxState> inboxState(String peer);
 

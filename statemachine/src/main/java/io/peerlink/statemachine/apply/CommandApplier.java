@@ -72,6 +72,7 @@ public final class CommandApplier {
     /** @throws IllegalStateException if this version does not know the command, because skipping it would make the routers diverge */
     public Outcome apply(Command command) {
         return switch (command.getKindCase()) {
+            case PROPOSAL -> new ProposalApplier(state, this).apply(command.getProposal());
             case REGISTER_PEER -> registerPeer.apply(command.getRegisterPeer());
             case OPEN_SESSION -> openSession.apply(command.getOpenSession());
             case CLOSE_SESSION -> closeSession.apply(command.getCloseSession());

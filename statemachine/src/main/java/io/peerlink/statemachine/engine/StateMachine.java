@@ -42,7 +42,7 @@ public final class StateMachine implements AutoCloseable {
     private StateMachine(RocksStore store) {
         this.store = store;
         this.checkpoints = new CheckpointWriter(store, StateMachine::content);
-        this.view = new SnapshotStateView(store, memory.hashes());
+        this.view = new SnapshotStateView(store, memory.hashes(), memory.lastProposals());
         if (usesBlobFiles(view.clusterFormat())) {
             store.enableBlobFiles();
         }

@@ -37,6 +37,7 @@ public final class EntryState {
     private final Schedules schedules;
     private final TaskQueue taskQueue;
     private final RunningHash hashes;
+    private final LastProposals lastProposals;
     private final List<Effect> endedAccess = new ArrayList<>();
     private long scanned;
 
@@ -77,9 +78,13 @@ public final class EntryState {
 
     /** The in-memory state that outlives an entry. */
     public record Memory(
-            MemberCache members, TaskProgress taskProgress, SharedInboxCache sharedInboxes, RunningHash hashes) {
+            MemberCache members,
+            TaskProgress taskProgress,
+            SharedInboxCache sharedInboxes,
+            RunningHash hashes,
+            LastProposals lastProposals) {
         public Memory() {
-            this(new MemberCache(), new TaskProgress(), new SharedInboxCache(), new RunningHash());
+            this(new MemberCache(), new TaskProgress(), new SharedInboxCache(), new RunningHash(), new LastProposals());
         }
     }
 
@@ -91,6 +96,7 @@ public final class EntryState {
         this.entry = entry;
         this.clockMs = clockMs;
         this.hashes = memory.hashes();
+        this.lastProposals = memory.lastProposals();
         this.inboxes = new Inboxes(transaction, entry);
         this.taskQueue = new TaskQueue(
                 transaction, memory.taskProgress(), entry.position().index());
@@ -166,6 +172,10 @@ public final class EntryState {
         return taskQueue;
     }
 
+    public LastProposals lastProposals() {
+        return lastProposals;
+    }
+
     public RunningHash hashes() {
         return hashes;
     }
@@ -206,6 +216,7 @@ public final class EntryState {
                         .setClusterFormat(entry.clusterFormat() > Formats.BASELINE ? entry.clusterFormat() : 0)
                         .setClockMs(clockMs)
                         .setEpoch(entry.epoch())
+                        .addAllLastProposals(lastProposals.records())
                         .setChain(hashes.extend(entry.position(), changes))
                         .build());
         List<Effect> effects = new ArrayList<>(inboxes.effects());

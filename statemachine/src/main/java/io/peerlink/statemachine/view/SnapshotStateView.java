@@ -25,6 +25,7 @@ import io.peerlink.statemachine.StateView.PendingPage;
 import io.peerlink.statemachine.StateView.TokenView;
 import io.peerlink.statemachine.TrimView;
 import io.peerlink.statemachine.WebhookView;
+import io.peerlink.statemachine.state.LastProposals;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.RunningHash;
 import io.peerlink.statemachine.state.Tables;
@@ -42,14 +43,16 @@ import java.util.function.Function;
 public final class SnapshotStateView implements StateView {
     private final RocksStore store;
     private final RunningHash hashes;
+    private final LastProposals lastProposals;
     private final RunCache runs = new RunCache();
     private volatile Applied applied;
 
     /** The position, clock, epoch and format after the last applied entry. */
     public record Applied(LogPosition position, long clockMs, long epoch, int clusterFormat) {}
 
-    /** @param hashes is initialized with the stored running hash */
-    public SnapshotStateView(RocksStore store, RunningHash hashes) {
+    /** Initializes the running hash and the last proposals from the store. */
+    public SnapshotStateView(RocksStore store, RunningHash hashes, LastProposals lastProposals) {
+        this.lastProposals = lastProposals;
         this.store = store;
         this.hashes = hashes;
         this.applied = query(rows -> {
@@ -59,6 +62,7 @@ public final class SnapshotStateView implements StateView {
             }
             LogPosition position = new LogPosition(record.getTerm(), record.getIndex());
             hashes.restore(position, record.getChain());
+            lastProposals.restore(record.getLastProposalsList());
             return new Applied(
                     position,
                     record.getClockMs(),
@@ -90,6 +94,11 @@ public final class SnapshotStateView implements StateView {
     @Override
     public int clusterFormat() {
         return applied.clusterFormat();
+    }
+
+    @Override
+    public long lastProposal(String router) {
+        return lastProposals.of(router);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.apply.shared;
 import io.peerlink.log.v1.Caller;
 import io.peerlink.log.v1.JwtGrant;
 import io.peerlink.state.v1.PeerRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Peers;
@@ -13,12 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class Callers {
     private Callers() {}
 
-    /** Returns true if the JWT has not expired, its issuer owns the name, and the name is not locked. */
+    /** Returns true if the JWT has not expired, its issuer and subject own the name, and the name is not locked. */
     public static boolean isValid(EntryState state, String name, JwtGrant jwt) {
         PeerRecord peer = state.peers().find(name);
         return peer != null
                 && !jwt.getIssuer().isEmpty()
                 && Peers.activeIssuer(peer).equals(jwt.getIssuer())
+                && !(state.entry().reached(Formats.VERSION_0_4) && isOtherSubject(peer, jwt))
                 && state.clockMs() < jwt.getExpiresAtMs();
     }
 
@@ -61,5 +63,11 @@ public final class Callers {
         }
         boolean replaced = peer.getKeyChanges() != 0 && refusal(state, caller) == Rejection.WRONG_KEY;
         return replaced || peer.getPublicKey().isEmpty() ? Rejection.WRONG_KEY : null;
+    }
+
+    private static boolean isOtherSubject(PeerRecord peer, JwtGrant jwt) {
+        return !jwt.getSubject().isEmpty()
+                && !peer.getSubject().isEmpty()
+                && !peer.getSubject().equals(jwt.getSubject());
     }
 }
