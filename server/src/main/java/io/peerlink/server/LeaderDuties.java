@@ -1,7 +1,6 @@
 package io.peerlink.server;
 
 import io.peerlink.server.edge.session.LeaderGate;
-import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.raft.RaftListener;
 import io.peerlink.statemachine.Effect;
 import java.util.List;
@@ -35,7 +34,7 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
             Consumer<List<Effect>> applied,
             Consumer<Effect.StateCompared> compared,
             List<Consumer<Boolean>> whileLeading,
-            SessionRegistry sessions,
+
             Supplier<OptionalLong> servingTerm) {
         public Duties {
             whileLeading = List.copyOf(whileLeading);
@@ -70,12 +69,10 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
         for (Effect effect : effects) {
             if (effect instanceof Effect.StateCompared compared) {
                 current.compared().accept(compared);
-            } else if (effect instanceof Effect.AccessEnded ended) {
-                current.sessions().end(ended);
             }
         }
-        // This wakes pumps and polls, so it follows the revocations.
-        if (current.leadership().isServing()) {
+
+        if (current.leadership().isLeading()) {
             current.applied().accept(effects);
         }
     }
@@ -110,7 +107,7 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
             LOGGER.info("became leader in term {}", term.getAsLong());
             current.leadership().gained(term.getAsLong());
             current.whileLeading().forEach(duty -> duty.accept(true));
-        } else if (term.isEmpty() && current.leadership().isServing()) {
+        } else if (term.isEmpty() && current.leadership().isLeading()) {
             stop(current);
         }
     }
@@ -119,7 +116,6 @@ public final class LeaderDuties implements RaftListener, AutoCloseable {
         LOGGER.info("no longer the leader");
         current.leadership().lost();
         current.whileLeading().forEach(duty -> duty.accept(false));
-        current.sessions().goAway("no longer the leader", current.leadership().otherLeaderAddress());
     }
 
     private void signal(Consumer<Duties> change) {

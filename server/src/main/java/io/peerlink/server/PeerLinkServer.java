@@ -16,7 +16,6 @@ import io.peerlink.server.dispatch.Sweeper;
 import io.peerlink.server.dispatch.Ticker;
 import io.peerlink.server.edge.admin.ClusterAccess;
 import io.peerlink.server.edge.api.AdapterContext;
-import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.auth.ApiTokens;
 import io.peerlink.server.edge.auth.JwtIssuers;
@@ -26,8 +25,11 @@ import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.relay.RelayApi;
 import io.peerlink.server.edge.relay.RelayEndpoint;
+import io.peerlink.server.edge.relay.session.SessionRelay;
+import io.peerlink.server.edge.session.ClusterSessions;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.Placement;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.edge.web.WebServer;
@@ -40,6 +42,8 @@ import io.peerlink.server.format.ClusterFormatLog;
 import io.peerlink.server.format.FormatRaiser;
 import io.peerlink.server.identity.DataDirectory;
 import io.peerlink.server.identity.StartRefusedException;
+import io.peerlink.server.link.LinkThread;
+import io.peerlink.server.link.RouterLinks;
 import io.peerlink.server.logging.ClusterEventLog;
 import io.peerlink.server.metrics.RouterMeters;
 import io.peerlink.server.monitoring.MonitoringServer;
@@ -51,6 +55,7 @@ import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.node.RaftNode;
+import io.peerlink.server.replica.ClusterLog;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.server.tls.RouterTls;
 import io.peerlink.statemachine.Formats;
@@ -59,6 +64,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -73,6 +79,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,10 +91,10 @@ public final class PeerLinkServer implements AutoCloseable {
     private static final long CLOCK_MS = 200;
     /** The reload interval that conf/peerlink.conf documents. */
     private static final long RELOAD_MS = 1_000;
-    /** Shutdown pauses this long after a leadership transfer, to leave the CPU to the clients that attach to the new leader. */
+    /** Shutdown pauses this long after a leadership transfer, to leave the CPU to the new leader. */
     private static final long TAKE_OVER_MS = 300;
 
-    private static final int WORK_THREADS = 2;
+    private static final int WORK_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
     /** Queries use at most half of the CPUs, so that a flood of queries cannot starve messaging. */
     private static final int QUERY_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
@@ -104,13 +111,17 @@ public final class PeerLinkServer implements AutoCloseable {
     private final LeaderGate leadership;
     private final Halt halt;
     private final boolean embedded;
+    private final Duration drain;
+    private @Nullable ServingDuties serving;
+    private boolean handedOver;
 
     private record Part(String name, AutoCloseable closeable) {}
 
     private PeerLinkServer(ServerConfig config, boolean join, Halt halt, boolean embedded) throws IOException {
         this.halt = halt;
         this.embedded = embedded;
-        this.sessions = new SessionRegistry(config.limits(), random);
+        this.sessions = new SessionRegistry(config.routerId(), config.limits(), random);
+        this.drain = config.drain();
         this.tls = RouterTls.of(config);
         this.others = new RouterClient(tls);
         this.data = identify(config, join);
@@ -174,7 +185,7 @@ public final class PeerLinkServer implements AutoCloseable {
 
     /** Returns true if this router is the leader, accepts sessions and writes the newest log format. */
     public boolean servesNewestFormat() {
-        return leadership.isServing() && raft.read(StateView::clusterFormat) == Formats.NEWEST;
+        return leadership.isLeading() && raft.read(StateView::clusterFormat) == Formats.NEWEST;
     }
 
     private void assemble(ServerConfig config, LeaderDuties duties) throws IOException {
@@ -194,14 +205,20 @@ public final class PeerLinkServer implements AutoCloseable {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 () -> identityVerifier.clocks(raft.status()));
         ClusterFormat format = new ClusterFormat(() -> raft.read(StateView::clusterFormat));
-        CommandBatcher batcher = part(
-                "submit", new CommandBatcher(new ClusterFormatLog(epochLog(meters), format), config.raft(), clock));
-        FormatRaiser raiser = new FormatRaiser(format, batcher, () -> identityVerifier.supportedFormats(raft.status()));
+        CommandLog leaderLog = new ClusterFormatLog(epochLog(meters), format);
+        RouterLinks links = new RouterLinks(
+                config, data.owner().raftId(), raft::members, raft.dialer(), part("links", new LinkThread()));
+        ClusterLog log = new ClusterLog(config, raft, leaderLog, format, links, clock, random);
+        CommandBatcher batcher = part("submit", new CommandBatcher(log, config.raft(), clock));
+        part("proposals", log);
+        // The leader's own commands end with its term, so they are neither forwarded nor resent.
+        CommandBatcher own = part("leader's commands", new CommandBatcher(leaderLog, config.raft(), clock));
+        FormatRaiser raiser = new FormatRaiser(format, own, () -> identityVerifier.supportedFormats(raft.status()));
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
-        Ticker ticker = part("tick", new Ticker(batcher, config));
+        Ticker ticker = part("tick", new Ticker(own, config));
         Sweeper sweeper =
-                part("sweep", new Sweeper(batcher, raft, config.retention().history()));
-        ReplicaAgreement agreement = part("agreement", agreement(config, batcher));
+                part("sweep", new Sweeper(own, raft, config.retention().history()));
+        ReplicaAgreement agreement = part("agreement", agreement(config, own));
 
         FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);
         Signals signals = new Signals(raft, queries, clock::millis);
@@ -213,9 +230,11 @@ public final class PeerLinkServer implements AutoCloseable {
                 format,
                 raft::clientAddresses,
                 sessions,
+                new ClusterSessions(sessions, links, log),
+                new Placement(),
                 signals,
-                new ApiTokens(raft),
-                JwtIssuers.of(config.access().issuers(), raft, work),
+                new ApiTokens(log),
+                JwtIssuers.of(config.access().issuers(), log, work),
                 ClientLimits.of(config, raft),
                 freeSpace,
                 meters.edge(),
@@ -232,42 +251,44 @@ public final class PeerLinkServer implements AutoCloseable {
                         router -> others.purgedIndex(config.clusterId(), router),
                         RaftNode.SEGMENT_BYTES),
                 raft,
-                batcher,
+                own,
                 work);
-        WebhookDispatcher webhooks = webhooks(config, batcher, clock);
+        WebhookDispatcher webhooks = webhooks(config, own, clock);
         meters.watch(webhooks);
-        LocalApi local = new LocalApi(context, access(config, meters, operators, purges, webhooks));
+        LocalApi local = new LocalApi(context, access(config, log, meters, operators, purges, webhooks));
         AdapterContext adapters = AdapterContext.of(context);
-        raft.tunnelService().accept(part("relay endpoint", new RelayEndpoint(adapters, leadership, local))::accept);
+
         RelayApi relay = new RelayApi(context, local, raft, raft.dialer(), meters.relay());
-        ClientApi api = relay;
+        SessionRelay api = new SessionRelay(relay);
+        RelayEndpoint endpoint = part("relay endpoint", new RelayEndpoint(adapters, leadership, local, api));
+        ServingDuties clients = new ServingDuties(context, log, local.remoteActivity(), clock::isTrusted);
+        raft.listen(clients);
+        raft.tunnelService().accept(tunnel -> links.accept(tunnel, endpoint::accept));
         EdgeServer edge = part("edge", new EdgeServer(adapters, api, relay, tls));
-        Readiness readiness = new Readiness(
-                config.routerId(), raft::status, () -> servingTerm(clock).isPresent(), freeSpace);
+        Readiness readiness = new Readiness(config.routerId(), raft::status, leadership, freeSpace);
         meters.watch(
                 new RouterMeters.Sources(batcher, dispatcher, sweeper, sessions, readiness, clock, tls, operators));
 
         duties.assume(new LeaderDuties.Duties(
                 leadership,
-                effects -> {
-                    dispatcher.onApplied(effects);
-                    webhooks.onApplied(effects);
-                },
+                webhooks::onApplied,
                 agreement::onCompared,
                 List.of(
+                        clients::setLeading,
                         ticker::setLeading,
                         sweeper::setLeading,
                         agreement::setLeading,
                         edge::setServing,
                         raiser::setLeading,
                         purges::setLeading,
-                        webhooks::setLeading,
-                        signals::setLeading),
-                sessions,
+                        webhooks::setLeading),
                 () -> servingTerm(clock)));
         raft.start();
         data.markUsed();
         batcher.start(halt);
+        own.start(halt);
+        clients.start();
+        serving = clients;
         edge.start();
         work.execute(Signatures::warmUp);
         if (config.web().port() > 0) {
@@ -275,7 +296,8 @@ public final class PeerLinkServer implements AutoCloseable {
         }
         http.ifPresent(opened -> part("http pages", opened.serve(readiness, meters::scrape)));
         // Closes before the adapters, so that relayed sessions get GoingAway.
-        schedulePeriodic(timer, RelayApi.CHECK_MS, part("relay", relay)::checkLeader);
+        part("relay", relay);
+        schedulePeriodic(timer, RelayApi.CHECK_MS, api::check);
         schedulePeriodic(timer, CLOCK_MS, clock::poll);
         schedulePeriodic(timer, CHECK_MS, freeSpace::refresh);
         schedulePeriodic(timer, CHECK_MS, () -> edge.setReady(readiness.check().ready()));
@@ -346,13 +368,14 @@ public final class PeerLinkServer implements AutoCloseable {
 
     private ClusterAccess access(
             ServerConfig config,
+            ClusterLog log,
             RouterMeters meters,
             OperatorList operators,
             PurgeCoordinator purges,
             WebhookDispatcher webhooks)
             throws IOException {
         return new ClusterAccess(
-                raft,
+                log,
                 raft::status,
                 raft.membership(),
                 data,
@@ -460,14 +483,31 @@ public final class PeerLinkServer implements AutoCloseable {
         return closeable;
     }
 
-    /** Transfers leadership, redirects clients to the new leader, and closes the components in reverse order. */
-    @Override
-    public void close() {
-        boolean handedOver = raft.handOver();
-        sessions.goAway("the router is shutting down", raft.otherLeaderAddress());
+    /** Hands the leadership and the sessions over to the other routers. Blocks for up to {@code shutdown.drain}. Idempotent. */
+    public synchronized void handOver() {
         if (handedOver) {
+            return;
+        }
+        handedOver = true;
+        boolean wasLeader = leadership.isLeading();
+        boolean transferred = raft.handOver();
+        if (serving != null) {
+            serving.drain()
+                    .completeOnTimeout(null, drain.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            // This router may have won an election during the drain.
+            transferred |= !wasLeader && raft.handOver();
+        }
+        sessions.goAway("the router is shutting down", raft.otherLeaderAddress());
+        if (transferred) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TAKE_OVER_MS));
         }
+    }
+
+    /** Hands over, and closes the components in reverse order. */
+    @Override
+    public void close() {
+        handOver();
         while (!started.isEmpty()) {
             Part part = started.pop();
             try {

@@ -31,7 +31,7 @@ public final class RouterMain {
     /** The exit code of a JVM that is terminated by SIGTERM. */
     private static final int EXIT_TERMINATED = 143;
 
-    /** A graceful shutdown takes about 3 s on two cores. The systemd unit in {@code ops} kills the process after 60 s. */
+    /** A graceful shutdown takes about 3 s on two cores, after the drain. The systemd unit in {@code ops} kills the process after 60 s. */
     private static final int STOP_SECONDS_MAX = 15;
 
     private static final String JOIN = "--join";
@@ -80,9 +80,9 @@ public final class RouterMain {
     }
 
     /** Halts if shutdown takes too long, for example on a hung disk. Acknowledged data does not depend on a graceful shutdown. */
-    private static void haltIfShutdownHangs() {
-        CompletableFuture.delayedExecutor(STOP_SECONDS_MAX, TimeUnit.SECONDS).execute(() -> {
-            LOGGER.warn("shutdown did not finish within {} s; halting", STOP_SECONDS_MAX);
+    private static void haltIfShutdownHangs(long seconds) {
+        CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS).execute(() -> {
+            LOGGER.warn("shutdown did not finish within {} s; halting", seconds);
             Runtime.getRuntime().halt(EXIT_TERMINATED);
         });
     }
@@ -94,7 +94,9 @@ public final class RouterMain {
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(
                             () -> {
-                                haltIfShutdownHangs();
+                                haltIfShutdownHangs(config.drain().toSeconds() + STOP_SECONDS_MAX);
+                                server.handOver();
+                                haltIfShutdownHangs(STOP_SECONDS_MAX);
                                 server.close();
                                 stopped.countDown();
                             },

@@ -95,7 +95,7 @@ public final class AgreedClock implements InstantSource {
 
     /**
      * Returns true if entries may be timestamped: another router reported its clock, there is no other router, or none responded within
-     * {@value #CONFIRMATION_TIMEOUT_MS} ms of the first call. Only a leader may call this, because the other routers may not be running
+     * {@value #CONFIRMATION_TIMEOUT_MS} ms of the first call. Call it only once a leader exists, because the other routers may not be running
      * before an election.
      */
     public synchronized boolean isTrusted() {

@@ -99,6 +99,7 @@ final class ConfigReader {
                 backups(dataDir),
                 value("join-when-empty", key -> StrictValues.flag(config, key), false, "true or false"),
                 duration("tick", Duration.ofMillis(100), Duration.ofMinutes(1)),
+                duration("shutdown.drain", Duration.ofMillis(100), Duration.ofMinutes(10)),
                 tls(),
                 value("insecure", key -> StrictValues.flag(config, key), false, "true or false"),
                 value("development", key -> StrictValues.flag(config, key), false, "true or false"));

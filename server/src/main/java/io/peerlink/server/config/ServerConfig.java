@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param routers all routers, including this one, in configured order
  * @param bindHost the address to listen on; if empty, the host in this router's entry
  * @param joinWhenEmpty whether a router without data asks all others before it starts, and joins a running cluster
+ * @param drain the longest time over which the router spreads the ends of its sessions
  * @param tls empty if TLS is disabled
  * @param insecure whether the router may listen beyond loopback without TLS
  * @param development whether the web port may accept administrative calls without a key
@@ -39,6 +40,7 @@ public record ServerConfig(
         Backups backups,
         boolean joinWhenEmpty,
         Duration tick,
+        Duration drain,
         Optional<Tls> tls,
         boolean insecure,
         boolean development) {
@@ -209,7 +211,21 @@ public record ServerConfig(
             int keepEntries,
             long keepBytes,
             long catchUpBytes,
-            int checkpointsKept) {}
+            int checkpointsKept) {
+        /** Returns the time without contact after which a router stops serving and a link counts as broken. It outlasts an election. */
+        public Duration staleAfter() {
+            return patience().multipliedBy(3);
+        }
+
+        /** Returns the time without progress after which a command has an unknown outcome and a read fails. */
+        public Duration giveUpAfter() {
+            return patience().multipliedBy(5);
+        }
+
+        private Duration patience() {
+            return Duration.ofMillis(Math.max(1_000, electionTimeoutMax.toMillis()));
+        }
+    }
 
     /**
      * This router's TLS settings.

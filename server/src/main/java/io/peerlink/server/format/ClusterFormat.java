@@ -37,6 +37,11 @@ public final class ClusterFormat {
         return format;
     }
 
+    /** Returns true if every router serves clients. In an older format, only the leader does. */
+    public boolean allRoutersServe() {
+        return inForce() >= Formats.VERSION_0_4;
+    }
+
     /** Returns the members that were old or did not answer when this leader last polled them. */
     public List<String> pendingRouters() {
         return pendingRouters;

@@ -6,7 +6,7 @@ import io.peerlink.server.raft.CommandLog;
 import io.peerlink.statemachine.Formats;
 import java.util.concurrent.CompletableFuture;
 
-/** Writes each entry in the cluster format, so that every member can apply it. Only the submit thread may append. */
+/** Writes each entry in the cluster format, so that every member can apply it. Thread-safe. */
 public final class ClusterFormatLog implements CommandLog {
     private final CommandLog log;
     private final ClusterFormat format;

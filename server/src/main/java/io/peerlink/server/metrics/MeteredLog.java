@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.CommandLog.AppendResult;
+import io.peerlink.server.raft.Commands;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +56,7 @@ final class MeteredLog implements CommandLog {
     @Override
     public CompletableFuture<AppendResult> append(Batch batch) {
         long start = System.nanoTime();
-        commands.record(batch.getCommandsCount());
+        commands.record(Commands.count(batch));
         // Protobuf caches the size, so serializing the batch does not compute it again.
         bytes.record(batch.getSerializedSize());
         CompletableFuture<AppendResult> result = log.append(batch);

@@ -1,10 +1,11 @@
 package io.peerlink.server.monitoring;
 
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RouterStatus;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -20,17 +21,17 @@ public final class Readiness {
     private static final long LAG_MAX = 1_000;
 
     private static final String CAUGHT_UP = "caught_up";
+    private static final String CLIENTS = "clients";
 
     private final String routerId;
     private final Supplier<RouterStatus> status;
-    private final BooleanSupplier serving;
+    private final LeaderGate gate;
     private final FreeSpace freeSpace;
 
-    /** @param serving returns true if this router is the leader and may serve */
-    public Readiness(String routerId, Supplier<RouterStatus> status, BooleanSupplier serving, FreeSpace freeSpace) {
+    public Readiness(String routerId, Supplier<RouterStatus> status, LeaderGate gate, FreeSpace freeSpace) {
         this.routerId = routerId;
         this.status = status;
-        this.serving = serving;
+        this.gate = gate;
         this.freeSpace = freeSpace;
     }
 
@@ -45,7 +46,7 @@ public final class Readiness {
      * The results of all checks.
      *
      * @param ready whether all checks except the disk check passed
-     * @param serving whether the router is the leader and accepts sessions, regardless of readiness
+     * @param serving whether the router is the leader, regardless of readiness
      */
     public record Report(String router, boolean ready, boolean serving, List<Check> checks) {
         public Report {
@@ -57,7 +58,10 @@ public final class Readiness {
     public Report check() {
         try {
             RouterStatus now = status.get();
-            return report(serving.getAsBoolean(), List.of(leader(now), caughtUp(now)));
+            return report(
+                    gate.isLeading(),
+                    Stream.concat(Stream.of(leader(now), caughtUp(now)), clients().stream())
+                            .toList());
         } catch (LogUnavailableException e) {
             return report(false, List.of(new Check("log", false, String.valueOf(e.getMessage()))));
         }
@@ -68,9 +72,22 @@ public final class Readiness {
         return new Report(routerId, required.stream().allMatch(Check::ok), isServing, all);
     }
 
-    private static Check leader(RouterStatus now) {
+    private Optional<Check> clients() {
+        if (gate.isStopping()) {
+            return Optional.of(new Check(CLIENTS, false, "the router is shutting down"));
+        }
+        boolean serving = gate.isServing();
+        return Optional.of(new Check(
+                        CLIENTS,
+                        serving,
+                        serving ? "the router serves clients" : "no leader has confirmed that this router is current"))
+                .filter(any -> gate.allRoutersServe());
+    }
+
+    private Check leader(RouterStatus now) {
         String known = now.leaderId().map(leader -> leader + " is the leader").orElse("no leader is known");
-        return new Check("leader", now.hasLeader(), known + " in term " + now.term());
+        // A router keeps its clients through an election, so a load balancer must keep the router.
+        return new Check("leader", now.hasLeader() || gate.isServing(), known + " in term " + now.term());
     }
 
     private static Check caughtUp(RouterStatus now) {
@@ -97,7 +114,7 @@ public final class Readiness {
                 now.lag() + " committed entries are not applied yet (limit " + LAG_MAX + ")");
     }
 
-    /** Returns true if free space is below the floor, so that this router refuses new messages while it leads. */
+    /** Returns true if free space is below the floor, so that this router refuses new messages. */
     public boolean isDiskLow() {
         return freeSpace.isLow();
     }

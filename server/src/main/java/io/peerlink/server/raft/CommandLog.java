@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The write interface of the replicated log. One thread appends, and entries keep the order of the appends. */
+/** The write interface of the replicated log. Entries keep the order of the appends. */
 public interface CommandLog {
     /**
      * Proposes one entry. Returns once the entry is in this router's log or was refused. Blocks while Ratis' write queue is full.

@@ -7,14 +7,14 @@ import java.util.function.Supplier;
 
 /**
  * Stamps an epoch on the first entries of a new or restored cluster. A client can then detect that its stored sequences belong to another
- * history. Only the submit thread may use it.
+ * history. Thread-safe.
  */
 public final class EpochLog implements CommandLog {
     private final CommandLog log;
     private final Supplier<LogPosition> applied;
     private final long restoredIndex;
     private final long epoch;
-    private boolean begun;
+    private volatile boolean begun;
 
     /**
      * @param applied supplies the last applied position

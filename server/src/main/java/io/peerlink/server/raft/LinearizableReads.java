@@ -6,13 +6,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Read access to the applied state. Thread-safe, but do not call it on an event loop. */
+/** Read access to the applied state. Thread-safe, but do not read on an event loop. */
 public interface LinearizableReads {
     /**
-     * Confirms that this router is still the leader and has applied everything that was acknowledged before the call (Raft
-     * read index, or the leader's lease).
+     * Waits until this router has applied everything that any router acknowledged before the call (Raft read index). Does not block.
      *
-     * @return completes on a Ratis thread; exceptionally with {@link NotLeaderException} or {@link LogUnavailableException}
+     * @return completes on a thread that must not be blocked; exceptionally with {@link NotLeaderException} or {@link LogUnavailableException}
      */
     CompletableFuture<Void> awaitReadIndex();
 
@@ -25,7 +24,7 @@ public interface LinearizableReads {
 
     /**
      * Looks a value up for a caller that refuses the request if the value is absent. A hit in the applied state is returned at once. A miss
-     * is repeated as a linearizable read, because a deposed leader lacks what its successor has committed.
+     * is repeated as a linearizable read, because this replica may lag.
      *
      * @param executor runs the second lookup
      */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Role;
 import java.io.IOException;
@@ -33,11 +34,13 @@ final class MonitoringServerTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile Optional<String> leader = Optional.of("n1");
+    private final LeaderGate gate = new LeaderGate(Optional::empty, () -> 0);
     private MonitoringServer http;
 
     @BeforeEach
     void serve() throws IOException {
         http = new MonitoringServer("n1", anyPort());
+        gate.gained(3);
         http.serve(readiness(), () -> "peerlink_x 1\n");
     }
 
@@ -54,7 +57,7 @@ final class MonitoringServerTest {
         return new Readiness(
                 "n1",
                 () -> new RouterStatus(Role.LEADER, 3, leader, leader, 1, 1, 0, 1, 0, List.of()),
-                () -> leader.isPresent(),
+                gate,
                 new FreeSpace(Path.of("."), 0));
     }
 
@@ -83,6 +86,7 @@ final class MonitoringServerTest {
                 .contains("\"ready\":true", "\"serving\":true", "n1 is the leader in term 3");
 
         leader = Optional.empty();
+        gate.lost();
         assertThat(call("GET", "/readyz").statusCode()).isEqualTo(503);
         assertThat(call("GET", "/readyz").body())
                 .contains("\"ready\":false")

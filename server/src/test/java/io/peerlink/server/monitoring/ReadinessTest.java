@@ -3,6 +3,7 @@ package io.peerlink.server.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RouterStatus;
 import io.peerlink.server.raft.RouterStatus.Role;
@@ -24,7 +25,8 @@ final class ReadinessTest {
     private List<String> failing(Supplier<RouterStatus> status, long floorBytes) {
         FreeSpace freeSpace = new FreeSpace(directory, floorBytes);
         freeSpace.refresh();
-        Readiness.Report report = new Readiness("n1", status, () -> false, freeSpace).check();
+        Readiness.Report report =
+                new Readiness("n1", status, new LeaderGate(Optional::empty, () -> 0), freeSpace).check();
         assertThat(report.ready())
                 .isEqualTo(report.checks().stream()
                         .allMatch(check -> check.ok() || check.name().equals("disk")));

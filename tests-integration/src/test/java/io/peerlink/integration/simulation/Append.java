@@ -6,13 +6,13 @@ import io.peerlink.server.raft.CommandLog.AppendResult;
 import java.util.concurrent.CompletableFuture;
 
 /** A batch that a router proposed. Only its first completion counts, as in the production code. */
-final class Proposal {
+final class Append {
     private final Batch batch;
     private final VirtualProcess proposer;
     private final ByteString bytes;
     private final CompletableFuture<AppendResult> result = new CompletableFuture<>();
 
-    Proposal(Batch batch, VirtualProcess proposer) {
+    Append(Batch batch, VirtualProcess proposer) {
         this.batch = batch;
         this.proposer = proposer;
         this.bytes = batch.toByteString();

@@ -102,6 +102,7 @@ final class Cluster {
                     ConfigLoader.load(Optional.empty(), Map.of()).backups(),
                     false,
                     tick,
+                    Duration.ofSeconds(30),
                     Optional.empty(),
                     false,
                     false);
@@ -140,10 +141,10 @@ final class Cluster {
                 Duration.ofSeconds(2 + random.nextInt(4)));
     }
 
-    private static ServerConfig.Raft raftSettings(Random random) {
+    private ServerConfig.Raft raftSettings(Random random) {
         return new ServerConfig.Raft(
                 Duration.ofMillis(500),
-                Duration.ofMillis(1_000),
+                Duration.ofMillis(bug == Bug.NEVER_STALE ? 1_000_000 : 1_000),
                 1 + random.nextInt(4),
                 random.nextBoolean() ? 1_000 : 256 * 1024,
                 random.nextBoolean() ? 1 + random.nextInt(4) : 2_000,
@@ -167,6 +168,10 @@ final class Cluster {
 
     List<Replica> replicas() {
         return seats.stream().map(seat -> seat.replica).toList();
+    }
+
+    List<VirtualRouter> routers() {
+        return seats.stream().map(seat -> seat.router).toList();
     }
 
     /** Returns the leader, if it is ready. */
@@ -309,5 +314,39 @@ final class Cluster {
     /** Prevents commits for a while. */
     void stall() {
         raft.stall(scheduler.upTo(3_000 * MILLI));
+    }
+
+    /** Makes one replica fall behind. */
+    void lagOne() {
+        any(seats).replica.lag(scheduler.upTo(7_000 * MILLI), scheduler.oneIn(3));
+    }
+
+    /** Breaks one router's links, or delays what it sends on them. Replication continues. */
+    void disturbLinks() {
+        Replica from = any(seats).replica;
+        if (scheduler.oneIn(3)) {
+            network.tunnels().reset(from.process());
+            return;
+        }
+        long nanos = scheduler.random().nextInt(7_000) * MILLI;
+        replicas().forEach(to -> network.tunnels().silence(from.id(), to.id(), scheduler.oneIn(4) ? 0 : nanos));
+    }
+
+    void isolateOne() {
+        if (up().size() == 3) {
+            isolate(any(seats).replica, scheduler.random().nextInt(6_000) * MILLI);
+        }
+    }
+
+    /** Cuts a router off from the others, but not from clients. If it leads, the others replace it. */
+    void isolate(Replica alone, long nanos) {
+        alone.lag(nanos, false);
+        for (Replica other : replicas()) {
+            network.tunnels().silence(alone.id(), other.id(), nanos);
+            network.tunnels().silence(other.id(), alone.id(), nanos);
+        }
+        if (raft.leader() == alone) {
+            elect(any(up().stream().filter(seat -> seat.replica != alone).toList()).replica);
+        }
     }
 }

@@ -18,6 +18,7 @@ final class Network {
 
     private final Scheduler scheduler;
     private final Conditions conditions;
+    private final VirtualTunnels tunnels;
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final Set<String> refused = new HashSet<>();
     private final List<VirtualConnection> connections = new ArrayList<>();
@@ -42,6 +43,11 @@ final class Network {
     Network(Scheduler scheduler, Conditions conditions) {
         this.scheduler = scheduler;
         this.conditions = conditions;
+        this.tunnels = new VirtualTunnels(this);
+    }
+
+    VirtualTunnels tunnels() {
+        return tunnels;
     }
 
     Scheduler scheduler() {
@@ -97,6 +103,9 @@ final class Network {
 
     /** Handles a process's death. Its connections close, or go silent if the whole machine failed. */
     void died(VirtualProcess process, boolean silently) {
+        if (!silently) {
+            tunnels.reset(process);
+        }
         for (VirtualConnection connection : of(process)) {
             if (silently) {
                 connection.silence(KEEP_ALIVE_NANOS);

@@ -19,6 +19,7 @@ final class RaftModel {
     private long term;
     private long nextIndex;
     private long lastReplication;
+    private boolean steady;
     private long noMajorityUntil;
     private long commitNanos = 2_000_000;
 
@@ -26,13 +27,13 @@ final class RaftModel {
      * A log entry.
      *
      * @param bytes the serialized batch; null for the first entry of a term
-     * @param origin the proposal, if a simulated router proposed it
+     * @param origin the append, if a simulated router proposed it
      */
     record Entry(
             long term,
             long index,
             @Nullable ByteString bytes,
-            @Nullable Proposal origin) {}
+            @Nullable Append origin) {}
 
     RaftModel(Scheduler scheduler, @Nullable Bug bug) {
         this.scheduler = scheduler;
@@ -41,6 +42,10 @@ final class RaftModel {
 
     void add(Replica replica) {
         replicas.add(replica);
+    }
+
+    List<Replica> replicas() {
+        return replicas;
     }
 
     Scheduler scheduler() {
@@ -77,18 +82,28 @@ final class RaftModel {
         commitNanos = nanos;
     }
 
+    /** Turns off the occasional long delays of commits and followers. */
+    void setSteady() {
+        steady = true;
+        commitNanos = 2_000_000;
+    }
+
     /** Prevents commits for a while. */
     void stall(long nanos) {
         noMajorityUntil = Math.max(noMajorityUntil, scheduler.now() + nanos);
     }
 
-    void propose(Proposal proposal) {
-        replicate(new Entry(term, nextIndex++, proposal.bytes(), proposal));
+    void propose(Append append) {
+        replicate(new Entry(term, nextIndex++, append.bytes(), append));
+        // The leader's intake drops almost every duplicate, so the model adds some for the state machine to skip.
+        if (append.batch().getCommands(0).hasProposal() && scheduler.oneIn(20)) {
+            replicate(new Entry(term, nextIndex++, append.bytes(), null));
+        }
     }
 
     private void replicate(Entry entry) {
         uncommitted.add(entry);
-        long most = scheduler.oneIn(40) ? 60 * commitNanos : commitNanos;
+        long most = !steady && scheduler.oneIn(40) ? 60 * commitNanos : commitNanos;
         lastReplication =
                 Math.max(Math.max(lastReplication, noMajorityUntil), scheduler.now() + 100_000 + scheduler.upTo(most));
         long inTerm = term;
@@ -108,7 +123,7 @@ final class RaftModel {
                 break;
             }
         }
-        replicas.forEach(replica -> replica.learnCommitted(leader == replica));
+        replicas.forEach(replica -> replica.learnCommitted(steady || leader == replica));
     }
 
     /** Starts a new term. The new leader has all committed entries, and a random prefix of the uncommitted ones. */

@@ -4,12 +4,16 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.peerlink.integration.simulation.RaftModel.Entry;
 import io.peerlink.log.v1.Batch;
+import io.peerlink.log.v1.Proposal;
+import io.peerlink.server.raft.AppliedWaiters;
+import io.peerlink.server.raft.ApplyListener;
 import io.peerlink.server.raft.CommandLog;
-import io.peerlink.server.raft.LinearizableReads;
-import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.server.raft.LocalReplica;
 import io.peerlink.server.raft.NotLeaderException;
 import io.peerlink.server.raft.RaftListener;
+import io.peerlink.server.raft.RouterStatus.Member;
 import io.peerlink.statemachine.ApplyResult;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.engine.StateMachine;
@@ -22,7 +26,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One router's view of the log: its applied entries, and which router it believes to be the leader. */
-final class Replica implements CommandLog, LinearizableReads {
+final class Replica implements CommandLog, LocalReplica {
     private static final long BELATED_NANOS = 3_000_000_000L;
     private static final long LAG_NANOS = 4_000_000;
 
@@ -32,8 +36,13 @@ final class Replica implements CommandLog, LinearizableReads {
     private StateMachine machine;
     private VirtualProcess process;
     private RaftListener listener = new NoListener();
-    private final List<Proposal> inFlight = new ArrayList<>();
-    private final List<PendingRead> reads = new ArrayList<>();
+    private final List<Append> inFlight = new ArrayList<>();
+    private final List<CompletableFuture<Long>> reads = new ArrayList<>();
+    private ApplyListener applyListener = new ApplyListener() {};
+    private AppliedWaiters waiters = new AppliedWaiters();
+    private ProposalCheck proposals;
+    private long lagsUntil;
+    private boolean needsCheckpoint;
     private int applied;
     private int known;
     private boolean applying;
@@ -42,12 +51,10 @@ final class Replica implements CommandLog, LinearizableReads {
     private long heardTerm;
     private @Nullable String leaderAddress;
 
-    private record PendingRead(int entries, CompletableFuture<Void> done) {}
-
     /** A placeholder listener that is used until the router is assembled. */
     private static final class NoListener implements RaftListener {
         @Override
-        public void onApplied(List<io.peerlink.statemachine.Effect> effects) {}
+        public void onApplied(List<Effect> effects) {}
 
         @Override
         public void onLeaderReady() {}
@@ -65,10 +72,19 @@ final class Replica implements CommandLog, LinearizableReads {
         this.address = address;
         this.process = process;
         this.machine = machine;
+        this.proposals = new ProposalCheck(id(), raft.scheduler().trace());
     }
 
     int number() {
         return number;
+    }
+
+    String id() {
+        return "n" + number;
+    }
+
+    ProposalCheck proposals() {
+        return proposals;
     }
 
     String address() {
@@ -91,14 +107,25 @@ final class Replica implements CommandLog, LinearizableReads {
         return raft.scheduler();
     }
 
-    void listen(RaftListener router) {
+    void listen(RaftListener router, ApplyListener observer) {
         listener = router;
+        applyListener = observer;
+        observer.onStateOpened();
+        waiters.advance(applied - 1);
+    }
+
+    /** Applies nothing for a while. It may then skip the missed entries, as if it had received a checkpoint. */
+    void lag(long nanos, boolean thenCheckpoint) {
+        lagsUntil = Math.max(lagsUntil, scheduler().now() + nanos);
+        needsCheckpoint |= thenCheckpoint;
     }
 
     /** Restarts with a new process and a state that contains this many entries. Later entries are applied again. */
     void restart(VirtualProcess fresh, StateMachine restored, int entries) {
         process = fresh;
         machine = restored;
+        waiters = new AppliedWaiters();
+        proposals = new ProposalCheck(id(), scheduler().trace());
         inFlight.clear();
         reads.clear();
         applied = entries;
@@ -146,46 +173,46 @@ final class Replica implements CommandLog, LinearizableReads {
         Optional<String> other = otherLeaderAddress();
         // Ratis notifies the router and fails the requests on different threads, so either can happen first.
         process.after(scheduler().upTo(LAG_NANOS), listener::onNotLeader);
-        for (Proposal proposal : List.copyOf(inFlight)) {
+        for (Append append : List.copyOf(inFlight)) {
             process.after(
                     scheduler().upTo(LAG_NANOS),
-                    () -> finish(proposal, new AppendResult.Unknown("not the leader", other)));
+                    () -> finish(append, new AppendResult.Unknown("not the leader", other)));
         }
-        for (PendingRead read : List.copyOf(reads)) {
-            read.done().completeExceptionally(new NotLeaderException(other));
+        for (CompletableFuture<Long> read : List.copyOf(reads)) {
+            read.completeExceptionally(new NotLeaderException(other));
         }
         reads.clear();
     }
 
     @Override
     public CompletableFuture<AppendResult> append(Batch batch) {
-        Proposal proposal = new Proposal(batch, process);
+        Append append = new Append(batch, process);
         scheduler()
                 .trace()
                 .add(
                         scheduler().now(),
                         "n" + number + " proposes",
                         batch.getCommandsCount(),
-                        proposal.bytes().size());
+                        append.bytes().size());
         if (leadsTerm == 0) {
-            proposal.finish(new AppendResult.Unknown("not the leader", otherLeaderAddress()));
-            return proposal.result();
+            append.finish(new AppendResult.Unknown("not the leader", otherLeaderAddress()));
+            return append.result();
         }
-        inFlight.add(proposal);
+        inFlight.add(append);
         if (raft.isLeader(this, leadsTerm)) {
-            raft.propose(proposal);
+            raft.propose(append);
         }
-        return proposal.result();
+        return append.result();
     }
 
-    private void finish(Proposal proposal, AppendResult how) {
-        inFlight.remove(proposal);
-        proposal.finish(how);
+    private void finish(Append append, AppendResult how) {
+        inFlight.remove(append);
+        append.finish(how);
     }
 
-    void learnCommitted(boolean isLeader) {
+    void learnCommitted(boolean atOnce) {
         int size = raft.size();
-        long late = isLeader
+        long late = atOnce
                 ? 0
                 : scheduler().oneIn(30)
                         ? scheduler().upTo(BELATED_NANOS)
@@ -204,15 +231,35 @@ final class Replica implements CommandLog, LinearizableReads {
     }
 
     private void applyNext() {
+        if (lagsUntil > scheduler().now()) {
+            process.at(lagsUntil, this::applyNext);
+            return;
+        }
+        if (needsCheckpoint && raft.leader() != this && leadsTerm == 0) {
+            installCheckpoint();
+        }
+        needsCheckpoint = false;
         applying = false;
         if (applied < known) {
             Entry entry = raft.at(applied);
             applied++;
             apply(entry);
             checkReady();
-            reads.removeIf(read -> read.entries() <= applied && read.done().complete(null));
+            waiters.advance(entry.index());
             applySoon();
         }
+    }
+
+    private void installCheckpoint() {
+        applyListener.onInstalling();
+        for (; applied < known; applied++) {
+            Entry entry = raft.at(applied);
+            if (entry.bytes() != null) {
+                machine.apply(new LogPosition(entry.term(), entry.index()), parse(entry.bytes()));
+            }
+        }
+        applyListener.onStateOpened();
+        waiters.advance(applied - 1);
     }
 
     private void apply(Entry entry) {
@@ -221,18 +268,37 @@ final class Replica implements CommandLog, LinearizableReads {
             return;
         }
         scheduler().trace().add(scheduler().now(), "n" + number + " applies", entry.term(), entry.index());
-        Proposal own = entry.origin() != null && entry.origin().proposer() == process ? entry.origin() : null;
+        Append own = entry.origin() != null && entry.origin().proposer() == process ? entry.origin() : null;
         ApplyResult result = machine.apply(
-                new LogPosition(entry.term(), entry.index()), seenThroughBug(own != null ? own.batch() : parse(bytes)));
-        if (raft.bug() != Bug.EFFECTS_FORGOTTEN || !scheduler().oneIn(3)) {
-            listener.onApplied(result.effects());
-        }
+                new LogPosition(entry.term(), entry.index()),
+                seenThroughBug(own != null ? own.batch() : parse(bytes)),
+                outcomes -> {
+                    proposals.onDecided(outcomes);
+                    applyListener.onDecided(outcomes);
+                });
+        applyListener.onApplied(new ApplyResult(result.outcomes(), seenThroughBug(result.effects())));
+        listener.onApplied(result.effects());
         if (own != null) {
             finish(own, new AppendResult.Applied(result.outcomes(), CompletableFuture.completedFuture(null)));
         }
     }
 
+    private List<Effect> seenThroughBug(List<Effect> effects) {
+        if (raft.bug() == Bug.ONLY_THE_LEADER_REVOKES && leadsTerm == 0) {
+            return effects.stream()
+                    .filter(effect -> !(effect instanceof Effect.AccessEnded))
+                    .toList();
+        }
+        return raft.bug() == Bug.EFFECTS_FORGOTTEN && scheduler().oneIn(3) ? List.of() : effects;
+    }
+
     private Batch seenThroughBug(Batch batch) {
+        if (raft.bug() == Bug.PREVIOUS_IGNORED && batch.getCommands(0).hasProposal()) {
+            Batch.Builder changed = batch.toBuilder();
+            Proposal.Builder first = changed.getCommandsBuilder(0).getProposalBuilder();
+            first.setPrevious(machine.view().lastProposal(first.getRouter()));
+            return changed.build();
+        }
         return raft.bug() == Bug.OWN_CLOCK_IN_APPLY && number == 1
                 ? batch.toBuilder().setTimeMs(batch.getTimeMs() + 1).build()
                 : batch;
@@ -259,31 +325,42 @@ final class Replica implements CommandLog, LinearizableReads {
 
     @Override
     public CompletableFuture<Void> awaitReadIndex() {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        long term = leadsTerm;
-        if (term == 0) {
-            done.completeExceptionally(new NotLeaderException(otherLeaderAddress()));
-        } else if (readyTerm != term) {
-            done.completeExceptionally(new LogUnavailableException("not ready"));
-        } else {
-            int entries = raft.size();
-            process.after(100_000 + scheduler().upTo(LAG_NANOS), () -> prove(term, new PendingRead(entries, done)));
-        }
-        return done;
+        return provenCommitIndex().thenCompose(this::whenApplied);
     }
 
-    /**
-     * Simulates ReadIndex: confirms the leadership with a majority, and waits until the commit index at the time of the query is applied.
-     */
-    private void prove(long term, PendingRead read) {
-        if (leadsTerm != term) {
-            read.done().completeExceptionally(new NotLeaderException(otherLeaderAddress()));
-        } else if (raft.isLeader(this, term) && applied >= read.entries()) {
-            read.done().complete(null);
-        } else {
-            // Without a majority, the read waits until the leader steps down.
-            reads.add(raft.isLeader(this, term) ? read : new PendingRead(Integer.MAX_VALUE, read.done()));
-        }
+    @Override
+    public CompletableFuture<Long> provenCommitIndex() {
+        long term = servingTerm().orElse(0);
+        long index = raft.isLeader(this, term) ? raft.size() - 1 : applied - 1;
+        CompletableFuture<Long> proven = new CompletableFuture<>();
+        process.after(100_000 + scheduler().upTo(LAG_NANOS), () -> {
+            if (term == 0 || leadsTerm != term) {
+                proven.completeExceptionally(new NotLeaderException(otherLeaderAddress()));
+            } else if (raft.isLeader(this, term) || raft.bug() == Bug.BARRIER_WITHOUT_PROOF) {
+                proven.complete(index);
+            } else {
+                // Without a majority, the read waits until the leader steps down.
+                reads.add(proven);
+            }
+        });
+        return proven;
+    }
+
+    @Override
+    public CompletableFuture<Void> whenApplied(long index) {
+        return waiters.await(index);
+    }
+
+    @Override
+    public List<Member> members() {
+        return raft.replicas().stream()
+                .map(replica -> new Member(replica.id(), replica.address, replica.address))
+                .toList();
+    }
+
+    @Override
+    public void expedite(String routerId) {
+        // The model defers nothing.
     }
 
     @Override

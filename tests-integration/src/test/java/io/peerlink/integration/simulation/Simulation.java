@@ -25,6 +25,7 @@ final class Simulation {
 
     private static final long MILLI = 1_000_000;
     private static final int ACTS_AT_TROUBLE = 3;
+    private static final int GUESTS = 4;
     private static final long SETTLE_NANOS = 120_000 * MILLI;
     private static final List<Identity> IDENTITIES = identities();
 
@@ -33,6 +34,7 @@ final class Simulation {
     private final Scheduler scheduler;
     private final Network network;
     private final Cluster cluster;
+    private final RoamingCaller roaming;
     private final List<VirtualPeer> peers = new ArrayList<>();
     private final List<Event> history = new ArrayList<>();
     private long lastNoted;
@@ -69,11 +71,17 @@ final class Simulation {
         this.scheduler = new Scheduler(seed, trace);
         this.network = new Network(scheduler, plan.conditions());
         this.cluster = new Cluster(plan, network, databases, bug);
+        this.roaming = new RoamingCaller(scheduler, cluster);
         Random random = scheduler.random();
-        VirtualPeer.World world = new VirtualPeer.World(
-                scheduler, network, cluster.addresses(), this::note, VirtualPeer.Habits.of(random), bug);
+        VirtualPeer.Habits habits = VirtualPeer.Habits.of(random);
         for (int i = 0; i < plan.peers(); i++) {
-            peers.add(new VirtualPeer(i, IDENTITIES.get(i), world));
+            // A client with one address attaches there, and learns the others. One with all addresses prefers the
+            // leader.
+            List<String> servers = random.nextInt(3) == 0
+                    ? cluster.addresses()
+                    : List.of(cluster.addresses().get(i % plan.routers()));
+            peers.add(new VirtualPeer(
+                    i, IDENTITIES.get(i), new VirtualPeer.World(scheduler, network, servers, this::note, habits, bug)));
         }
     }
 
@@ -134,6 +142,9 @@ final class Simulation {
         }
         for (int i = 0; i < plan.acts(); i++) {
             scheduler.after(anytime(), this::act);
+        }
+        for (int i = 0; i < GUESTS; i++) {
+            scheduler.after(anytime(), roaming::visit);
         }
         List<Trouble> troubles = List.copyOf(plan.troubles());
         for (int i = 0; i < plan.troubleCount(); i++) {
@@ -204,6 +215,9 @@ final class Simulation {
             case ROUTER_PAUSE -> cluster.pauseOne();
             case CHECKPOINT -> cluster.checkpointOne();
             case NO_MAJORITY -> cluster.stall();
+            case REPLICA_LAG -> cluster.lagOne();
+            case LINK_FAULT -> cluster.disturbLinks();
+            case PARTITION -> cluster.isolateOne();
             case RESET -> network.reset(1 + scheduler.random().nextInt(3));
             case SILENCE -> network.silence(1 + scheduler.random().nextInt(3), scheduler.upTo(5_000 * MILLI));
             case CLIENT_CRASH -> {
@@ -250,8 +264,15 @@ final class Simulation {
 
     private boolean isQuiet() {
         return peers.stream().allMatch(VirtualPeer::isSettled)
+                && roaming.isSettled()
+                && isPresenceAgreed()
                 && isAgreed()
                 && cluster.serving().map(this::isAllConfirmed).orElse(false);
+    }
+
+    private boolean isPresenceAgreed() {
+        return cluster.routers().stream()
+                .allMatch(router -> peers.stream().allMatch(peer -> router.seesOnline(Names.peer(peer.number()))));
     }
 
     private boolean isAgreed() {
@@ -274,7 +295,7 @@ final class Simulation {
         StringBuilder text = new StringBuilder("replicas at ");
         cluster.replicas()
                 .forEach(replica -> text.append(replica.appliedEntries()).append(' '));
-        text.append("of ").append(cluster.raft().size());
+        text.append("of ").append(cluster.raft().size()).append(isPresenceAgreed() ? "" : "; presence differs");
         cluster.serving().ifPresent(leader -> {
             for (VirtualPeer peer : peers) {
                 InboxState inbox = leader.machine()

@@ -78,13 +78,17 @@ final class SimulationTest {
         assertThat(run(1_001).trace().hash()).isNotEqualTo(run(1_002).trace().hash());
     }
 
+    /** {@link ServingRoutersTest} has the scenarios for the excluded bugs. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"LATE_ATTACH_IS_FATAL", "NO_HOLDING", "NEVER_STALE"})
     void plantedBugIsFound(Bug bug) {
         for (long seed = 1; seed <= SEEDS_FOR_A_BUG; seed++) {
             Result result = Simulation.run(seed, databases, new Trace(null), bug);
             if (!result.holds()) {
-                assertThat(Simulate.failure(seed, bug, result)).contains("--seed " + seed + " --bug " + bug);
+                assertThat(Simulate.failure(seed, bug, result))
+                        .contains("--seed " + seed + " --bug " + bug, bug.violates());
                 return;
             }
         }

@@ -7,6 +7,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.RouterFrame;
+import io.peerlink.server.edge.protocol.ErrorMapper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -224,9 +227,29 @@ final class VirtualCall<Q, R> {
 
         @Override
         public void sendMessage(R message) {
-            if (!serverOver && !serverCancelled) {
-                toClient.send(true, () -> sendToClient(listener -> listener.onMessage(message)));
+            R sent = seenThroughBug(message);
+            if (!serverOver && !serverCancelled && sent != null) {
+                toClient.send(true, () -> sendToClient(listener -> listener.onMessage(sent)));
             }
+        }
+
+        @SuppressWarnings("unchecked") // A frame replaces a frame.
+        private @Nullable R seenThroughBug(R message) {
+            Bug bug = connection.network().conditions().bug();
+            if (!(message instanceof RouterFrame frame)) {
+                return message;
+            }
+            if (bug == Bug.LATE_ATTACH_IS_FATAL
+                    && frame.getGoingAway().getReason().contains("resumed on another router")) {
+                return (R) RouterFrame.newBuilder()
+                        .setError(ErrorMapper.error(ErrorCode.SESSION_REPLACED, "replaced", ""))
+                        .build();
+            }
+            return bug == Bug.NO_HOLDING
+                            && frame.hasOutcomes()
+                            && frame.getOutcomes().getSerializedSize() == 0
+                    ? null
+                    : message;
         }
 
         @Override

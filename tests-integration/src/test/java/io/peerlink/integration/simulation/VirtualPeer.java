@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A peer that runs the real SDK in successive simulated processes, called lives. It records its messages and outcomes in the history. */
 final class VirtualPeer implements CursorStore {
+    static final String NO_FALSE_REFUSAL = "I30 no false refusal";
+
     private static final long LATE_ACK_NANOS = 300_000_000;
 
     private final int number;
@@ -44,6 +46,7 @@ final class VirtualPeer implements CursorStore {
     private @Nullable MessageId lastPresented;
     private long stored;
     private int outstanding;
+    private int losses;
     private boolean parting;
     private boolean changing;
 
@@ -88,6 +91,11 @@ final class VirtualPeer implements CursorStore {
         this.identity = identity;
         this.world = world;
         this.chronicle = new Chronicle(world.history(), number, number);
+    }
+
+    /** Returns how many of its streams have ended. */
+    int losses() {
+        return losses;
     }
 
     int number() {
@@ -182,8 +190,11 @@ final class VirtualPeer implements CursorStore {
 
     private void onEvent(ConnectionEvent event, Witness inLife) {
         inLife.onEvent(event);
+        losses += event instanceof ConnectionEvent.Lost ? 1 : 0;
         if (event instanceof ConnectionEvent.Refused refused) {
-            world.scheduler().trace().complain(Names.peer(number) + " was refused: " + refused);
+            world.scheduler()
+                    .trace()
+                    .complain(NO_FALSE_REFUSAL + ": " + Names.peer(number) + " was refused: " + refused);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.peerlink.integration.simulation;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.peerlink.protocol.v1.PresenceState;
 import io.peerlink.server.LeaderDuties;
+import io.peerlink.server.ServingDuties;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.dispatch.Dispatcher;
 import io.peerlink.server.dispatch.Ticker;
@@ -11,15 +13,21 @@ import io.peerlink.server.edge.auth.JwtIssuers;
 import io.peerlink.server.edge.grpc.GrpcServices;
 import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
+import io.peerlink.server.edge.session.ClusterSessions;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.Placement;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.format.ClusterFormat;
+import io.peerlink.server.link.LinkThread;
+import io.peerlink.server.link.RouterLinks;
 import io.peerlink.server.metrics.EdgeMeters;
+import io.peerlink.server.replica.ClusterLog;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +38,12 @@ final class VirtualRouter {
 
     private final Network network;
     private final Replica replica;
+    private final VirtualProcess process;
     private final SessionRegistry sessions;
     private final List<AutoCloseable> parts;
+    private final Signals signals;
+    private final LocalApi api;
+    private final ServingDuties serving;
 
     /**
      * Starts the router in the replica's process.
@@ -41,28 +53,46 @@ final class VirtualRouter {
     VirtualRouter(ServerConfig config, Replica replica, Network network, long clockAheadMs) {
         this.network = network;
         this.replica = replica;
-        VirtualProcess process = replica.process();
+        this.process = replica.process();
         Scheduler scheduler = process.scheduler();
         ScheduledExecutorService timer = process.thread("timer");
-        CommandBatcher batcher = new CommandBatcher(
-                replica, config.raft(), scheduler.wallClock(clockAheadMs), process.thread("replies"));
-        process.loop(batcher::appendNext);
+        InstantSource clock = scheduler.wallClock(clockAheadMs);
+        ClusterFormat format = new ClusterFormat(() -> Formats.NEWEST);
+        LinkThread linkThread = new LinkThread(process.thread("links"), scheduler::nanoTime, failure -> {
+            throw failure;
+        });
+        RouterLinks links = new RouterLinks(
+                config, config.routerId(), replica::members, network.tunnels().dialer(process), linkThread);
+        network.tunnels()
+                .listen(
+                        process,
+                        tunnel -> links.accept(tunnel, relayed -> {
+                            throw new AssertionError("the simulation relays nothing");
+                        }));
+        ClusterLog log = new ClusterLog(config, replica, replica, format, links, clock, scheduler.random());
+        CommandBatcher batcher =
+                new CommandBatcher(replica.proposals().watch(log), config.raft(), clock, process.thread("replies"));
+        CommandBatcher own = new CommandBatcher(replica, config.raft(), clock, process.thread("own replies"));
+        process.loop(() -> own.appendNext() || batcher.appendNext());
         Dispatcher dispatcher = new Dispatcher(replica, process.pool("pump"));
-        Ticker ticker = new Ticker(batcher, config, process.thread("tick"));
+        Ticker ticker = new Ticker(own, config, process.thread("tick"));
         LeaderGate leadership = new LeaderGate(replica::otherLeaderAddress, scheduler::nanoTime);
-        sessions = new SessionRegistry(config.limits(), scheduler.random());
+        sessions = new SessionRegistry(config.routerId(), config.limits(), scheduler.random());
+        signals = new Signals(replica, process.pool("signals"), clock::millis);
         EdgeContext context = new EdgeContext(
                 config,
                 batcher,
                 dispatcher,
                 leadership,
-                new ClusterFormat(() -> Formats.NEWEST),
+                format,
                 () -> config.routers().stream()
                         .map(router -> router.client().toString())
                         .toList(),
                 sessions,
-                new Signals(replica, process.pool("signals"), batcher::clockMs),
-                new ApiTokens(replica),
+                new ClusterSessions(sessions, links, log),
+                new Placement(),
+                signals,
+                new ApiTokens(log),
                 JwtIssuers.none(replica),
                 ClientLimits.of(config, replica),
                 new FreeSpace(Path.of("."), 0),
@@ -71,26 +101,49 @@ final class VirtualRouter {
                 process.pool("query"),
                 timer,
                 new FewNonces(scheduler.random()));
-        parts = List.of(ticker, dispatcher, batcher);
+        parts = List.of(ticker, dispatcher, own, log, batcher, linkThread);
+        api = LocalApi.forPeers(context, log);
+        serving = new ServingDuties(context, log, api.remoteActivity(), () -> true);
         LeaderDuties duties = new LeaderDuties(process.thread("duties"));
         duties.assume(new LeaderDuties.Duties(
                 leadership,
-                dispatcher::onApplied,
+                effects -> {},
                 compared -> {},
-                List.of(ticker::setLeading),
-                sessions,
+                List.of(serving::setLeading, ticker::setLeading),
                 replica::servingTerm));
-        replica.listen(duties);
+        replica.listen(duties, serving);
+        serving.start();
+        timer.scheduleWithFixedDelay(signals::sweep, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(duties::check, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS);
-        LocalApi api = LocalApi.forPeers(context, replica);
+
         network.listen(
                 replica.address(),
                 process,
                 new GrpcServices(api, api, context.limits().connections()).definitions());
     }
 
+    VirtualProcess process() {
+        return process;
+    }
+
+    LocalApi api() {
+        return api;
+    }
+
+    int sessions() {
+        return sessions.size();
+    }
+
+    boolean seesOnline(String peer) {
+        return signals.unfilteredPresence(peer).getState() == PresenceState.PRESENCE_ONLINE;
+    }
+
     /** Stops in the same order as {@code PeerLinkServer}: refuses new clients, redirects the attached ones, and closes the components. */
     void stop() {
+        serving.drain().thenRun(this::close);
+    }
+
+    private void close() {
         sessions.goAway("the router is shutting down", replica.otherLeaderAddress());
         network.refuse(replica.address());
         try {

@@ -274,7 +274,7 @@ final class ArchitectureTest {
                 .resideInAPackage("io.peerlink.server.edge..")
                 .and()
                 .haveNameNotMatching(
-                        ".*\\.edge\\.\\w+\\.(\\w+Mapper|Signals|SessionSignals|QueueHandler|"
+                        ".*\\.edge\\.\\w+\\.(\\w+Mapper|Signals|SessionSignals|RemoteActivity|QueueHandler|"
                                 + "QueueAdministration|OutboxHandler|ErasureHandler|"
                                 + "CommandFuture|TokenHandler|SubmitHandler|InboxHandler|AccessChanges|OperatorChanges|CommandWriter|AttachedSession)(\\$.*)?")
                 .should()

@@ -1,7 +1,6 @@
 package io.peerlink.integration.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
@@ -181,7 +180,10 @@ public final class RawSession implements StreamObserver<RouterFrame>, AutoClosea
 
     @Override
     public void onNext(RouterFrame frame) {
-        frames.add(frame);
+        // A router sends empty outcomes whenever a commit is slow.
+        if (!frame.hasOutcomes() || frame.getOutcomes().getRunsCount() > 0) {
+            frames.add(frame);
+        }
     }
 
     @Override

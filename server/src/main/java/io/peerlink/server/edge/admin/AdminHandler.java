@@ -154,7 +154,7 @@ public final class AdminHandler {
         if (request.getMayLag()) {
             return cluster.membership().checkpoint();
         }
-        context.leadership().requireServing();
+        context.leadership().requireLeading();
         return cluster.reads()
                 .awaitReadIndex()
                 .thenComposeAsync(proven -> cluster.membership().checkpoint(), context.work());
@@ -205,7 +205,7 @@ public final class AdminHandler {
     }
 
     private void requireReadyFor(OperatorCall<?> call) {
-        context.leadership().requireServing();
+        context.leadership().requireLeading();
         UnaryAdmission.requireFormat(context.format(), call.format());
     }
 

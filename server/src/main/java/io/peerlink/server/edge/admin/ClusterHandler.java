@@ -56,7 +56,7 @@ public final class ClusterHandler {
         RouterStatus now = cluster.status().get();
         return GetLeaderResponse.newBuilder()
                 .setRouterId(context.config().routerId())
-                .setReady(context.leadership().isServing())
+                .setReady(context.leadership().isLeading())
                 .setLeaderId(now.leaderId().orElse(""))
                 .setLeaderAddress(now.leaderAddress().orElse(""))
                 .build();
@@ -117,7 +117,7 @@ public final class ClusterHandler {
                 .setAppliedIndex(Math.max(0, now.appliedIndex()))
                 .setCheckpointIndex(now.checkpointIndex())
                 .setSessions(context.sessions().size())
-                .setReady(context.leadership().isServing())
+                .setReady(context.leadership().isLeading())
                 .setUptimeMs((System.nanoTime() - startedAtNanos) / 1_000_000)
                 .setDiskFreeBytes(disk.getUsableSpace())
                 .setDiskTotalBytes(disk.getTotalSpace())

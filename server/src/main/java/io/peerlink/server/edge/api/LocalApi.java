@@ -26,6 +26,7 @@ import io.peerlink.server.edge.query.ExportQueries;
 import io.peerlink.server.edge.query.OperatorQueries;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.QueryHandler;
+import io.peerlink.server.edge.queue.ActiveWorkers;
 import io.peerlink.server.edge.queue.QueueAdministration;
 import io.peerlink.server.edge.queue.QueueHandler;
 import io.peerlink.server.edge.session.AccountHandler;
@@ -61,6 +62,8 @@ public final class LocalApi implements ClientApi, BackupApi {
     private final JwtLogin jwts;
     private final Authenticator authenticator;
     private final QueryHandler queries;
+    private final LinearizableReads reads;
+    private final ActiveWorkers workers;
     private final Map<String, Handler<Message, ? extends Message>> handlers = new HashMap<>();
     private final @Nullable AdminHandler admin;
 
@@ -70,6 +73,10 @@ public final class LocalApi implements ClientApi, BackupApi {
 
     private interface PeerHandler<Q, R> {
         CompletableFuture<R> handle(Principal caller, Q request, CallContext call);
+    }
+
+    private interface LoginHandler<Q, R> {
+        CompletableFuture<R> handle(Authenticator.Login login, Q request, CallContext call);
     }
 
     private interface Query<Q, R> {
@@ -93,8 +100,10 @@ public final class LocalApi implements ClientApi, BackupApi {
 
     private LocalApi(EdgeContext context, LinearizableReads reads, @Nullable ClusterAccess cluster) {
         this.context = context;
+        this.reads = reads;
+        this.workers = new ActiveWorkers(context.batcher()::clockMs);
         ServerConfig config = context.config();
-        this.mapper = new FrameMapper(config, context.freeSpace()::isLow, context.batcher()::clockMs);
+        this.mapper = new FrameMapper(config, context.freeSpace()::refusesMessages, context.batcher()::clockMs);
         UnaryAdmission admission = new UnaryAdmission(
                 config.limits(), context.format(), context.batcher(), context.limits(), context.observer(), mapper);
         WritePath writes = new WritePath(mapper, admission, context.batcher());
@@ -107,19 +116,12 @@ public final class LocalApi implements ClientApi, BackupApi {
                 context.format(),
                 config.access().registration(),
                 context.work());
-        this.authenticator = new Authenticator(
-                context.leadership(),
-                context.sessions(),
-                context.tokens(),
-                jwts,
-                context.limits().connections(),
-                context.batcher()::clockMs,
-                context.work());
+        this.authenticator = new Authenticator(context, jwts);
         this.queries = new QueryHandler(reads, context.queries());
 
         TokenHandler tokens =
                 new TokenHandler(writes, context.random(), config.limits().tokensPerPeer());
-        QueueHandler queues = new QueueHandler(writes, polls, queries, context.observer(), context.random());
+        QueueHandler queues = new QueueHandler(writes, polls, queries, workers, context.observer(), context.random());
         bindPeerOperations(
                 new SubmitHandler(
                         writes,
@@ -159,16 +161,12 @@ public final class LocalApi implements ClientApi, BackupApi {
 
     private void bindPeerOperations(
             SubmitHandler submissions, InboxHandler inbox, AccountHandler accounts, TokenHandler tokens) {
-        peer(Operations.SUBMIT, (caller, request, call) -> submissions.submit(caller, request));
-        peer(
-                Operations.RECEIVE,
-                (caller, request, call) -> inbox.receive(caller, request, call.closed(), () -> authenticate(call)));
-        peer(Operations.ACKNOWLEDGE, (caller, request, call) -> inbox.acknowledge(caller, request));
-        peer(Operations.REJECT, (caller, request, call) -> inbox.reject(caller, request));
-        peer(
-                Operations.AWAIT_REPLY,
-                (caller, request, call) -> inbox.awaitReply(caller, request, call.closed(), () -> authenticate(call)));
-        peer(Operations.ACKNOWLEDGE_REPLY, (caller, request, call) -> inbox.acknowledgeReply(caller, request));
+        command(Operations.SUBMIT, (caller, request, call) -> submissions.submit(caller, request));
+        afterBarrier(Operations.RECEIVE, (login, request, call) -> inbox.receive(login, request, call.closed()));
+        command(Operations.ACKNOWLEDGE, (caller, request, call) -> inbox.acknowledge(caller, request));
+        command(Operations.REJECT, (caller, request, call) -> inbox.reject(caller, request));
+        afterBarrier(Operations.AWAIT_REPLY, (login, request, call) -> inbox.awaitReply(login, request, call.closed()));
+        command(Operations.ACKNOWLEDGE_REPLY, (caller, request, call) -> inbox.acknowledgeReply(caller, request));
 
         query(Operations.GET_STATUS, PeerQueries::getStatus);
         query(Operations.LIST_PENDING, PeerQueries::listPending);
@@ -195,9 +193,9 @@ public final class LocalApi implements ClientApi, BackupApi {
     }
 
     private void bindQueueOperations(QueueHandler queues, QueueAdministration changes) {
-        peer(Operations.LEASE_JOBS, (caller, request, call) -> queues.lease(caller, request, call.closed()));
-        peer(Operations.EXTEND_LEASE, (caller, request, call) -> queues.extend(caller, request));
-        peer(Operations.SETTLE_JOBS, (caller, request, call) -> queues.settle(caller, request));
+        command(Operations.LEASE_JOBS, (caller, request, call) -> queues.lease(caller, request, call.closed()));
+        command(Operations.EXTEND_LEASE, (caller, request, call) -> queues.extend(caller, request));
+        command(Operations.SETTLE_JOBS, (caller, request, call) -> queues.settle(caller, request));
         query(Operations.GET_QUEUE, queues::getQueue);
         query(Operations.LIST_QUEUES, queues::listQueues);
         query(Operations.LIST_DEAD_LETTERS, queues::listDeadLetters);
@@ -226,7 +224,10 @@ public final class LocalApi implements ClientApi, BackupApi {
     private void bindChatOperations(ChatHandler chat) {
         query(Operations.LIST_CONVERSATIONS, chat::listConversations);
         query(Operations.GET_PRESENCE, chat::getPresence);
-        query(Operations.SEND_TYPING, chat::sendTyping);
+        peer(
+                Operations.SEND_TYPING,
+                (caller, request, call) -> queries.runOnApplied(
+                        caller.peer(), view -> chat.sendTyping(caller, view, request), call.closed()::thenRun));
         query(Operations.SEARCH_PEERS, chat::searchPeers);
         query(Operations.GET_PROFILE, chat::getProfile);
     }
@@ -331,12 +332,16 @@ public final class LocalApi implements ClientApi, BackupApi {
     /** Binds an operation that needs no credential. */
     private <Q extends Message, R extends Message> void open(Operation<Q, R> operation, Handler<Q, R> handler) {
         bind(operation, Access.ANYONE::equals, (request, call) -> {
-            if (operation.is(Operation.Trait.LEADER_ONLY)) {
-                context.leadership().requireServing();
-            }
+            requireRole(operation);
             requireFormat(operation);
             return handler.handle(request, call);
         });
+    }
+
+    private void requireRole(Operation<?, ?> operation) {
+        if (operation.needsLeader(context.leadership())) {
+            context.leadership().requireLeading();
+        }
     }
 
     private void requireFormat(Operation<?, ?> operation) {
@@ -356,17 +361,37 @@ public final class LocalApi implements ClientApi, BackupApi {
         handlers.put(operation.method(), untyped);
     }
 
-    /** Binds an operation for authenticated peers. */
+    /** Binds an operation for peers. The handler, and the check of the credential, see everything that was acknowledged before the call. */
     private <Q extends Message, R extends Message> void peer(Operation<Q, R> operation, PeerHandler<Q, R> handler) {
-        bind(
+        afterBarrier(operation, (login, request, call) -> handler.handle(login.caller(), request, call));
+    }
+
+    private <Q extends Message, R extends Message> void afterBarrier(
+            Operation<Q, R> operation, LoginHandler<Q, R> handler) {
+        authenticated(
                 operation,
-                Access::isForPeers,
-                (request, call) -> authenticate(call).thenCompose(caller -> {
-                    call.onAuthenticated().accept(caller.peer());
-                    operation.access().require(caller);
-                    requireFormat(operation);
-                    return whileOnline(caller.peer(), () -> handler.handle(caller, request, call));
-                }));
+                (login, request, call) -> reads.awaitReadIndex()
+                        .thenComposeAsync(passed -> login.recheck(), context.work())
+                        .thenCompose(caller -> handler.handle(login, request, call)));
+    }
+
+    /** Binds a frequent change. It takes no read barrier, because the state machine checks the credential in log order. */
+    private <Q extends Message, R extends Message> void command(Operation<Q, R> operation, PeerHandler<Q, R> handler) {
+        authenticated(operation, (login, request, call) -> handler.handle(login.caller(), request, call));
+    }
+
+    private <Q extends Message, R extends Message> void authenticated(
+            Operation<Q, R> operation, LoginHandler<Q, R> handler) {
+        bind(operation, Access::isForPeers, (request, call) -> {
+            requireRole(operation);
+            return authenticate(call).thenCompose(login -> {
+                Principal caller = login.caller();
+                call.onAuthenticated().accept(caller.peer());
+                operation.access().require(caller);
+                requireFormat(operation);
+                return whileOnline(caller.peer(), () -> handler.handle(login, request, call));
+            });
+        });
     }
 
     /** Runs a call, and counts the peer as online while it is in progress. */
@@ -381,17 +406,19 @@ public final class LocalApi implements ClientApi, BackupApi {
         }
     }
 
-    private CompletableFuture<Principal> authenticate(CallContext call) {
+    private CompletableFuture<Authenticator.Login> authenticate(CallContext call) {
         return authenticator.authenticate(
                 new Authenticator.Credentials(call.sessionToken(), call.bearerToken(), call.remote()));
     }
 
-    /** Binds a linearizable read for authenticated peers. */
+    /** Binds a linearizable read for peers. The credential must still be valid after the read, whose result may also be an error. */
     private <Q extends Message, R extends Message> void query(Operation<Q, R> operation, Query<Q, R> query) {
-        peer(
+        authenticated(
                 operation,
-                (caller, request, call) ->
-                        queries.run(caller.peer(), view -> query.read(caller, view, request), call.closed()::thenRun));
+                (login, request, call) -> login.guard(queries.run(
+                        login.caller().peer(),
+                        view -> query.read(login.caller(), view, request),
+                        call.closed()::thenRun)));
     }
 
     /** Binds an operation whose handler passes the {@link OperatorGate}. */
@@ -454,6 +481,16 @@ public final class LocalApi implements ClientApi, BackupApi {
                 ? unbound(method)
                 : admin.admitForRelay(operatorCall(method, request, caller))
                         .thenApply(verified -> verified ? caller : caller.withoutOperatorProof());
+    }
+
+    /** Returns the observer for the commands of other routers' clients. */
+    public RemoteActivity remoteActivity() {
+        return new RemoteActivity(context, workers);
+    }
+
+    @Override
+    public boolean isStopping() {
+        return context.leadership().isStopping();
     }
 
     @Override

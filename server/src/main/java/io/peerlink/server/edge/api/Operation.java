@@ -1,6 +1,7 @@
 package io.peerlink.server.edge.api;
 
 import com.google.protobuf.Message;
+import io.peerlink.server.edge.session.LeaderGate;
 import java.util.Set;
 
 /**
@@ -17,6 +18,8 @@ public record Operation<Q extends Message, R extends Message>(
     public enum Trait {
         /** Only the leader executes it. */
         LEADER_ONLY,
+        /** Any router executes it while its replica is current. Other routers relay it to the leader. */
+        CURRENT_REPLICA,
         /** It changes nothing, so an interrupted call has no unknown outcome. */
         READ_ONLY
     }
@@ -27,6 +30,11 @@ public record Operation<Q extends Message, R extends Message>(
 
     public boolean is(Trait trait) {
         return traits.contains(trait);
+    }
+
+    /** Returns true if this router cannot execute the operation now, whereas the leader can. */
+    public boolean needsLeader(LeaderGate gate) {
+        return (is(Trait.LEADER_ONLY) && !gate.isLeading()) || (is(Trait.CURRENT_REPLICA) && !gate.isServing());
     }
 
     /** Returns the message as this operation's request type. */

@@ -1,5 +1,6 @@
 package io.peerlink.server.edge.api;
 
+import static io.peerlink.server.edge.api.Operation.Trait.CURRENT_REPLICA;
 import static io.peerlink.server.edge.api.Operation.Trait.LEADER_ONLY;
 import static io.peerlink.server.edge.api.Operation.Trait.READ_ONLY;
 import static io.peerlink.statemachine.Formats.APPLICATIONS;
@@ -391,12 +392,12 @@ public final class Operations {
 
     private static <Q extends Message, R extends Message> Operation<Q, R> read(
             MethodDescriptor<Q, R> method, Access access, int format) {
-        return define(method, access, format, LEADER_ONLY, READ_ONLY);
+        return define(method, access, format, executedBy(method, access), READ_ONLY);
     }
 
     private static <Q extends Message, R extends Message> Operation<Q, R> change(
             MethodDescriptor<Q, R> method, Access access, int format) {
-        return define(method, access, format, LEADER_ONLY);
+        return define(method, access, format, executedBy(method, access));
     }
 
     private static <Q extends Message, R extends Message> Operation<Q, R> define(
@@ -410,6 +411,13 @@ public final class Operations {
                 Set.of(traits));
         BY_METHOD.put(operation.method(), operation);
         return operation;
+    }
+
+    /** The leader audits the operators' calls and holds the state of the webhooks. */
+    private static Operation.Trait executedBy(MethodDescriptor<?, ?> method, Access access) {
+        return access == Access.OPERATOR || WebhooksGrpc.SERVICE_NAME.equals(method.getServiceName())
+                ? LEADER_ONLY
+                : CURRENT_REPLICA;
     }
 
     private static <T> T prototype(MethodDescriptor.Marshaller<T> marshaller) {

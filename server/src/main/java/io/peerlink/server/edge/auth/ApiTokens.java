@@ -67,7 +67,7 @@ public final class ApiTokens {
 
     /**
      * Returns the token's holder, or empty if the token is malformed, unknown, revoked or expired. It reads the applied
-     * state, so call it only on the leader, and never on an event loop.
+     * state, so never call it on an event loop.
      *
      * @param work see {@link LinearizableReads#find}
      */
@@ -80,6 +80,7 @@ public final class ApiTokens {
         ByteString hash = hash(token);
         return state.find(view -> view.token(peer, hash), work)
                 .thenApply(stored -> stored.filter(found -> !found.hasExpired(nowMs))
-                        .map(found -> new Principal(peer, found.scopes(), hash, "", found.expiresAtMs(), 0)));
+                        .map(found -> new Principal(
+                                peer, found.scopes(), hash, "", ByteString.EMPTY, found.expiresAtMs(), 0)));
     }
 }

@@ -43,7 +43,7 @@ final class JwtClaims {
         boolean reserved = derivedForm
                 ? !derived
                 : !Issuer.reserving(issuers, name).orElse(issuer).equals(issuer);
-        return new VerifiedJwt(Principal.ofJwt(name, issuer.name(), scopes(), expiresAtMs), subject, derived, reserved);
+        return new VerifiedJwt(Principal.ofJwt(name, issuer.name(), subject, scopes(), expiresAtMs), derived, reserved);
     }
 
     @SuppressWarnings("JavaUtilDate") // Nimbus returns Dates

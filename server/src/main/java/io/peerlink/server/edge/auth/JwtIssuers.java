@@ -67,7 +67,7 @@ public final class JwtIssuers {
                 : verifier.verify(jwt, nowMs);
     }
 
-    /** See {@link io.peerlink.statemachine.StateView#jwtOwner}. Call it only on the leader, and never on an event loop. */
+    /** See {@link io.peerlink.statemachine.StateView#jwtOwner}. Never call it on an event loop. */
     public Optional<JwtOwner> ownerOf(String peer) {
         return state.read(view -> view.jwtOwner(peer));
     }

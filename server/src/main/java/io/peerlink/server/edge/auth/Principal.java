@@ -8,18 +8,25 @@ import com.google.protobuf.ByteString;
  * @param scopes a bit set of {@link Scope}s
  * @param tokenHash the SHA-256 of the API token; empty for a key or a JWT
  * @param issuer the configured name of the JWT's issuer; empty for a key or an API token
+ * @param subject the SHA-256 of the JWT's subject; empty if there is none
  * @param expiresAtMs when the token expires; 0 for never
  * @param incarnation of the peer's session; 0 outside a session
  */
 public record Principal(
-        String peer, int scopes, ByteString tokenHash, String issuer, long expiresAtMs, long incarnation) {
+        String peer,
+        int scopes,
+        ByteString tokenHash,
+        String issuer,
+        ByteString subject,
+        long expiresAtMs,
+        long incarnation) {
     /** Creates the principal of a peer that authenticated with its key, which grants all scopes. */
     public static Principal ofKey(String peer) {
-        return new Principal(peer, Scope.ALL, ByteString.EMPTY, "", 0, 0);
+        return new Principal(peer, Scope.ALL, ByteString.EMPTY, "", ByteString.EMPTY, 0, 0);
     }
 
-    public static Principal ofJwt(String peer, String issuer, int scopes, long expiresAtMs) {
-        return new Principal(peer, scopes, ByteString.EMPTY, issuer, expiresAtMs, 0);
+    public static Principal ofJwt(String peer, String issuer, ByteString subject, int scopes, long expiresAtMs) {
+        return new Principal(peer, scopes, ByteString.EMPTY, issuer, subject, expiresAtMs, 0);
     }
 
     public boolean isKey() {
@@ -31,7 +38,7 @@ public record Principal(
     }
 
     public Principal inSession(long sessionIncarnation) {
-        return new Principal(peer, scopes, tokenHash, issuer, expiresAtMs, sessionIncarnation);
+        return new Principal(peer, scopes, tokenHash, issuer, subject, expiresAtMs, sessionIncarnation);
     }
 
     public boolean has(Scope scope) {

@@ -6,16 +6,19 @@ import io.peerlink.statemachine.StateView.JwtOwner;
 /**
  * A JWT whose signature and claims are valid. Its name may still belong to someone else.
  *
- * @param subject the SHA-256 of the user's identifier at the issuer; empty if the JWT has none
  * @param derived whether the holder's name was derived from the name claim
  * @param reserved whether the configuration forbids this JWT to create its name
  */
-public record VerifiedJwt(Principal holder, ByteString subject, boolean derived, boolean reserved) {
+public record VerifiedJwt(Principal holder, boolean derived, boolean reserved) {
+    public ByteString subject() {
+        return holder.subject();
+    }
+
     /** Returns true if the JWT may act as a name with this owner. */
     public boolean isAcceptedBy(JwtOwner owner) {
         return owner.issuer().equals(holder.issuer())
-                && (subject.isEmpty()
+                && (subject().isEmpty()
                         || owner.subject().isEmpty()
-                        || owner.subject().equals(subject));
+                        || owner.subject().equals(subject()));
     }
 }

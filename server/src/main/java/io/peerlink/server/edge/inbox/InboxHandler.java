@@ -20,6 +20,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.QueryHandler;
+import io.peerlink.server.edge.session.Authenticator;
 import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.session.WritePath;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 
 /** Serves the unary calls on a peer's inbox. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class InboxHandler {
@@ -61,16 +61,13 @@ public final class InboxHandler {
     }
 
     /**
-     * Returns the next items of the caller's inbox.
+     * Returns the next items of the caller's inbox. A read barrier must precede the call.
      *
      * @param closed completes when the client has read the response or has gone
-     * @param authenticate verifies the caller's credential again
      */
     public CompletableFuture<ReceiveResponse> receive(
-            Principal caller,
-            ReceiveRequest request,
-            CompletableFuture<Void> closed,
-            Supplier<CompletableFuture<Principal>> authenticate) {
+            Authenticator.Login login, ReceiveRequest request, CompletableFuture<Void> closed) {
+        Principal caller = login.caller();
         boolean receiptsOnly = request.getReceiptsOnly() || !caller.has(Scope.RECEIVE);
         long waitMs = Pages.waitMs(request.getWaitMs());
         Optional<InboxCursor> after = Optional.of(request.getAfter())
@@ -84,8 +81,8 @@ public final class InboxHandler {
         }
         InboxSource source = new InboxSource(
                 caller.peer(), after, receiptsOnly, request.getReportNotices(), Pages.size(request.getPageSize()));
-        return new LongPoll<>(polls, queries, caller, source, closed)
-                .start(waitMs, authenticate)
+        return new LongPoll<>(polls, queries, login, source, closed)
+                .start(waitMs)
                 .thenApply(page -> {
                     observer.polled(page.getItemsCount());
                     return page;
@@ -94,10 +91,8 @@ public final class InboxHandler {
 
     /** Returns the reply to a message of the caller. The other parameters are as in {@link #receive}. */
     public CompletableFuture<AwaitReplyResponse> awaitReply(
-            Principal caller,
-            AwaitReplyRequest request,
-            CompletableFuture<Void> closed,
-            Supplier<CompletableFuture<Principal>> authenticate) {
+            Authenticator.Login login, AwaitReplyRequest request, CompletableFuture<Void> closed) {
+        Principal caller = login.caller();
         String peer = caller.peer();
         long waitMs = Pages.waitMs(request.getWaitMs());
         return CompletableFuture.supplyAsync(
@@ -105,10 +100,10 @@ public final class InboxHandler {
                 .thenCompose(conversation -> new LongPoll<>(
                                 polls,
                                 queries,
-                                caller,
+                                login,
                                 new ReplySource(peer, conversation, request.getSequence()),
                                 closed)
-                        .start(waitMs, authenticate));
+                        .start(waitMs));
     }
 
     public CompletableFuture<AcknowledgeResponse> acknowledgeReply(Principal caller, AcknowledgeRequest request) {

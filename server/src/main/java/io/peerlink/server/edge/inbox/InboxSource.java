@@ -26,13 +26,9 @@ final class InboxSource implements LongPoll.Source<ReceiveResponse> {
         return peer;
     }
 
-    /**
-     * Returns true for a read without a cursor, which starts at the peer's confirmed position. The response to an acknowledgement can reach
-     * the client before the applied state shows it.
-     */
     @Override
-    public boolean mustBeLinearizable(boolean timeIsUp) {
-        return after.isEmpty();
+    public boolean endsLinearizably() {
+        return false;
     }
 
     @Override

@@ -1,17 +1,15 @@
 package io.peerlink.server.edge.inbox;
 
 import com.google.protobuf.MessageLite;
-import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.server.edge.auth.Principal;
-import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.query.QueryHandler;
+import io.peerlink.server.edge.session.Authenticator;
 import io.peerlink.server.edge.session.PollContext;
 import io.peerlink.statemachine.StateView;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /**
  * One call that waits for a change of the state. It reads at the start and whenever its subject changes, until it has an
@@ -20,20 +18,22 @@ import java.util.function.Supplier;
 final class LongPoll<R extends MessageLite> {
     private final PollContext context;
     private final QueryHandler queries;
+    private final Authenticator.Login login;
     private final Principal caller;
     private final Source<R> source;
     private final CompletableFuture<Void> closed;
     private final CompletableFuture<R> result = new CompletableFuture<>();
     private final AtomicInteger wakeUps = new AtomicInteger();
     private volatile boolean timeIsUp;
+    private volatile boolean waits;
 
     /** The data that a poll reads. Its methods are called one at a time. */
     interface Source<R> {
         /** See {@code Dispatcher.watch}. */
         String subject();
 
-        /** Returns true if the next read must confirm the leadership first. */
-        boolean mustBeLinearizable(boolean timeIsUp);
+        /** Returns true if the read at the end of a wait must take another read barrier. */
+        boolean endsLinearizably();
 
         R read(StateView view);
 
@@ -52,27 +52,27 @@ final class LongPoll<R extends MessageLite> {
     LongPoll(
             PollContext context,
             QueryHandler queries,
-            Principal caller,
+            Authenticator.Login login,
             Source<R> source,
             CompletableFuture<Void> closed) {
         this.context = context;
         this.queries = queries;
-        this.caller = caller;
+        this.login = login;
+        this.caller = login.caller();
         this.source = source;
         this.closed = closed;
     }
 
-    /**
-     * Starts the poll.
-     *
-     * @param authenticate verifies the caller's credential again
-     */
-    CompletableFuture<R> start(long waitMs, Supplier<CompletableFuture<Principal>> authenticate) {
+    /** Starts the poll, after the call's read barrier. */
+    CompletableFuture<R> start(long waitMs) {
         if (waitMs == 0) {
             onTimeout();
-            return result;
+            return login.guard(result);
         }
+        waits = true;
         context.sessions().addPoll(caller, result);
+        // No read may start before the credential is checked.
+        wakeUps.incrementAndGet();
         Runnable watcher = this::wake;
         context.dispatcher().watch(source.subject(), watcher);
         Future<?> timeout = context.timer().schedule(this::onTimeout, waitMs, TimeUnit.MILLISECONDS);
@@ -81,15 +81,14 @@ final class LongPoll<R extends MessageLite> {
             timeout.cancel(false);
         });
         closed.thenRun(() -> result.cancel(false));
-        // The registry reports only later revocations and leader changes, so check for one since the call began.
-        CompletableFuture.completedFuture(null)
-                .thenCompose(any -> authenticate.get())
-                .whenComplete((principal, failure) -> {
-                    if (failure != null) {
-                        result.completeExceptionally(failure);
-                    }
-                });
-        wake();
+        // The registry reports only later revocations, so check for one since the call began.
+        login.recheck().whenComplete((valid, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failure);
+            } else {
+                read();
+            }
+        });
         return result;
     }
 
@@ -100,14 +99,14 @@ final class LongPoll<R extends MessageLite> {
 
     private void wake() {
         if (wakeUps.getAndIncrement() == 0) {
-            read(false);
+            read();
         }
     }
 
-    private void read(boolean confirmLeadership) {
+    private void read() {
         int seen = wakeUps.get();
         boolean isLast = timeIsUp;
-        boolean linearizable = confirmLeadership || source.mustBeLinearizable(isLast);
+        boolean linearizable = waits && isLast && source.endsLinearizably();
         // A read without an answer releases its query permit at once, so a waiting poll holds none.
         CompletableFuture<Void> released = new CompletableFuture<>();
         try {
@@ -117,19 +116,14 @@ final class LongPoll<R extends MessageLite> {
             read.whenComplete((response, failure) -> {
                 if (failure != null) {
                     released.complete(null);
-                    if (!linearizable && ErrorMapper.error(failure).getCode() == ErrorCode.CLUSTER_CHANGED) {
-                        // This router may be a deposed leader, and the cursor may come from its successor.
-                        read(true);
-                    } else {
-                        result.completeExceptionally(failure);
-                    }
+                    result.completeExceptionally(failure);
                 } else if (source.isAnswer(response) || (isLast && !source.hasMore())) {
                     closed.thenRun(() -> released.complete(null));
                     result.complete(response);
                 } else {
                     released.complete(null);
                     if ((source.hasMore() || wakeUps.addAndGet(-seen) != 0) && !result.isDone()) {
-                        read(false);
+                        read();
                     }
                 }
             });

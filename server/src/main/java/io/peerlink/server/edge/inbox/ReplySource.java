@@ -19,7 +19,6 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
     private final String peer;
     private final String conversation;
     private final long sequence;
-    private volatile boolean started;
 
     ReplySource(String peer, String conversation, long sequence) {
         this.peer = peer;
@@ -32,15 +31,15 @@ final class ReplySource implements LongPoll.Source<AwaitReplyResponse> {
         return Dispatcher.answerTo(conversation, sequence);
     }
 
-    /** Returns true for the first read, which must see the request, and the last, which must not report a stale state. */
+    /** The last read must not report a stale state. */
     @Override
-    public boolean mustBeLinearizable(boolean timeIsUp) {
-        return !started || timeIsUp;
+    public boolean endsLinearizably() {
+        return true;
     }
 
     @Override
     public AwaitReplyResponse read(StateView view) {
-        started = true;
+
         StateView.MessageStatus status = view.status(peer, conversation, sequence, false, "", RECIPIENTS_MAX)
                 .or(() -> PeerQueries.statusAfterErasure(view, peer, conversation, sequence))
                 .filter(found -> found.sender().equals(peer))

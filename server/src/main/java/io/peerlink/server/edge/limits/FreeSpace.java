@@ -19,6 +19,7 @@ public final class FreeSpace {
     private final Path directory;
     private final LongSupplier floor;
     private volatile boolean low;
+    private volatile boolean leaderLow;
 
     /**
      * @param directory a directory on the monitored disk
@@ -54,7 +55,16 @@ public final class FreeSpace {
         }
     }
 
-    /** Returns true if new messages must be refused. */
+    public void setLeaderLow(boolean isLow) {
+        leaderLow = isLow;
+    }
+
+    /** Returns true if this router's disk or the leader's is low. */
+    public boolean refusesMessages() {
+        return low || leaderLow;
+    }
+
+    /** Returns true if this router's disk is low. */
     public boolean isLow() {
         return low;
     }

@@ -47,6 +47,11 @@ public final class PeerQuotas {
                                 budget(limits.sendsPerSecond())));
     }
 
+    /** Returns the quota of a peer that has used this router recently. */
+    public Optional<PeerQuota> find(String peer) {
+        return Optional.ofNullable(byPeer.getIfPresent(peer));
+    }
+
     private Optional<RateBudget> budget(int perSecond) {
         return perSecond == 0 ? Optional.empty() : Optional.of(new RateBudget(perSecond, clock));
     }

@@ -65,13 +65,17 @@ public final class ErasureHandler {
         }
         writes.admission().admit(peer, 0, 1);
         return erase(peer, OutboxMapper.eraseSelf(caller)).thenApply(done -> {
-            // A client abandons its calls when its session ends, so the caller's session ends after the response.
-            timer.schedule(
-                    () -> sessions.end(Effect.AccessEnded.ofPeer(peer, 0, Rejection.ERASED)),
-                    CALLER_GRACE_MS,
-                    TimeUnit.MILLISECONDS);
+            endCallerSoon(sessions, timer, peer);
             return EraseSelfResponse.getDefaultInstance();
         });
+    }
+
+    /** Ends the session that erased its own peer. A client abandons its calls when its session ends, so the response must come first. */
+    public static void endCallerSoon(SessionRegistry sessions, ScheduledExecutorService timer, String peer) {
+        timer.schedule(
+                () -> sessions.end(Effect.AccessEnded.ofPeer(peer, 0, Rejection.ERASED)),
+                CALLER_GRACE_MS,
+                TimeUnit.MILLISECONDS);
     }
 
     /**

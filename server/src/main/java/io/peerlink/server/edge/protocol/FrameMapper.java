@@ -234,6 +234,7 @@ public final class FrameMapper {
         }
         return Optional.of(JwtGrant.newBuilder()
                 .setIssuer(principal.issuer())
+                .setSubject(principal.subject())
                 .setScopes(principal.scopes())
                 .setExpiresAtMs(principal.expiresAtMs())
                 .build());

@@ -40,7 +40,7 @@ public final class QueryHandler {
         return run(caller, query, onClose, reads::awaitReadIndex);
     }
 
-    /** Like {@link #run}, but reads the applied state without confirming the leadership, as a session's pump does. */
+    /** Like {@link #run}, but reads the applied state without a read barrier, as a session's pump does. */
     public <T extends MessageLite> CompletableFuture<T> runOnApplied(
             String caller, Function<StateView, T> query, Consumer<Runnable> onClose) {
         return run(caller, query, onClose, () -> CompletableFuture.completedFuture(null));

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Counts the members of each queue that recently worked through this router. Thread-safe. */
-final class ActiveWorkers {
+/** Counts the members of each queue that recently worked through any router. Thread-safe. */
+public final class ActiveWorkers {
     private static final long WINDOW_MS = Duration.ofMinutes(2).toMillis();
     /** This many entries use about 25 MiB with the longest names. */
     private static final int WORKERS_MAX = 100_000;
@@ -20,11 +20,11 @@ final class ActiveWorkers {
 
     private final Map<String, Integer> counts = new HashMap<>();
 
-    ActiveWorkers(LongSupplier clockMs) {
+    public ActiveWorkers(LongSupplier clockMs) {
         this.clockMs = clockMs;
     }
 
-    synchronized void active(String queue, String peer) {
+    public synchronized void active(String queue, String peer) {
         if (activeAtMs.put(new Worker(queue, peer), clockMs.getAsLong()) == null) {
             counts.merge(queue, 1, Integer::sum);
             expire();

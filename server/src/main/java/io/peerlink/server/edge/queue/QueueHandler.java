@@ -56,7 +56,12 @@ public final class QueueHandler {
     private final ActiveWorkers workers;
 
     public QueueHandler(
-            WritePath writes, PollContext polls, QueryHandler queries, EdgeObserver observer, RandomGenerator random) {
+            WritePath writes,
+            PollContext polls,
+            QueryHandler queries,
+            ActiveWorkers workers,
+            EdgeObserver observer,
+            RandomGenerator random) {
         this.batcher = writes.batcher();
         this.polls = polls;
         this.observer = observer;
@@ -64,7 +69,7 @@ public final class QueueHandler {
         this.mapper = writes.mapper();
         this.queries = queries;
         this.admission = writes.admission();
-        this.workers = new ActiveWorkers(batcher::clockMs);
+        this.workers = workers;
     }
 
     /**

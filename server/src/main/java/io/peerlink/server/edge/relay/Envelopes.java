@@ -20,13 +20,13 @@ import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes the messages of {@code relay.proto}. */
-final class Envelopes {
-    static final String SESSION_METHOD = "peerlink.v1.Router/Session";
+public final class Envelopes {
+    public static final String SESSION_METHOD = "peerlink.v1.Router/Session";
 
     private Envelopes() {}
 
     /** Starts an {@link Open} with what sessions and calls have in common. */
-    static Open.Builder open(
+    public static Open.Builder open(
             ServerConfig config,
             String method,
             Message request,
@@ -52,7 +52,7 @@ final class Envelopes {
                 .setOperatorProof(caller.operatorProof()));
     }
 
-    static byte[] of(Open.Builder open) {
+    public static byte[] of(Open.Builder open) {
         return Envelope.newBuilder().setOpen(open).build().toByteArray();
     }
 
@@ -67,12 +67,12 @@ final class Envelopes {
                 .toByteArray();
     }
 
-    static Envelope parse(byte[] message) {
+    public static Envelope parse(byte[] message) {
         return parse(Envelope.parser(), UnsafeByteOperations.unsafeWrap(message));
     }
 
     /** Throws {@code INTERNAL} for a malformed message, because routers relay only what they have parsed. */
-    static <T> T parse(Parser<T> parser, ByteString bytes) {
+    public static <T> T parse(Parser<T> parser, ByteString bytes) {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
@@ -84,7 +84,7 @@ final class Envelopes {
         return new RouterException(parse(Error.parser(), envelope.getError()));
     }
 
-    static @Nullable SocketAddress clientAddress(Open open) {
+    public static @Nullable SocketAddress clientAddress(Open open) {
         try {
             return open.getClientIp().isEmpty()
                     ? null

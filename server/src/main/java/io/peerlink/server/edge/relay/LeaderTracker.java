@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Tracks which other router leads, and notifies relayed sessions and calls when that changes. Thread-safe. */
-final class LeaderTracker {
+public final class LeaderTracker {
     private final Routers routers;
     private volatile Optional<Tenure> current = Optional.empty();
     private volatile boolean closed;
 
     /** An uninterrupted period in which this router follows one leader. */
-    static final class Tenure {
+    public static final class Tenure {
         private final Member leader;
         private final long sinceNanos = System.nanoTime();
         private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
@@ -27,34 +27,34 @@ final class LeaderTracker {
             this.leader = leader;
         }
 
-        Member leader() {
+        public Member leader() {
             return leader;
         }
 
-        Duration age() {
+        public Duration age() {
             return Duration.ofNanos(System.nanoTime() - sinceNanos);
         }
 
         /** Returns false once the leader is known to run a version without the relay. */
-        boolean acceptsRelay() {
+        public boolean acceptsRelay() {
             return acceptsRelay;
         }
 
-        void tunnelEnded(Tunnel.End end) {
+        public void tunnelEnded(Tunnel.End end) {
             if (end == Tunnel.End.UNSUPPORTED) {
                 acceptsRelay = false;
             }
         }
 
         /** Runs the watcher once when the tenure ends, or now if it has ended. The watcher must not block. */
-        void watch(Runnable watcher) {
+        public void watch(Runnable watcher) {
             watchers.add(watcher);
             if (ended) {
                 fire(watcher);
             }
         }
 
-        void unwatch(Runnable watcher) {
+        public void unwatch(Runnable watcher) {
             watchers.remove(watcher);
         }
 
@@ -75,7 +75,7 @@ final class LeaderTracker {
     }
 
     /** Returns the current tenure, after ending the previous one if the leader has changed. */
-    Optional<Tenure> refresh() {
+    public Optional<Tenure> refresh() {
         Optional<Tenure> known = current;
         if (known.map(Tenure::leader).equals(otherLeader())) {
             return known;
@@ -94,7 +94,7 @@ final class LeaderTracker {
     }
 
     /** Returns the client address of the leader as of the last refresh. */
-    Optional<String> leaderAddress() {
+    public Optional<String> leaderAddress() {
         return current.map(tenure -> tenure.leader().clientAddress());
     }
 

@@ -27,7 +27,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Serves sessions and calls on any router: locally where it can, and otherwise through the leader.
+ * Serves calls on any router: locally where it can, and otherwise through the leader.
  *
  * <p>A request that names a router in {@code target_router_id} goes to that router. The other side is {@link
  * RelayEndpoint}, which never relays again.
@@ -70,14 +70,24 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
 
     @Override
     public SessionListener openSession(SessionTransport transport) {
-        return leadership.isServing() ? local.openSession(transport) : new RelayedSession(relay, transport);
+        return local.openSession(transport);
+    }
+
+    @Override
+    public boolean isStopping() {
+        return local.isStopping();
+    }
+
+    public RelayContext context() {
+        return relay;
     }
 
     @Override
     public <Q extends Message, R extends Message> CompletableFuture<R> call(
             Operation<Q, R> operation, Q request, CallContext caller) {
-        boolean leaderOnly = operation.is(Trait.LEADER_ONLY);
-        if (leaderOnly ? leadership.isServing() : otherTarget(request).isEmpty()) {
+        boolean leaderOnly = operation.needsLeader(leadership);
+        if (!leaderOnly
+                && (operation.is(Trait.CURRENT_REPLICA) || otherTarget(request).isEmpty())) {
             return local.call(operation, request, caller);
         }
         int bytes = request.getSerializedSize() + CALL_OVERHEAD_BYTES;
@@ -123,7 +133,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
                 return CompletableFuture.completedFuture(otherTarget(request).map(this::member));
             }
             CompletableFuture<Void> decided = new CompletableFuture<>();
-            if (leadership.isServing() || relay.leaders().refresh().isPresent()) {
+            if (leadership.isLeading() || relay.leaders().refresh().isPresent()) {
                 decided.complete(null);
             } else {
                 leadership.whenDecided("", () -> decided.complete(null));

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  *
  * @param members supplies the client addresses of all current routers
  */
-record RelayContext(
+public record RelayContext(
         AdapterContext edge,
         LeaderGate leadership,
         Supplier<List<String>> members,

@@ -32,13 +32,20 @@ public final class RelayEndpoint implements AutoCloseable {
     private final AdapterContext edge;
     private final LeaderGate leadership;
     private final LocalApi local;
+    private final Sessions sessions;
     private final List<ExecutorService> threads = IntStream.range(
                     0, Runtime.getRuntime().availableProcessors())
             .mapToObj(number -> thread("relay-" + number))
             .toList();
     private final AtomicInteger next = new AtomicInteger();
 
-    public RelayEndpoint(AdapterContext edge, LeaderGate leadership, LocalApi local) {
+    /** Serves relayed sessions. */
+    public interface Sessions {
+        Served serve(Tunnel tunnel, Executor thread, Open open);
+    }
+
+    public RelayEndpoint(AdapterContext edge, LeaderGate leadership, LocalApi local, Sessions sessions) {
+        this.sessions = sessions;
         this.edge = edge;
         this.leadership = leadership;
         this.local = local;
@@ -98,7 +105,7 @@ public final class RelayEndpoint implements AutoCloseable {
                 throw new IllegalArgumentException("the relaying router belongs to another cluster");
             }
             return open.getMethod().equals(Envelopes.SESSION_METHOD)
-                    ? new ServedSession(edge, tunnel, thread, open).start(local, open.getRequest())
+                    ? sessions.serve(tunnel, thread, open)
                     : new ServedCall(leadership, local, tunnel, open).start(open);
         }
 

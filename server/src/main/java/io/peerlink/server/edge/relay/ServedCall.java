@@ -11,7 +11,6 @@ import io.peerlink.server.edge.api.BackupApi;
 import io.peerlink.server.edge.api.CallContext;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.api.Operation;
-import io.peerlink.server.edge.api.Operation.Trait;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.session.LeaderGate;
@@ -67,7 +66,7 @@ final class ServedCall implements Served {
         Runnable execute = () -> local.call(operation, request, caller)
                 .whenComplete((response, failure) -> tunnel.send(
                         failure == null ? Envelopes.data(response.toByteString()) : Envelopes.error(failure)));
-        if (operation.is(Trait.LEADER_ONLY) && !leadership.isServing()) {
+        if (operation.needsLeader(leadership)) {
             // Followers learn of a new leader shortly before it is ready to serve.
             leadership.whenDecided("", execute);
         } else {

@@ -1,4 +1,4 @@
-/** Lets any router serve any client, by relaying sessions and calls to the leader in one hop. */
+/** Relays the calls that this router cannot execute to the leader, or to the router that they name, in one hop. */
 @NullMarked
 package io.peerlink.server.edge.relay;
 

@@ -6,7 +6,6 @@ import io.peerlink.protocol.v1.Credit;
 import io.peerlink.protocol.v1.CursorAck;
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.Requests;
 import io.peerlink.protocol.v1.RouterFrame;
@@ -381,11 +380,8 @@ final class AttachedSession implements DeliverySink {
         public void onOutcome(Outcome outcome) {
             if (outcome instanceof Outcome.CursorAdvanced advanced) {
                 if (advanced.cursor() < sequence) {
-                    // Send an empty frame as a heartbeat: the client's frames, including pings, may have to wait until
-                    // the ack completes.
-                    writer.write(RouterFrame.newBuilder()
-                            .setOutcomes(Outcomes.getDefaultInstance())
-                            .build());
+                    // The client's frames, including pings, may have to wait until the ack completes.
+                    writer.heartbeat();
                 }
                 acks.advanced(sequence, advanced.cursor());
             } else if (outcome instanceof Outcome.Refused refused) {
@@ -440,6 +436,13 @@ final class AttachedSession implements DeliverySink {
         @Override
         public void onUnknown(String reason, Optional<String> leaderAddress) {
             goAway(reason, leaderAddress);
+        }
+    }
+
+    /** Keeps a client that waits for outcomes from looking for another router. */
+    void hold() {
+        if (unsettled.get() > 0 && writer.isWritable()) {
+            writer.heartbeat();
         }
     }
 

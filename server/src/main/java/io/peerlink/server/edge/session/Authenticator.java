@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Authenticator {
     private final LeaderGate leadership;
     private final SessionRegistry sessions;
+    private final SessionLookup sessionTokens;
     private final ApiTokens tokens;
     private final JwtLogin jwts;
     private final ConnectionLimiter connections;
@@ -38,33 +39,64 @@ public final class Authenticator {
         }
     }
 
-    public Authenticator(
-            LeaderGate leadership,
-            SessionRegistry sessions,
-            ApiTokens tokens,
-            JwtLogin jwts,
-            ConnectionLimiter connections,
-            LongSupplier clockMs,
-            Executor work) {
-        this.leadership = leadership;
-        this.sessions = sessions;
-        this.tokens = tokens;
+    public Authenticator(EdgeContext context, JwtLogin jwts) {
+        this.leadership = context.leadership();
+        this.sessions = context.sessions();
+        this.sessionTokens = context.sessionTokens();
+        this.tokens = context.tokens();
         this.jwts = jwts;
-        this.connections = connections;
-        this.clockMs = clockMs;
-        this.work = work;
+        this.connections = context.limits().connections();
+        this.clockMs = context.batcher()::clockMs;
+        this.work = context.work();
     }
 
-    /** Returns the caller. Throws, or fails with, {@link RouterException} on a follower or for a bad credential. */
-    public CompletableFuture<Principal> authenticate(Credentials credentials) {
+    /** A caller that was authenticated against the applied state, which may not show a revocation yet. */
+    public final class Login {
+        private final Credentials credentials;
+        private final Principal caller;
+        private final long revocations;
+
+        private Login(Credentials credentials, Principal caller, long revocations) {
+            this.credentials = credentials;
+            this.caller = caller;
+            this.revocations = revocations;
+        }
+
+        public Principal caller() {
+            return caller;
+        }
+
+        /** Fails if this router has applied the credential's revocation since. It costs nothing unless some credential was revoked. */
+        public CompletableFuture<Principal> recheck() {
+            return sessions.revocations() == revocations
+                    ? CompletableFuture.completedFuture(caller)
+                    : identify(credentials);
+        }
+
+        /** Returns the result or the failure of a read, unless the credential was revoked before the read ended. */
+        public <R> CompletableFuture<R> guard(CompletableFuture<R> read) {
+            return read.handle((result, failure) -> this)
+                    .thenCompose(Login::recheck)
+                    .thenCompose(valid -> read);
+        }
+    }
+
+    /** Throws, or fails with, {@link RouterException} for a bad credential, or if this router does not serve clients. */
+    public CompletableFuture<Login> authenticate(Credentials credentials) {
         leadership.requireServing();
+        long revocations = sessions.revocations();
+        return identify(credentials).thenApply(caller -> new Login(credentials, caller, revocations));
+    }
+
+    private CompletableFuture<Principal> identify(Credentials credentials) {
         if (credentials.apiToken().isEmpty()) {
-            return CompletableFuture.completedFuture(sessions.principalOf(credentials.sessionToken())
-                    .filter(session -> !session.hasExpired(clockMs.getAsLong()))
-                    .orElseThrow(() -> new RouterException(
-                            ErrorCode.UNAUTHENTICATED,
-                            "no attached session has this token",
-                            "attach again, or use an API token")));
+            return sessionTokens
+                    .find(credentials.sessionToken())
+                    .thenApply(found -> found.filter(session -> !session.hasExpired(clockMs.getAsLong()))
+                            .orElseThrow(() -> new RouterException(
+                                    ErrorCode.UNAUTHENTICATED,
+                                    "no attached session has this token",
+                                    "attach again, or use an API token")));
         }
         if (jwts.handles(credentials.apiToken())) {
             return jwts.authenticate(credentials.apiToken(), Optional.empty(), ByteString.EMPTY, credentials.remote())

@@ -35,6 +35,8 @@ public record EdgeContext(
         ClusterFormat format,
         Supplier<List<String>> members,
         SessionRegistry sessions,
+        SessionLookup sessionTokens,
+        Placement placement,
         Signals signals,
         ApiTokens tokens,
         JwtIssuers issuers,

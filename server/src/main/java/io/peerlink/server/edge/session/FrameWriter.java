@@ -2,6 +2,7 @@ package io.peerlink.server.edge.session;
 
 import io.peerlink.protocol.v1.Error;
 import io.peerlink.protocol.v1.GoingAway;
+import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.Ping;
 import io.peerlink.protocol.v1.Pong;
 import io.peerlink.protocol.v1.RouterFrame;
@@ -33,6 +34,13 @@ final class FrameWriter {
         if (!ended) {
             transport.write(frame);
         }
+    }
+
+    /** Sends an empty {@code Outcomes} frame, which every client counts as progress. */
+    void heartbeat() {
+        write(RouterFrame.newBuilder()
+                .setOutcomes(Outcomes.getDefaultInstance())
+                .build());
     }
 
     void pong(Ping ping, int idlePingMs) {

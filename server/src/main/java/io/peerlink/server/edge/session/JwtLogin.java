@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Authenticates calls and attaches by JWT. On first use, it registers the JWT's name and binds it to its subject. Thread-safe.
  *
- * <p>The leader checks the name's owner here, for queries. The state machine checks the issuer again for every command.
+ * <p>The router checks the name's owner here, for queries. The state machine checks it again for every command.
  */
 public final class JwtLogin {
     private static final Logger LOGGER = LoggerFactory.getLogger(JwtLogin.class);
@@ -113,7 +113,7 @@ public final class JwtLogin {
     }
 
     private CompletableFuture<?> requireOwner(VerifiedJwt jwt, ByteString unlockCode, @Nullable SocketAddress remote) {
-        // Leadership may have moved while the issuer's keys were downloaded.
+        // The replica may have gone stale while the issuer's keys were downloaded.
         leadership.requireServing();
         if (jwt.derived()) {
             // Only the binding to a subject protects a derived name.
@@ -130,7 +130,7 @@ public final class JwtLogin {
         return binds ? register(jwt, unlockCode, remote) : CompletableFuture.completedFuture(null);
     }
 
-    /** Repeats the ownership check with a linearizable read, so that a deposed leader cannot reject a JWT permanently. */
+    /** Repeats the ownership check with a linearizable read, so that a lagging replica cannot reject a JWT permanently. */
     private CompletableFuture<?> confirmOwner(VerifiedJwt jwt, JwtOwner known) {
         return issuers.owns(jwt, work).thenAccept(owns -> {
             if (!owns) {

@@ -2,21 +2,19 @@ package io.peerlink.server.edge.session;
 
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.RouterException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Decides whether this router serves clients. Only a leader that has applied all entries of earlier terms does.
+ * Tracks whether this router leads, and whether it serves clients. A leader that has applied all entries of earlier terms does both. Since
+ * log format 15, a follower serves while its replica is current.
  *
- * <p>While there is no leader, authenticated clients wait here. They are attached or redirected as soon as the election
- * is decided, so they do not have to poll. Thread-safe.
+ * <p>Clients that the router cannot serve yet wait here briefly, so they do not have to poll. Thread-safe.
  */
 public final class LeaderGate {
     private static final int WAITING_MAX = 10_000;
@@ -28,13 +26,12 @@ public final class LeaderGate {
     private final Map<Runnable, Waiting> waiting = new LinkedHashMap<>();
 
     private volatile long term;
+    private volatile boolean allServe;
+    private volatile boolean current;
+    private volatile Optional<String> leaderId = Optional.empty();
+    private volatile boolean stopping;
 
-    /**
-     * A waiting client.
-     *
-     * @param lost the address of the leader that the client lost; empty if there is none
-     */
-    private record Waiting(long sinceNanos, String lost) {}
+    private record Waiting(long sinceNanos, BooleanSupplier isDue) {}
 
     /**
      * @param otherLeader supplies the leader's client address, if another router is known to lead
@@ -47,20 +44,57 @@ public final class LeaderGate {
 
     public void gained(long newTerm) {
         term = newTerm;
-        release(any -> true);
+        check();
     }
 
     public void lost() {
         term = 0;
     }
 
-    public boolean isServing() {
+    /**
+     * Reports the replica's state in a cluster in which all routers serve. {@link #check} must follow.
+     *
+     * @param leader the leader's id; empty if it is unknown or in doubt
+     */
+    public void setReplica(boolean isCurrent, Optional<String> leader) {
+        leaderId = leader;
+        current = isCurrent;
+        allServe = true;
+    }
+
+    /** Refuses new sessions from now on. The router keeps serving calls and its attached sessions. */
+    public void stop() {
+        stopping = true;
+    }
+
+    public boolean isStopping() {
+        return stopping;
+    }
+
+    public boolean allRoutersServe() {
+        return allServe;
+    }
+
+    public boolean isLeading() {
         return term > 0;
     }
 
-    /** Throws {@code NOT_LEADER}, with the leader's address if it is known, unless this router serves clients. */
+    public boolean isServing() {
+        return current || isLeading();
+    }
+
+    /** Throws {@code NOT_LEADER}, with the leader's address if it is known, unless this router leads. */
+    public void requireLeading() {
+        require(isLeading());
+    }
+
+    /** Like {@link #requireLeading}, but a current follower passes too. */
     public void requireServing() {
-        if (!isServing()) {
+        require(isServing());
+    }
+
+    private void require(boolean condition) {
+        if (!condition) {
             throw new RouterException(ErrorMapper.notLeader(otherLeaderAddress()));
         }
     }
@@ -74,25 +108,43 @@ public final class LeaderGate {
         return otherLeader.get();
     }
 
-    /** Like {@link #otherLeaderAddress}, but returns empty if that is the leader that the client lost. */
-    Optional<String> otherLeaderThan(String lost) {
-        return otherLeader.get().filter(address -> !address.equals(lost));
+    /** Returns the id of the leader that would log an attach on this router now. */
+    Optional<String> leaderForAttach(String self) {
+        return isLeading() ? Optional.of(self) : leaderId.filter(any -> current);
+    }
+
+    /** Returns true if a client must attach elsewhere. {@code lost} is the address of the router that it lost, or empty. */
+    boolean redirects(String lost) {
+        return stopping || (!allServe && !isLeading() && knowsOtherLeader(lost));
+    }
+
+    private boolean knowsOtherLeader(String lost) {
+        return otherLeader.get().filter(address -> !address.equals(lost)).isPresent();
     }
 
     /**
-     * Runs the task once a leader other than {@code lost} is known, either immediately or later on another thread. The task also runs if no
-     * leader is known after {@value #WAIT_NANOS} ns, or if {@value #WAITING_MAX} tasks are already waiting. It must not block.
+     * Runs the task once a leader other than {@code lost} is known, either immediately or later on another thread. The task also runs
+     * after {@value #WAIT_NANOS} ns, or if {@value #WAITING_MAX} tasks are already waiting. It must not block.
      */
     public void whenDecided(String lost, Runnable task) {
+        when(() -> isLeading() || knowsOtherLeader(lost), task);
+    }
+
+    /** Like {@link #whenDecided}, but waits until this router serves or redirects clients. */
+    void whenServingOrRedirecting(String lost, Runnable task) {
+        when(() -> isServing() || redirects(lost), task);
+    }
+
+    private void when(BooleanSupplier isDue, Runnable task) {
         boolean added;
         synchronized (waiting) {
             added = waiting.size() < WAITING_MAX;
             if (added) {
-                waiting.put(task, new Waiting(nanoTime.getAsLong(), lost));
+                waiting.put(task, new Waiting(nanoTime.getAsLong(), isDue));
             }
         }
-        // Check after adding the task, so that a concurrent leader change is not missed.
-        if (!added || (isDecided(lost) && forget(task))) {
+        // Check after adding the task, so that a concurrent change is not missed.
+        if (!added || (isDue.getAsBoolean() && forget(task))) {
             task.run();
         }
     }
@@ -104,30 +156,17 @@ public final class LeaderGate {
         }
     }
 
-    /** Runs the tasks for which a leader is now known or whose wait has timed out. Call it on leader changes and periodically. */
+    /** Runs the tasks that are due or have timed out. Call it after changes and periodically, on a thread that may read the state. */
     public void check() {
-        long now = nanoTime.getAsLong();
-        boolean serving = isServing();
-        Optional<String> other = otherLeader.get();
-        release(waiter -> serving
-                || other.filter(address -> !address.equals(waiter.lost())).isPresent()
-                || now - waiter.sinceNanos() > WAIT_NANOS);
-    }
-
-    private boolean isDecided(String lost) {
-        return isServing() || otherLeaderThan(lost).isPresent();
-    }
-
-    private void release(Predicate<Waiting> isDue) {
-        List<Runnable> released = new ArrayList<>();
+        Map<Runnable, Waiting> all;
         synchronized (waiting) {
-            waiting.forEach((task, waiter) -> {
-                if (isDue.test(waiter)) {
-                    released.add(task);
-                }
-            });
-            released.forEach(waiting::remove);
+            all = new LinkedHashMap<>(waiting);
         }
-        released.forEach(Runnable::run);
+        long now = nanoTime.getAsLong();
+        all.forEach((task, waiter) -> {
+            if ((now - waiter.sinceNanos() > WAIT_NANOS || waiter.isDue().getAsBoolean()) && forget(task)) {
+                task.run();
+            }
+        });
     }
 }

@@ -114,28 +114,47 @@ public final class PeerStream implements SessionListener {
             end(ErrorMapper.error(Rejection.BAD_NAME));
             return;
         }
-        boolean serving = context.leadership().isServing();
+
         lostLeader = hello.getLostLeader();
         agent = AgentLog.sanitize(hello.getAgent());
-        Optional<String> otherLeader = context.leadership().otherLeaderThan(lostLeader);
-        if (!serving && otherLeader.isPresent()) {
-            end(ErrorMapper.notLeader(otherLeader));
+        LeaderGate gate = context.leadership();
+        if (gate.isServing()
+                && !gate.isStopping()
+                && context.placement()
+                        .delays(
+                                hello,
+                                gate.isLeading(),
+                                context.config().self().client().toString())) {
+            context.timer().schedule(() -> challenge(now, name.get()), Placement.DELAY_MS, TimeUnit.MILLISECONDS);
+        } else {
+            challenge(now, name.get());
+        }
+    }
+
+    private void challenge(StreamState now, String name) {
+        if (context.leadership().redirects(lostLeader)) {
+            redirect();
             return;
         }
+        Optional<String> leader =
+                context.leadership().leaderForAttach(context.config().routerId());
         // Challenge even during an election, so that signatures are verified before the new leader needs the CPU.
-        AttachProof proof =
-                AttachProof.challenge(context.config().clusterId(), name.get(), certificate, context.random());
+        AttachProof proof = AttachProof.challenge(context.config().clusterId(), name, certificate, context.random());
         turn = context.sessions().nextTurn();
         if (transition(now, new StreamState.AwaitingAttach(proof))) {
             writer.write(RouterFrame.newBuilder()
                     .setChallenge(Challenge.newBuilder()
                             .setNonce(proof.nonce())
                             .setClusterId(proof.clusterId())
-                            .setUndecided(!serving)
-                            .setRouterId(context.config().routerId()))
+                            .setUndecided(leader.isEmpty())
+                            .setRouterId(leader.orElse(context.config().routerId())))
                     .build());
             writer.requestNext();
         }
+    }
+
+    private void redirect() {
+        end(ErrorMapper.notLeader(context.leadership().otherLeaderAddress()));
     }
 
     private void onAttach(StreamState now, Attach attach) {
@@ -167,7 +186,7 @@ public final class PeerStream implements SessionListener {
             // The client gave up while this task was queued.
             return;
         }
-        // A token is verified later, once this router is known to lead and so has the current state.
+        // A token is verified later, once this router serves.
         Optional<ErrorCode> fault = attach.getToken().isEmpty() ? proof.verify(attach) : Optional.empty();
         if (fault.isPresent()) {
             end(ErrorMapper.error(
@@ -177,7 +196,7 @@ public final class PeerStream implements SessionListener {
             return;
         }
         if (transition(proving, new StreamState.AwaitingLeader(proof.name(), attach))) {
-            context.leadership().whenDecided(lostLeader, onDecided);
+            context.leadership().whenServingOrRedirecting(lostLeader, onDecided);
         }
     }
 
@@ -185,8 +204,8 @@ public final class PeerStream implements SessionListener {
         if (!(state() instanceof StreamState.AwaitingLeader waiting)) {
             return;
         }
-        if (!context.leadership().isServing()) {
-            end(ErrorMapper.notLeader(context.leadership().otherLeaderAddress()));
+        if (!context.leadership().isServing() || context.leadership().isStopping()) {
+            redirect();
             return;
         }
         Attach attach = waiting.attach();
@@ -289,8 +308,8 @@ public final class PeerStream implements SessionListener {
             return;
         }
         if (!context.leadership().isServing()) {
-            // Leadership was lost before this session was in the registry, so it has not been sent GoingAway.
-            goAway("this router is no longer the leader", context.leadership().otherLeaderAddress());
+            // The router stopped serving before this session was in the registry, so it has not been sent GoingAway.
+            goAway("this router no longer serves clients", context.leadership().otherLeaderAddress());
             return;
         }
         context.sessions().agents().attached(key.peer(), key.incarnation(), agent);
@@ -302,6 +321,9 @@ public final class PeerStream implements SessionListener {
 
     private Attached attachedFrame(Outcome.SessionOpened opened, String token) {
         var limits = context.config().limits();
+        String self = context.config().routerId();
+        // Before log format 15, the leader logs only its own attaches.
+        boolean proposed = !opened.leader().isEmpty();
         return Attached.newBuilder()
                 .setIncarnation(opened.incarnation())
                 .setLastSequence(opened.lastSequence())
@@ -309,8 +331,9 @@ public final class PeerStream implements SessionListener {
                 .setHead(opened.head())
                 .setEpoch(opened.epoch())
                 .setSessionToken(token)
-                .setTerm(context.leadership().term())
-                .setRouterId(context.config().routerId())
+                .setTerm(proposed ? opened.term() : context.leadership().term())
+                .setRouterId(proposed ? opened.leader() : self)
+                .setServingRouterId(self)
                 .setBodyBytesMax(limits.bodyBytes())
                 .setUnsettledRequestsMax(limits.unsettledRequests())
                 .setTtlMsMax(limits.ttl().toMillis())
@@ -349,6 +372,12 @@ public final class PeerStream implements SessionListener {
         return state() instanceof StreamState.Open open
                 ? Optional.of(open.session().principal())
                 : Optional.empty();
+    }
+
+    void hold() {
+        if (state() instanceof StreamState.Open open) {
+            open.session().hold();
+        }
     }
 
     /** Ends the stream because this router cannot serve it any longer. */

@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 /**
  * The components that a long poll depends on.
  *
- * @param sessions counts the poll as a session, and ends it on revocation or loss of leadership
+ * @param sessions counts the poll as a session, and ends it on revocation or when the router stops serving
  * @param dispatcher wakes the poll when its subject changes
  * @param timer runs the poll's timeout
  */

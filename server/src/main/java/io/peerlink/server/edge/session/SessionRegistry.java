@@ -27,12 +27,16 @@ public final class SessionRegistry {
     private static final int IDLE_PING_MS_MIN = 1_000;
     private static final int IDLE_PING_MS_MAX = 10_000;
 
+    private static final int TOKEN_LENGTH_MAX = 128;
+
+    private final String routerId;
     private final int sessionsMax;
     private final int perPeerMax;
     private final RandomGenerator random;
     private final AgentLog agents = new AgentLog();
     private final CredentialHolders holders = new CredentialHolders();
     private final AtomicLong turns = new AtomicLong();
+    private final AtomicLong revocations = new AtomicLong();
     private final ConcurrentHashMap<String, PeerStream> byToken = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SessionKey, PeerStream> byKey = new ConcurrentHashMap<>();
     /** Long polls that are waiting. They count as sessions and end for the same reasons. */
@@ -57,7 +61,8 @@ public final class SessionRegistry {
     }
 
     /** @param random generates session tokens; must be thread-safe and cryptographically secure */
-    public SessionRegistry(Limits limits, RandomGenerator random) {
+    public SessionRegistry(String routerId, Limits limits, RandomGenerator random) {
+        this.routerId = routerId;
         this.sessionsMax = limits.sessions();
         this.perPeerMax = limits.sessionsPerPeer();
         this.random = random;
@@ -72,7 +77,7 @@ public final class SessionRegistry {
     }
 
     boolean hasRoom() {
-        return byToken.size() + polls.size() < sessionsMax;
+        return clients() < sessionsMax;
     }
 
     /** Returns true if the peer is below its session limit. */
@@ -110,7 +115,7 @@ public final class SessionRegistry {
             return Optional.empty();
         }
         ByteString bytes = AttachProof.randomBytes(random);
-        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.toByteArray());
+        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.toByteArray()) + "." + routerId;
         byToken.put(token, stream);
         byPeer.merge(key.peer(), 1, Integer::sum);
         return Optional.of(token);
@@ -166,6 +171,11 @@ public final class SessionRegistry {
         byKey.remove(key, stream);
     }
 
+    /** Returns the id of the router that a session token names. Any text gives a result. */
+    static String routerOf(String token) {
+        return token.length() > TOKEN_LENGTH_MAX ? "" : token.substring(token.indexOf('.') + 1);
+    }
+
     /** Returns the peer whose session holds this token, if it is attached here. */
     Optional<Principal> principalOf(String token) {
         PeerStream stream = byToken.get(token);
@@ -174,7 +184,38 @@ public final class SessionRegistry {
 
     /** Ends the sessions and polls that lost their credential. Does not block, so the apply thread may call it. */
     public void end(Effect.AccessEnded ended) {
+        // A caller that registers or authenticates while the holders end must see a change afterwards.
+        revocations.incrementAndGet();
         holders.end(ended);
+        revocations.incrementAndGet();
+    }
+
+    /** Returns a number that changes whenever a credential may have been revoked. */
+    long revocations() {
+        return revocations.get();
+    }
+
+    /** Ends all sessions and polls, because the replica skips entries, with their deliveries and revocations. */
+    public void endForCheckpoint() {
+        revocations.incrementAndGet();
+        goAway("this router is installing a checkpoint", Optional.empty());
+        revocations.incrementAndGet();
+    }
+
+    /**
+     * Ends the stream of an incarnation that has attached to another router. The client may have abandoned that attach, so {@code
+     * SESSION_REPLACED}, which is final, would be wrong.
+     */
+    public void moved(SessionKey key) {
+        PeerStream stream = byKey.get(key);
+        if (stream != null) {
+            stream.goAway("the session was resumed on another router", Optional.empty());
+        }
+    }
+
+    /** Shows the sessions that wait for outcomes that this router is alive. It visits every session, so call it only while the log stalls. */
+    public void hold() {
+        byToken.values().forEach(PeerStream::hold);
     }
 
     /** Ends the sessions whose API token or JWT has expired. */
@@ -192,10 +233,23 @@ public final class SessionRegistry {
         return byToken.size();
     }
 
+    /** Returns the number of sessions and waiting polls. */
+    public int clients() {
+        return byToken.size() + polls.size();
+    }
+
     /** Sends GoingAway to all sessions, and fails all polls with {@code NOT_LEADER}. */
     public void goAway(String reason, Optional<String> leaderAddress) {
-        List.copyOf(byToken.values()).forEach(stream -> stream.goAway(reason, leaderAddress));
-        polls.values()
-                .forEach(poll -> poll.completeExceptionally(new RouterException(ErrorMapper.notLeader(leaderAddress))));
+        goAway(Integer.MAX_VALUE, reason, leaderAddress);
+    }
+
+    /** Ends at most this many sessions and polls, and returns their number. Sessions go first, because their own polls follow them. */
+    int goAway(int most, String reason, Optional<String> leaderAddress) {
+        List<PeerStream> streams = byToken.values().stream().limit(most).toList();
+        streams.forEach(stream -> stream.goAway(reason, leaderAddress));
+        List<CompletableFuture<?>> waiting =
+                polls.values().stream().limit(most - streams.size()).toList();
+        waiting.forEach(poll -> poll.completeExceptionally(new RouterException(ErrorMapper.notLeader(leaderAddress))));
+        return streams.size() + waiting.size();
     }
 }

@@ -63,7 +63,8 @@ public final class SubmitHandler {
     public CompletableFuture<SubmitResponse> submit(Principal caller, SubmitRequest submit) {
         Request request = submit.getRequest();
         if (request.hasMarkRead()) {
-            return CompletableFuture.supplyAsync(() -> withConversationId(caller, submit), work)
+            return reads.awaitReadIndex()
+                    .thenApplyAsync(passed -> withConversationId(caller, submit), work)
                     .thenCompose(resolved -> execute(caller, resolved));
         }
         return execute(

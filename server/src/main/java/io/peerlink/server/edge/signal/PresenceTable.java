@@ -5,10 +5,12 @@ import io.peerlink.protocol.v1.PresenceState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Tracks the online peers of this router and the last-seen times of offline peers. Thread-safe. */
+/** Counts the connections of online peers, and keeps the last-seen times of offline peers. Thread-safe. */
 final class PresenceTable {
     /** A client that reconnects or starts its next poll within this time stays online. */
     private static final long GRACE_MS = 5_000;
@@ -47,10 +49,32 @@ final class PresenceTable {
             lastSeen.put(left.getKey(), left.getValue());
         }
         offline.forEach(leaving::remove);
+        trim();
+        return offline;
+    }
+
+    private void trim() {
         while (lastSeen.size() > LAST_SEEN_MAX) {
             lastSeen.remove(lastSeen.keySet().iterator().next());
         }
-        return offline;
+    }
+
+    /** Ends a connection whose grace period has already passed. */
+    synchronized void release(String peer) {
+        connections.computeIfPresent(peer, (name, count) -> count == 1 ? null : count - 1);
+    }
+
+    synchronized void seen(String peer, long atMs) {
+        lastSeen.merge(peer, atMs, Math::max);
+        trim();
+    }
+
+    /** Returns the online peers, and then those with a last-seen time. */
+    synchronized Set<String> peers() {
+        Set<String> peers = new LinkedHashSet<>(connections.keySet());
+        peers.addAll(leaving.keySet());
+        peers.addAll(lastSeen.keySet());
+        return peers;
     }
 
     synchronized void forgetLastSeen() {

@@ -12,6 +12,7 @@ import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.StateView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,10 +20,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports presence, typing and a peer's own activity to watching sessions. The leader keeps this state in memory, and none of it enters the
+ * Reports presence, typing and a peer's own activity to watching sessions. Each router keeps this state in memory, and none of it enters the
  * log. Thread-safe. Only the methods with a {@link StateView} parameter read the state on the calling thread.
  */
 public final class Signals {
@@ -34,7 +36,7 @@ public final class Signals {
     private final LinearizableReads reads;
     private final Executor executor;
     private final LongSupplier clockMs;
-    private final PresenceTable presence = new PresenceTable();
+    private final ClusterPresence presence = new ClusterPresence();
     private final Map<String, Set<Watcher>> byOwner = new ConcurrentHashMap<>();
     private final Map<String, Set<Watcher>> byWatched = new ConcurrentHashMap<>();
     /** Watched peers whose presence may have changed. */
@@ -46,6 +48,7 @@ public final class Signals {
     private final Set<Watcher> behind = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean publishing = new AtomicBoolean();
+    private volatile Optional<SignalExchange> exchange = Optional.empty();
 
     /**
      * @param executor runs the tasks that read the state
@@ -56,22 +59,44 @@ public final class Signals {
         this.clockMs = clockMs;
     }
 
-    /** Records that a session or a call of the peer began. */
-    public void connected(String peer) {
-        if (presence.connect(peer) && byWatched.containsKey(peer)) {
+    ClusterPresence presenceTables() {
+        return presence;
+    }
+
+    void shareThrough(SignalExchange others) {
+        exchange = Optional.of(others);
+    }
+
+    void presenceChanged(String peer) {
+        if (byWatched.containsKey(peer)) {
             changed.add(peer);
         }
     }
 
-    public void disconnected(String peer) {
-        presence.disconnect(peer, clockMs.getAsLong());
+    private void localPresenceChanged(String peer) {
+        presenceChanged(peer);
+        exchange.ifPresent(others -> others.presenceChanged(peer));
     }
 
-    /** Clears the last-seen times on becoming leader, because another leader may have seen the peers in the meantime. */
-    public void setLeading(boolean leads) {
-        if (leads) {
-            presence.forgetLastSeen();
+    /** Returns true if a session on this router may be interested in the peer's commands. */
+    public boolean concerns(String peer) {
+        return byOwner.containsKey(peer) || byWatched.containsKey(peer);
+    }
+
+    /** Records that a session or a call of the peer began. */
+    public void connected(String peer) {
+        if (presence.local.connect(peer)) {
+            localPresenceChanged(peer);
         }
+    }
+
+    public void disconnected(String peer) {
+        presence.local.disconnect(peer, clockMs.getAsLong());
+    }
+
+    /** Clears the last-seen times. A new leader calls it if routers exchange no presence, because another leader may have seen the peers. */
+    public void forgetLastSeen() {
+        presence.local.forgetLastSeen();
     }
 
     /** Returns the presence even if the peer hides it. For operators only. */
@@ -123,16 +148,20 @@ public final class Signals {
 
     /** Signals typing to those of the recipients that watch for it and may see it. */
     public void typing(StateView view, Typing typing, List<String> recipients) {
-        Signal signal = Signal.newBuilder().setTyping(typing).build();
         String typist = typing.getPeer();
+        Predicate<String> maySee = peer ->
+                !peer.equals(typist) && view.chat().showsPresence(typist, peer) && !view.isBlocked(peer, typist);
+        offerTyping(typing, recipients, maySee);
+        exchange.ifPresent(others -> others.typing(typing, recipients, maySee));
+    }
+
+    void offerTyping(Typing typing, List<String> recipients, Predicate<String> maySee) {
+        Signal signal = Signal.newBuilder().setTyping(typing).build();
         for (String peer : recipients) {
             List<Watcher> watchers = byOwner.getOrDefault(peer, Set.of()).stream()
                     .filter(watcher -> watcher.selection.getTyping())
                     .toList();
-            if (!watchers.isEmpty()
-                    && !peer.equals(typist)
-                    && view.chat().showsPresence(typist, peer)
-                    && !view.isBlocked(peer, typist)) {
+            if (!watchers.isEmpty() && maySee.test(peer)) {
                 watchers.forEach(watcher -> offer(watcher, signal));
             }
         }
@@ -150,9 +179,9 @@ public final class Signals {
 
     /** Takes peers offline and starts to publish the changes. Does not block. */
     public void sweep() {
-        presence.expire(clockMs.getAsLong()).stream()
-                .filter(byWatched::containsKey)
-                .forEach(changed::add);
+        long nowMs = clockMs.getAsLong();
+        presence.local.expire(nowMs).forEach(this::localPresenceChanged);
+        presence.remote.expire(nowMs).forEach(this::presenceChanged);
         if (!byOwner.isEmpty() && publishing.compareAndSet(false, true)) {
             try {
                 executor.execute(this::publish);

@@ -1,4 +1,4 @@
-/** Presence, typing and a peer's own activity, which the leader reports from memory. */
+/** Presence, typing and a peer's own activity, which the routers report from memory. */
 @NullMarked
 package io.peerlink.server.edge.signal;
 

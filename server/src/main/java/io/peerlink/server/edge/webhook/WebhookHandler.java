@@ -123,25 +123,23 @@ public final class WebhookHandler {
                 .build();
     }
 
-    /** Returns the owner of the selected webhook, once the applied state shows all earlier changes. */
+    /** Returns the owner of the selected webhook. */
     private CompletableFuture<String> authorize(Principal caller, String issuer) {
         String peer = caller.peer();
         if (issuer.isEmpty()) {
             Permissions.require(caller, Scope.RECEIVE);
         }
         writes.admission().admit(peer, 0, 1);
-        return CompletableFuture.completedFuture(peer)
-                .thenComposeAsync(any -> reads.awaitReadIndex(), context.work())
-                .thenApplyAsync(
-                        proven -> {
-                            if (!issuer.isEmpty()
-                                    && !reads.read(view -> view.webhooks().backEndOf(peer))
-                                            .equals(issuer)) {
-                                throw new RouterException(ErrorMapper.error(Rejection.NOT_A_BACK_END));
-                            }
-                            return WebhookView.owner(peer, issuer);
-                        },
-                        context.work());
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    if (!issuer.isEmpty()
+                            && !reads.read(view -> view.webhooks().backEndOf(peer))
+                                    .equals(issuer)) {
+                        throw new RouterException(ErrorMapper.error(Rejection.NOT_A_BACK_END));
+                    }
+                    return WebhookView.owner(peer, issuer);
+                },
+                context.work());
     }
 
     /** Returns 0 for a webhook that delivers. */

@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a follower apply entries in batches, which keeps code and rows in the CPU caches.
+ * Makes a follower without clients apply entries in batches, which keeps code and rows in the CPU caches.
  *
- * <p>A batch starts with a delay and then covers all committed entries. No client waits for a follower, but a new leader must first apply
+ * <p>A batch starts with a delay and then covers all committed entries. A new leader must first apply
  * its backlog. The delay is therefore shorter on a router that is busy or has just started. Only the apply thread may use this class,
  * except for {@link #flush}.
  */
@@ -31,10 +31,10 @@ final class FollowerApplyBatcher {
      *
      * @param committed supplies the commit index
      */
-    void await(long index, BooleanSupplier isFollower, LongSupplier committed) {
+    void await(long index, BooleanSupplier mayWait, LongSupplier committed) {
         waiting = Thread.currentThread();
         try {
-            if (index > end && isFollower.getAsBoolean()) {
+            if (index > end && mayWait.getAsBoolean()) {
                 if (committed.getAsLong() - index < FULL_BATCH_ENTRIES) {
                     LockSupport.parkNanos(this, nextWait(System.nanoTime()));
                 }
@@ -45,7 +45,7 @@ final class FollowerApplyBatcher {
         }
     }
 
-    /** Ends the delay, because this router may soon become the leader. Any thread may call this. */
+    /** Ends the delay, because this router has a client or may soon become the leader. Any thread may call this. */
     void flush() {
         LockSupport.unpark(waiting);
     }

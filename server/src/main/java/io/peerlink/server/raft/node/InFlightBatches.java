@@ -1,8 +1,8 @@
 package io.peerlink.server.raft.node;
 
 import io.peerlink.log.v1.Batch;
-import io.peerlink.log.v1.Command;
 import io.peerlink.server.raft.CommandLog.AppendResult;
+import io.peerlink.server.raft.Commands;
 import io.peerlink.statemachine.Outcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,17 +22,10 @@ public final class InFlightBatches {
     private final ConcurrentHashMap<Long, InFlight> byCallId = new ConcurrentHashMap<>();
 
     record InFlight(Batch batch, CompletableFuture<AppendResult> result, CompletableFuture<Void> written) {
-        /**
-         * Reports the outcomes before the tables are written. This is done only for batches of session requests and confirmations. Other
-         * commands, such as opening a session or changing a key, are followed by reads that must see their writes.
-         */
         void decided(List<Outcome> outcomes) {
-            for (Command command : batch.getCommandsList()) {
-                if (!command.hasSessionRequests() && !command.hasAdvanceCursor()) {
-                    return;
-                }
+            if (Commands.mayReportEarly(batch.getCommandsList())) {
+                reportOutcomes(outcomes);
             }
-            reportOutcomes(outcomes);
         }
 
         private void reportOutcomes(List<Outcome> outcomes) {

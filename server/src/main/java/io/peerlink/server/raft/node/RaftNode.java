@@ -2,10 +2,11 @@ package io.peerlink.server.raft.node;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.identity.DataDirectory;
+import io.peerlink.server.raft.ApplyListener;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.ElectionTimeouts;
 import io.peerlink.server.raft.Halt;
-import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.server.raft.LocalReplica;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.MembershipOutcome;
 import io.peerlink.server.raft.NotLeaderException;
@@ -40,6 +41,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -70,7 +72,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** This router's member of the Raft group. It starts and stops the Ratis server and exposes its state. Thread-safe after {@link #start}. */
-public final class RaftNode implements LinearizableReads, Routers, AutoCloseable {
+public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(RaftNode.class);
     /** The size at which a router closes a log segment. */
     public static final long SEGMENT_BYTES = 2 << 20;
@@ -81,6 +83,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     private static final long CHECK_SECONDS = 1;
     private static final long FAST_CHECK_MS = 25;
     private static final long LEADER_SILENCE_MS = 10_000;
+    private static final long READ_LIMIT_SECONDS = 5;
 
     static {
         RatisMetrics.disableJmx();
@@ -144,6 +147,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         stored.restoreConfiguration();
         this.stateMachine = new ReplicatedStateMachine(config.dataDir(), inFlight, listener, halt);
         this.tunnelClient = new TunnelClient(tls.map(RaftSettings::mutualTls).orElse(null));
+        stateMachine.expedited().onAdded(config.routerId(), stateMachine::flushApplyBatch);
         FollowerPositions positions = new FollowerPositions();
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(data.owner().raftId()))
@@ -158,6 +162,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
                         catchUp,
                         proof,
                         positions,
+                        stateMachine.expedited(),
                         tunnelService,
                         tls))
                 .setOption(StartupOption.RECOVER)
@@ -298,25 +303,58 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
         return cleanup.purgedIndex();
     }
 
-    /** Returns the log for the submit thread. */
+    /** Returns the log, which accepts entries only while this router leads. */
     public CommandLog log() {
         return submitter();
     }
 
     @Override
     public CompletableFuture<Void> awaitReadIndex() {
+        return provenCommitIndex()
+                .thenCompose(index -> whenApplied(index)
+                        .orTimeout(READ_LIMIT_SECONDS, TimeUnit.SECONDS)
+                        .exceptionally(timeout -> {
+                            throw new LogUnavailableException("committed entries are not applied in time");
+                        }));
+    }
+
+    @Override
+    public CompletableFuture<Long> provenCommitIndex() {
         OptionalLong term = servingTerm();
         if (term.isEmpty()) {
             return CompletableFuture.failedFuture(new NotLeaderException(otherLeaderAddress()));
         }
-        CompletableFuture<Void> proven = proof.ask();
-        return submitter().awaitReadIndex().thenCompose(applied -> proven).thenRun(() -> {
-            // If leadership was lost, the read index came from the new leader, and applied entries may not be written
-            // to the tables yet.
+        long index = division().getRaftLog().getLastCommittedIndex();
+        return proof.ask().thenApply(proven -> {
+            // A proof from a later term says nothing about this index.
             if (!servingTerm().equals(term)) {
                 throw new NotLeaderException(otherLeaderAddress());
             }
+            return index;
         });
+    }
+
+    @Override
+    public CompletableFuture<Void> whenApplied(long index) {
+        return stateMachine.waiters().await(index);
+    }
+
+    @Override
+    public void expedite(String routerId) {
+        stateMachine.expedited().add(routerId);
+    }
+
+    @Override
+    public List<Member> members() {
+        return peers(division()).stream()
+                .map(this::member)
+                .sorted(Comparator.comparing(Member::id))
+                .toList();
+    }
+
+    /** Sets the replica's observer. Call it before {@link #start}. */
+    public void listen(ApplyListener listener) {
+        stateMachine.listen(listener);
     }
 
     /** Returns true if these routers and this one form a majority. During joint consensus, they must do so in both configurations. */
@@ -407,10 +445,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
     public RouterStatus status() {
         RaftServer.Division division = division();
         Optional<RaftPeer> leader = leader();
-        List<Member> members = peers(division).stream()
-                .map(this::member)
-                .sorted((a, b) -> a.id().compareTo(b.id()))
-                .toList();
+
         return new RouterStatus(
                 role(division),
                 division.getInfo().getCurrentTerm(),
@@ -423,7 +458,7 @@ public final class RaftNode implements LinearizableReads, Routers, AutoCloseable
                 catchUp.targetIndex(),
                 division.getInfo().getLastAppliedIndex(),
                 stateMachine.newestIndex(),
-                members);
+                members());
     }
 
     private Role role(RaftServer.Division division) {

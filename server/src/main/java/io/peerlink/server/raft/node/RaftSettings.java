@@ -6,6 +6,7 @@ import io.peerlink.server.raft.election.LeaderContactTracker;
 import io.peerlink.server.raft.replication.CatchUpTracker;
 import io.peerlink.server.raft.replication.CheckpointSender;
 import io.peerlink.server.raft.replication.DurableAckFilter;
+import io.peerlink.server.raft.replication.ExpeditedRouters;
 import io.peerlink.server.raft.replication.FollowerAppender;
 import io.peerlink.server.raft.replication.FollowerPositions;
 import io.peerlink.server.raft.replication.LeadershipProof;
@@ -59,13 +60,14 @@ public final class RaftSettings {
             CatchUpTracker catchUp,
             LeadershipProof proof,
             FollowerPositions positions,
+            ExpeditedRouters expedited,
             TunnelService tunnels,
             Optional<RouterTls> tls) {
         Parameters parameters = new Parameters();
         Optional<GrpcTlsConfig> mutualTls = tls.map(RaftSettings::mutualTls);
         mutualTls.ifPresent(conf -> GrpcConfigKeys.TLS.setConf(parameters, conf));
         CheckpointSender sender = new CheckpointSender(new RouterAddresses(config.routers()), mutualTls.orElse(null));
-        RouterRpc.serve(new FollowerAppender.Shared(proof, positions, sender), parameters);
+        RouterRpc.serve(new FollowerAppender.Shared(proof, positions, sender, expedited), parameters);
         DurableAckFilter syncedOnly = new DurableAckFilter(syncedIndex);
         // Interceptors run in reverse order of registration.
         GrpcConfigKeys.Server.setServicesCustomizer(
@@ -105,7 +107,7 @@ public final class RaftSettings {
         writes(properties, config);
         elections(properties, config);
         snapshots(properties, config);
-        reads(properties);
+
         return properties;
     }
 
@@ -152,11 +154,11 @@ public final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,10, 300ms," + Integer.MAX_VALUE);
     }
 
-    /** Sets Ratis' write limit above the batcher's window. A write that Ratis refused would disconnect all waiting sessions. */
+    /** Sets Ratis' write limit above the windows for proposals and for the leader's own commands, so that Ratis refuses no entry. */
     private static void writes(RaftProperties properties, ServerConfig config) {
         int batches = config.raft().batchesInFlight();
         RaftServerConfigKeys.Write.setByteLimit(
-                properties, SizeInBytes.valueOf((batches + 1) * ENTRY_BYTES_MAX.getSize()));
+                properties, SizeInBytes.valueOf((2L * batches + 1) * ENTRY_BYTES_MAX.getSize()));
     }
 
     private static void elections(RaftProperties properties, ServerConfig config) {
@@ -194,16 +196,6 @@ public final class RaftSettings {
         // Each chunk is held on the heap at both ends, and Ratis syncs after each one. One must arrive within
         // CheckpointSender.STALL_MAX, so the size also determines the slowest link that works.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
-    }
-
-    private static void reads(RaftProperties properties) {
-        RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-        // Leases are unsafe in 3.3.0: a follower may vote for another candidate while it renews the old leader's lease.
-        // Ratis also skips
-        // its heartbeat check for reads until the commit index advances, so LeadershipProof replaces that check.
-        RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
-        RaftServerConfigKeys.Read.setLeaderHeartbeatCheckEnabled(properties, false);
-        RaftServerConfigKeys.Read.setTimeout(properties, TimeDuration.valueOf(5, TimeUnit.SECONDS));
     }
 
     private static TimeDuration time(Duration duration) {

@@ -3,7 +3,6 @@ package io.peerlink.server.raft.node;
 import io.peerlink.log.v1.Batch;
 import io.peerlink.server.raft.CommandLog;
 import io.peerlink.server.raft.LogUnavailableException;
-import io.peerlink.server.raft.NotLeaderException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,10 +19,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Submits requests to the local Ratis division. It maps all Ratis failures to {@link AppendResult.Unknown} for writes, and to an exception
- * for reads. Only the submit thread appends. Any thread may read.
- */
+/** Appends entries through the local Ratis division. It maps all Ratis failures to {@link AppendResult.Unknown}. Thread-safe. */
 final class RaftSubmitter implements CommandLog {
     private final RaftClientAsynchronousProtocol division;
     private final RaftPeerId serverId;
@@ -54,42 +50,23 @@ final class RaftSubmitter implements CommandLog {
         long callId = callIds.incrementAndGet();
         ByteString bytes = UnsafeByteOperations.unsafeWrap(batch.toByteArray());
         CompletableFuture<AppendResult> result = inFlight.register(callId, batch);
-        submit(request(callId, Message.valueOf(bytes), RaftClientRequest.writeRequestType()))
-                .whenComplete((reply, error) -> {
-                    Throwable failure = failure(reply, error);
-                    if (failure != null) {
-                        inFlight.fail(callId, new AppendResult.Unknown(String.valueOf(failure), otherLeader()));
-                    }
-                });
+        submit(request(callId, Message.valueOf(bytes))).whenComplete((reply, error) -> {
+            Throwable failure = failure(reply, error);
+            if (failure != null) {
+                inFlight.fail(callId, new AppendResult.Unknown(String.valueOf(failure), otherLeader()));
+            }
+        });
         return result;
     }
 
-    /**
-     * Completes when this router has applied everything that was committed at the time of the call. {@code RaftNode} confirms leadership
-     * separately.
-     */
-    CompletableFuture<Void> awaitReadIndex() {
-        long callId = callIds.incrementAndGet();
-        return submit(request(callId, Message.EMPTY, RaftClientRequest.readRequestType()))
-                .handle((reply, error) -> {
-                    Throwable failure = failure(reply, error);
-                    if (failure == null) {
-                        return null;
-                    }
-                    throw failure instanceof org.apache.ratis.protocol.exceptions.NotLeaderException
-                            ? new NotLeaderException(otherLeader())
-                            : new LogUnavailableException(String.valueOf(failure));
-                });
-    }
-
-    private RaftClientRequest request(long callId, Message message, RaftClientRequest.Type type) {
+    private RaftClientRequest request(long callId, Message message) {
         return RaftClientRequest.newBuilder()
                 .setClientId(inFlight.clientId())
                 .setServerId(serverId)
                 .setGroupId(groupId)
                 .setCallId(callId)
                 .setMessage(message)
-                .setType(type)
+                .setType(RaftClientRequest.writeRequestType())
                 .build();
     }
 

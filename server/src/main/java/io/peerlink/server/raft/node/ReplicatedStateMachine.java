@@ -1,19 +1,24 @@
 package io.peerlink.server.raft.node;
 
 import io.peerlink.log.v1.Batch;
+import io.peerlink.server.raft.AppliedWaiters;
+import io.peerlink.server.raft.ApplyListener;
 import io.peerlink.server.raft.Checkpoints;
+import io.peerlink.server.raft.Commands;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.raft.RaftCounts;
 import io.peerlink.server.raft.RaftListener;
 import io.peerlink.server.raft.node.InFlightBatches.InFlight;
+import io.peerlink.server.raft.replication.ExpeditedRouters;
 import io.peerlink.server.raft.replication.PendingTruncations;
 import io.peerlink.server.raft.snapshot.PreparedCheckpoint;
 import io.peerlink.server.raft.snapshot.SnapshotStorage;
 import io.peerlink.server.raft.storage.LogEntries;
 import io.peerlink.server.raft.storage.RaftConfigBackup;
 import io.peerlink.server.raft.storage.StoredLog;
+import io.peerlink.server.raft.transport.RaftMembers;
 import io.peerlink.statemachine.ApplyResult;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.StateView;
@@ -79,6 +84,9 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final PreparedCheckpoint prepared = new PreparedCheckpoint();
     private final FollowerApplyBatcher applyBatcher = new FollowerApplyBatcher();
     private final PendingTruncations truncations = new PendingTruncations();
+    private final AppliedWaiters waiters = new AppliedWaiters();
+    private final ExpeditedRouters expedited = new ExpeditedRouters(System::nanoTime);
+    private volatile ApplyListener applyListener = new ApplyListener() {};
 
     /** @param halt called if the log cannot be written or applied */
     public ReplicatedStateMachine(Path dataDirectory, InFlightBatches inFlight, RaftListener listener, Halt halt) {
@@ -117,6 +125,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         setLastAppliedTermIndex(newest.map(Checkpoint::position)
                 .map(position -> TermIndex.valueOf(position.term(), position.index()))
                 .orElse(TermIndex.INITIAL_VALUE));
+        applyListener.onStateOpened();
+        waiters.advance(appliedIndex());
         LOGGER.info(
                 "state opened {}",
                 newest.map(found -> "from checkpoint " + found.directory()).orElse("empty"));
@@ -131,20 +141,46 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             InFlight own = inFlight.find(entry.getStateMachineLogEntry());
             Batch batch = own != null ? own.batch() : LogEntries.batch(entry);
             LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
-            ApplyResult result = open().apply(position, batch, own != null ? own::decided : outcomes -> {});
+            ApplyResult result = open().apply(position, batch, outcomes -> {
+                if (own != null) {
+                    own.decided(outcomes);
+                }
+                applyListener.onDecided(outcomes);
+            });
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+            applyListener.onApplied(result);
             listener.onApplied(result.effects());
             inFlight.written(entry.getStateMachineLogEntry(), result.outcomes());
+            waiters.advance(entry.getIndex());
             prepared.applied(entry.getStateMachineLogEntry().getLogData().size());
             long nanos = System.nanoTime() - start;
             applyBatcher.applied(nanos);
-            counts.applied(batch.getCommandsCount(), nanos);
+            counts.applied(Commands.count(batch), nanos);
         } catch (UnsupportedFormatException e) {
             throw cannotApply(String.valueOf(e.getMessage()), e);
         } catch (Throwable t) {
             throw cannotApply("cannot apply log entry " + entry.getTerm() + ":" + entry.getIndex(), t);
         }
         return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+
+    /** Ratis calls this on the apply thread for an entry without commands. */
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        super.notifyTermIndexUpdated(term, index);
+        waiters.advance(index);
+    }
+
+    void listen(ApplyListener observer) {
+        applyListener = observer;
+    }
+
+    AppliedWaiters waiters() {
+        return waiters;
+    }
+
+    ExpeditedRouters expedited() {
+        return expedited;
     }
 
     /** Halts the router. If the halt returns, the exception stops Ratis from applying later entries. */
@@ -156,14 +192,17 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private void awaitBatch(long index) {
         try {
             RaftServer.Division division = getServer().join().getDivision(getGroupId());
-            applyBatcher.await(index, division.getInfo()::isFollower, division.getRaftLog()::getLastCommittedIndex);
+            applyBatcher.await(
+                    index,
+                    () -> division.getInfo().isFollower() && !expedited.contains(RaftMembers.routerId(getId())),
+                    division.getRaftLog()::getLastCommittedIndex);
         } catch (IOException e) {
             // The division is closing, so apply the remaining entries immediately.
             LOGGER.debug("applying without a batch delay", e);
         }
     }
 
-    /** Ends a follower's batch delay, because this router may soon become the leader. Any thread may call this. */
+    /** Ends a follower's batch delay, because it has a client or may soon become the leader. Any thread may call this. */
     void flushApplyBatch() {
         applyBatcher.flush();
     }
@@ -225,6 +264,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     @Override
     public void reinitialize() throws IOException {
         try {
+            applyListener.onInstalling();
             getLifeCycle().startAndTransition(this::openNewest);
             truncations.checkpointInstalled(newestIndex());
         } catch (RuntimeException e) {
@@ -368,12 +408,6 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     @Override
     public SnapshotStorage getStateMachineStorage() {
         return snapshots;
-    }
-
-    @Override
-    public CompletableFuture<Message> query(Message request) {
-        // The query only establishes the read index. The caller then reads the state on its own thread.
-        return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
     /** Ratis calls this after it has written a configuration, on the apply thread or, while installing a snapshot, on a gRPC thread. */

@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.replication;
 
+import io.peerlink.server.raft.transport.RaftMembers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -25,11 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates the log to one follower. It extends Ratis' gRPC appender with one optimisation and several fixes.
+ * Replicates the log to one follower. It extends Ratis' gRPC appender with two optimisations and several fixes.
  *
  * <p><b>Deferred appends.</b> A follower outside the {@link ThriftyQuorum} receives entries in batches ({@link
  * DeferredAppendPolicy}). New entries do not wake its appender, which checks every {@value #POLL_MS} ms whether the
  * quorum needs it.
+ *
+ * <p><b>A follower with clients</b> ({@link ExpeditedRouters}) gets every entry at once. It also gets a heartbeat when the commit
+ * index advances, which Ratis would report only with the next entry or the next periodic heartbeat.
  *
  * <p><b>Checkpoints</b> go through {@link CheckpointSender}, and only to a follower that answers heartbeats. The leader
  * retains the log after the checkpoint until the follower has caught up ({@link FollowerPositions}).
@@ -73,6 +77,8 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private final FollowerPositions positions;
     private final Supplier<OptionalLong> position = this::position;
     private final CheckpointSender sender;
+    private final ExpeditedRouters expedited;
+    private final String routerId;
     private final DeferredAppendPolicy deferral = new DeferredAppendPolicy();
     private final StickySignal signal = new StickySignal();
     /** True while the appender defers entries. The appender thread sets it before its last check of the log. */
@@ -87,6 +93,9 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private volatile long unansweredNanos;
     /** The id of the request being sent. Confined to the appender thread. */
     private long sendingCallId;
+    /** The commit index that the follower can have learned from the requests so far. */
+    private volatile long sentCommit = NONE;
+
     /** True if the follower needs a checkpoint before it can accept entries. */
     private volatile boolean needsCheckpoint;
     /** The index of the checkpoint that is being sent or was last sent, until the follower has caught up; else {@link #NONE}. */
@@ -99,7 +108,8 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private final AtomicLong firstLost = new AtomicLong(NONE);
 
     /** The dependencies that all appenders of a router share. */
-    public record Shared(LeadershipProof proof, FollowerPositions positions, CheckpointSender sender) {}
+    public record Shared(
+            LeadershipProof proof, FollowerPositions positions, CheckpointSender sender, ExpeditedRouters expedited) {}
 
     /** The highest index that the follower has confirmed, and the id of the first request built after the confirmation. */
     private record Confirmation(long index, long nextCallId) {}
@@ -111,6 +121,9 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         this.proof = shared.proof();
         this.positions = shared.positions();
         this.sender = shared.sender();
+        this.expedited = shared.expedited();
+        this.routerId = RaftMembers.routerId(follower.getId());
+        expedited.onAdded(routerId, signal::signal);
         quorum.add(follower.getId().toString(), this::keepsUp);
         proof.add(follower.getId().toString(), this);
     }
@@ -273,7 +286,18 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     @Override
     public boolean hasAppendEntries() {
-        return !needsCheckpoint && (super.hasAppendEntries() || isReplyLost() || firstLost.get() != NONE);
+        return !needsCheckpoint
+                && (super.hasAppendEntries() || isReplyLost() || firstLost.get() != NONE || isCommitDue());
+    }
+
+    /** A heartbeat has its own stream. It must not overtake entries in flight, because the follower would reject it. */
+    private boolean isCommitDue() {
+        return sentCommit
+                        < Math.min(
+                                getRaftLog().getLastCommittedIndex(),
+                                getFollower().getMatchIndex())
+                && !hasPendingDataRequests()
+                && expedited.contains(routerId);
     }
 
     @Override
@@ -307,9 +331,18 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         if (mayDefer()) {
             return null;
         }
+        // A follower commits only what it has flushed.
+        long flushedCommit =
+                Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        if (request == null && isCommitDue()) {
+            request = super.newAppendEntriesRequest(callId, true);
+        }
         if (request != null && request.getEntriesCount() > 0) {
             deferral.sent(System.nanoTime(), request.getEntriesCount(), request.getSerializedSize());
+            sentCommit = request.getLeaderCommit();
+        } else if (request != null && !hasPendingDataRequests()) {
+            sentCommit = flushedCommit;
         }
         return request;
     }
@@ -331,7 +364,9 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
 
     private boolean mayDefer() {
         long unsent = getRaftLog().getNextIndex() - getFollower().getNextIndex();
-        if (getHeartbeatWaitTimeMs() <= 0 || !deferral.mayWait(System.nanoTime(), unsent)) {
+        if (getHeartbeatWaitTimeMs() <= 0
+                || !deferral.mayWait(System.nanoTime(), unsent)
+                || expedited.contains(routerId)) {
             return false;
         }
         RaftConfiguration routers = getServer().getRaftConf();

@@ -44,5 +44,8 @@ public interface Tunnel {
     interface Dialer {
         /** Opens a tunnel and sends its first message. Further messages may be sent only after a reply. */
         Tunnel open(Member router, byte[] first, Listener listener);
+
+        /** Makes the next tunnel to this router use a new connection. Open tunnels continue. */
+        default void reconnect(Member router) {}
     }
 }

@@ -61,6 +61,14 @@ public final class TunnelClient implements Tunnel.Dialer, AutoCloseable {
         return tunnel;
     }
 
+    @Override
+    public synchronized void reconnect(Member router) {
+        Connection connection = connections.get(router.raftAddress());
+        if (connection != null) {
+            connection.channel().shutdown();
+        }
+    }
+
     private synchronized ManagedChannel channel(String address) {
         if (closed) {
             throw new LogUnavailableException("the router is shutting down");

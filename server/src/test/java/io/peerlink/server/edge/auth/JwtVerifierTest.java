@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -110,7 +111,8 @@ final class JwtVerifierTest {
                 sign(new JWSHeader(JWSAlgorithm.PS512), new RSASSASigner(rsa), claims()),
                 sign(first, claims()),
                 input + "." + Base64URL.encode(signature.sign()))) {
-            assertThat(verify(verifier, jwt)).isEqualTo(Principal.ofJwt("alice", "shop", 3, NOW_MS + 60_000));
+            assertThat(verify(verifier, jwt))
+                    .isEqualTo(Principal.ofJwt("alice", "shop", ByteString.EMPTY, 3, NOW_MS + 60_000));
         }
         refused(verifier, sign(new JWSHeader(JWSAlgorithm.RS512), new RSASSASigner(rsa), claims()), "algorithm");
         refused(

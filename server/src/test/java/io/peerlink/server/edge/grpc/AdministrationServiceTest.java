@@ -31,6 +31,7 @@ import io.peerlink.server.edge.limits.ClientLimits;
 import io.peerlink.server.edge.limits.FreeSpace;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.Placement;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.edge.web.WebhookClient;
@@ -261,7 +262,9 @@ final class AdministrationServiceTest {
                 leadership,
                 new ClusterFormat(() -> Formats.NEWEST),
                 List::of,
-                new SessionRegistry(config.limits(), new Random(1)),
+                new SessionRegistry("n1", config.limits(), new Random(1)),
+                token -> CompletableFuture.completedFuture(Optional.empty()),
+                new Placement(),
                 new Signals(proof, threads, System::currentTimeMillis),
                 new ApiTokens(proof),
                 JwtIssuers.none(proof),

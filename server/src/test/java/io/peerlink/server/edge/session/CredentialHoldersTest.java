@@ -19,7 +19,7 @@ final class CredentialHoldersTest {
     }
 
     private static Principal token(String peer, String hash, long expiresAtMs) {
-        return new Principal(peer, 1, ByteString.copyFromUtf8(hash), "", expiresAtMs, 0);
+        return new Principal(peer, 1, ByteString.copyFromUtf8(hash), "", ByteString.EMPTY, expiresAtMs, 0);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.peerlink.server.config.ConfigLoader;
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.raft.election.LeaderContactTracker;
 import io.peerlink.server.raft.replication.CatchUpTracker;
+import io.peerlink.server.raft.replication.ExpeditedRouters;
 import io.peerlink.server.raft.replication.FollowerAppender;
 import io.peerlink.server.raft.replication.FollowerPositions;
 import io.peerlink.server.raft.replication.LeadershipProof;
@@ -136,6 +137,7 @@ final class LostReplyTest {
                 new CatchUpTracker(group.getGroupId()),
                 new LeadershipProof(others -> true, System::nanoTime),
                 new FollowerPositions(),
+                new ExpeditedRouters(System::nanoTime),
                 new TunnelService(),
                 Optional.empty());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> builder.intercept(fault));

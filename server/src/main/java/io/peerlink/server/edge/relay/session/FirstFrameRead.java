@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.relay;
+package io.peerlink.server.edge.relay.session;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.RouterFrame;

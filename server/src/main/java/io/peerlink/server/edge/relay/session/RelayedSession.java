@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.relay;
+package io.peerlink.server.edge.relay.session;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ClientFrame;
@@ -12,7 +12,12 @@ import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RouterException;
+import io.peerlink.server.edge.relay.CreditWindow;
+import io.peerlink.server.edge.relay.Envelopes;
 import io.peerlink.server.edge.relay.LeaderTracker.Tenure;
+import io.peerlink.server.edge.relay.RelayContext;
+import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.Placement;
 import io.peerlink.server.edge.session.SessionListener;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.LogUnavailableException;
@@ -20,6 +25,7 @@ import io.peerlink.server.raft.tunnel.Tunnel;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -33,11 +39,6 @@ import org.jspecify.annotations.Nullable;
  * handshake, deduplication, credit and pings stay end to end. All state is confined to the transport's executor.
  */
 final class RelayedSession implements SessionListener {
-    /**
-     * A client that knows several routers contacts all of them and answers the first challenge. This delay lets the leader's challenge
-     * arrive first. It exceeds the 250 ms for which the Java SDK tries only some of its addresses.
-     */
-    private static final long LEADER_HEAD_START_MS = 300;
 
     /** For this long after an election, clients that were attached directly are redirected to the new leader. */
     private static final Duration REDIRECT_PERIOD = Duration.ofSeconds(5);
@@ -48,6 +49,7 @@ final class RelayedSession implements SessionListener {
     private final RelayContext relay;
     private final AdapterContext edge;
     private final SessionTransport transport;
+    private final Set<RelayedSession> relayed;
     private final Future<?> attachTimeout;
 
     @SuppressWarnings("UnnecessaryLambda") // A field, because cancelling the wait needs the same instance.
@@ -59,7 +61,9 @@ final class RelayedSession implements SessionListener {
     private boolean waitedForElection;
     private boolean ended;
 
-    RelayedSession(RelayContext relay, SessionTransport transport) {
+    /** @param relayed holds this session while it has a tunnel */
+    RelayedSession(RelayContext relay, SessionTransport transport, Set<RelayedSession> relayed) {
+        this.relayed = relayed;
         this.relay = relay;
         this.edge = relay.edge();
         this.transport = transport;
@@ -111,6 +115,19 @@ final class RelayedSession implements SessionListener {
         release(false);
     }
 
+    static boolean isLocal(LeaderGate gate) {
+        return gate.isLeading() || gate.allRoutersServe() || gate.isStopping();
+    }
+
+    /** Any thread may call this. */
+    void stopRelaying() {
+        post(() -> {
+            if (link != null) {
+                link.onLeaderChanged();
+            }
+        });
+    }
+
     private Hello hello() {
         return Objects.requireNonNull(first).getHello();
     }
@@ -121,9 +138,7 @@ final class RelayedSession implements SessionListener {
         }
         ClientFrame frame = Objects.requireNonNull(first);
         Optional<Tenure> tenure = relay.leaders().refresh();
-        if (!frame.hasHello()
-                || frame.getSerializedSize() > HELLO_BYTES_MAX
-                || relay.leadership().isServing()) {
+        if (!frame.hasHello() || frame.getSerializedSize() > HELLO_BYTES_MAX || isLocal(relay.leadership())) {
             serveLocally();
         } else if (tenure.isEmpty()) {
             awaitElection("");
@@ -242,11 +257,12 @@ final class RelayedSession implements SessionListener {
         }
 
         private void start() {
+            relayed.add(RelayedSession.this);
             tenure.watch(leaderChanged);
             if (hello().getRelayAtOnce()) {
                 whileCurrent(this::dial);
             } else {
-                relay.timer().schedule(() -> whileCurrent(this::dial), LEADER_HEAD_START_MS, TimeUnit.MILLISECONDS);
+                relay.timer().schedule(() -> whileCurrent(this::dial), Placement.DELAY_MS, TimeUnit.MILLISECONDS);
             }
         }
 
@@ -371,6 +387,7 @@ final class RelayedSession implements SessionListener {
         private void drop(boolean interrupted) {
             dropped = true;
             link = null;
+            relayed.remove(RelayedSession.this);
             tenure.unwatch(leaderChanged);
             memory.close();
             if (tunnel != null) {

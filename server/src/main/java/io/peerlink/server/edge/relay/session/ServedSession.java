@@ -1,4 +1,4 @@
-package io.peerlink.server.edge.relay;
+package io.peerlink.server.edge.relay.session;
 
 import com.google.protobuf.ByteString;
 import io.peerlink.protocol.v1.ClientFrame;
@@ -10,6 +10,9 @@ import io.peerlink.server.edge.api.AdapterContext;
 import io.peerlink.server.edge.api.ClientApi;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import io.peerlink.server.edge.protocol.Names;
+import io.peerlink.server.edge.relay.CreditWindow;
+import io.peerlink.server.edge.relay.Envelopes;
+import io.peerlink.server.edge.relay.Served;
 import io.peerlink.server.edge.session.SessionListener;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.raft.tunnel.Tunnel;

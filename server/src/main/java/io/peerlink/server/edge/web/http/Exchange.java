@@ -257,7 +257,7 @@ public final class Exchange {
                     || code == ErrorCode.SHUTTING_DOWN
                     || code == ErrorCode.UPGRADE_PENDING
                     || (code == ErrorCode.OUTCOME_UNKNOWN && idempotent);
-            if (transientFailure && System.nanoTime() - giveUpAtNanos < 0) {
+            if (transientFailure && !services.api().isStopping() && System.nanoTime() - giveUpAtNanos < 0) {
                 connection.delay(RETRY_DELAY).thenRun(this::attempt);
             } else {
                 result.completeExceptionally(Objects.requireNonNullElse(unknownOutcome, failure));

@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
  * A stream of server-sent events, built from consecutive long polls.
  *
  * <p>The next poll starts only after the previous events were written to the socket, so a slow reader holds one page at
- * most. Each poll authenticates again and finds the current leader, so the stream ends with its token and survives a
- * failover.
+ * most. Each poll authenticates again, so the stream ends with its token.
  */
 final class EventStream {
     private final Exchange exchange;

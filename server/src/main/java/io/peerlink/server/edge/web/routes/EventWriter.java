@@ -57,7 +57,9 @@ final class EventWriter {
                 "hint", error.getHint(),
                 "retryable", error.getRetryable());
         exchange.close();
-        response.end(event(item))
+        // A client reconnects after the plain end of a stream, and then reaches another router.
+        boolean handsOver = error.getRetryable() && exchange.services().api().isStopping();
+        response.end(handsOver ? COMMENT : event(item))
                 .onComplete(written -> exchange.request().connection().close());
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer's signals as server-sent events. After a failover it opens another {@link WatchSession}, whose first signal
+ * A peer's signals as server-sent events. If its session ends, it opens another {@link WatchSession}, whose first signal
  * makes the client catch up. Runs on the connection's event loop.
  */
 final class SignalStream implements WatchSession.Observer {
@@ -83,7 +83,9 @@ final class SignalStream implements WatchSession.Observer {
         }
         ErrorCode code = error.getCode();
         boolean forgotten = code == ErrorCode.UNKNOWN_INCARNATION;
-        if ((forgotten || code == ErrorCode.NOT_LEADER || code == ErrorCode.SHUTTING_DOWN) && !giveUp.hasPassed()) {
+        if ((forgotten || code == ErrorCode.NOT_LEADER || code == ErrorCode.SHUTTING_DOWN)
+                && !giveUp.hasPassed()
+                && !exchange.services().api().isStopping()) {
             exchange.connection().delay(RETRY_DELAY).thenRun(() -> attach(forgotten ? 0 : incarnation));
         } else if (writer == null) {
             reply.completeExceptionally(Problem.of(error));

@@ -148,7 +148,7 @@ final class WatchSession implements SessionTransport {
         }
     }
 
-    /** Reports a lost leader, which is the only reason for a stream to end without an error frame. */
+    /** Reports that the router sent the session away, which ends a stream without an error frame. */
     @Override
     public void close() {
         executor().execute(() -> end(ErrorMapper.notLeader(Optional.empty())));

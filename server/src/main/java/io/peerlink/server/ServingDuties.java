@@ -1,0 +1,187 @@
+package io.peerlink.server;
+
+import io.peerlink.relay.v1.LinkStatus;
+import io.peerlink.server.edge.api.RemoteActivity;
+import io.peerlink.server.edge.session.EdgeContext;
+import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.SessionDrain;
+import io.peerlink.server.edge.signal.SignalExchange;
+import io.peerlink.server.link.LinkThread;
+import io.peerlink.server.link.RouterStatuses;
+import io.peerlink.server.raft.ApplyListener;
+import io.peerlink.server.replica.ClusterLog;
+import io.peerlink.statemachine.ApplyResult;
+import io.peerlink.statemachine.Effect;
+import io.peerlink.statemachine.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the client edge in step with the replica and with the other routers, whatever this router's role. It decides whether the router
+ * serves, holds sessions through elections, and drains them when the router stops or is stale.
+ */
+public final class ServingDuties implements ApplyListener {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ServingDuties.class);
+
+    /** The Java SDK pings after 500 ms without a frame, and looks for another router after 1 s. */
+    private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+    private final EdgeContext edge;
+    private final LeaderGate gate;
+    private final ClusterLog log;
+    private final LinkThread thread;
+    private final RemoteActivity remote;
+    private final BooleanSupplier clockTrusted;
+    private final SignalExchange signals;
+    private final SessionDrain drain;
+    private long heldNanos;
+    private boolean wasStale;
+
+    /** @param clockTrusted returns true if this router's clock may judge the expiry of credentials */
+    public ServingDuties(EdgeContext edge, ClusterLog log, RemoteActivity remote, BooleanSupplier clockTrusted) {
+        this.edge = edge;
+        this.gate = edge.leadership();
+        this.log = log;
+        this.thread = log.links().thread();
+        this.remote = remote;
+        this.clockTrusted = clockTrusted;
+        this.signals = new SignalExchange(edge.signals(), log.links(), edge.batcher()::clockMs);
+        this.drain = new SessionDrain(
+                edge.sessions(), gate, edge.placement(), edge.config().drain());
+        this.heldNanos = thread.nanoTime();
+        log.observe(this::refresh);
+    }
+
+    /** Call it once the Raft node has started. */
+    public void start() {
+        thread.every(SessionDrain.STEP_MS, this::check);
+    }
+
+    /** Reacts to a change of this router's leadership. Before log format 15, the sessions end with it. */
+    public void setLeading(boolean leads) {
+        if (gate.allRoutersServe()) {
+            thread.execute(this::refresh);
+        } else if (leads) {
+            edge.signals().forgetLastSeen();
+        } else {
+            edge.sessions().goAway("no longer the leader", gate.otherLeaderAddress());
+        }
+    }
+
+    /** Refuses new sessions and starts to end the others. The future completes when the router may stop. */
+    public CompletableFuture<Void> drain() {
+        gate.stop();
+        thread.execute(this::check);
+        return edge.sessions().clients() == 0 ? CompletableFuture.completedFuture(null) : drain.drained();
+    }
+
+    private void check() {
+        signals.flush();
+        if (edge.format().allRoutersServe()) {
+            refresh();
+            log.check();
+        }
+        // A leader without a majority steps down. Any other leader is merely slow, and its clients would gain nothing
+        // by leaving.
+        boolean stale = log.freshness().isStale() && !gate.isLeading();
+        if (stale && !wasStale) {
+            LOGGER.warn("not serving clients: no leader is reachable, or this router is too far behind it");
+        } else if (wasStale && !stale) {
+            LOGGER.info("serving clients: this router is current");
+        }
+        wasStale = stale;
+        drain.step(stale);
+        hold();
+    }
+
+    private void hold() {
+        long now = thread.nanoTime();
+        // An isolated leader may not have stepped down yet, so its role is not enough.
+        if (log.waitingNanos() >= HOLD_NANOS
+                && now - heldNanos >= HOLD_NANOS
+                && !log.freshness().isStale()) {
+            heldNanos = now;
+            edge.sessions().hold();
+        }
+    }
+
+    private void refresh() {
+        if (!edge.format().allRoutersServe()) {
+            return;
+        }
+        boolean served = gate.isServing();
+        gate.setReplica(log.freshness().isCurrent() && clockTrusted.getAsBoolean(), log.responsiveLeader());
+        RouterStatuses statuses = log.statuses();
+        statuses.publish(LinkStatus.newBuilder()
+                .setLeadingTerm(gate.term())
+                .setSessions(edge.sessions().size())
+                .setAcceptsSessions(gate.isServing() && !gate.isStopping())
+                .setHasClients(edge.sessions().clients() > 0 || log.wasUsedRecently())
+                .setDiskLow(edge.freeSpace().isLow())
+                .build());
+        statuses.leader()
+                .ifPresent(leader ->
+                        edge.freeSpace().setLeaderLow(statuses.of(leader.id()).getDiskLow()));
+        edge.placement()
+                .update(
+                        statuses.of(edge.config().routerId()).getSessions(),
+                        statuses.others().stream()
+                                .filter(LinkStatus::getAcceptsSessions)
+                                .map(LinkStatus::getSessions)
+                                .toList());
+        if (!served && gate.isServing()) {
+            CompletableFuture.completedFuture(gate).thenAcceptAsync(LeaderGate::check, edge.work());
+        }
+    }
+
+    @Override
+    public void onDecided(List<Outcome> outcomes) {
+        log.onDecided(outcomes);
+    }
+
+    @Override
+    public void onApplied(ApplyResult result) {
+        for (Effect effect : result.effects()) {
+            if (effect instanceof Effect.AccessEnded ended) {
+                edge.sessions().end(ended);
+            }
+        }
+        // Everything below can reach a client, so it follows the revocations.
+        edge.dispatcher().onApplied(result.effects());
+        notifySessions(() -> remote.onApplied(result.outcomes()));
+        log.onApplied(result);
+        if (!gate.allRoutersServe() && result.outcomes().stream().anyMatch(Outcome.FormatRaised.class::isInstance)) {
+            thread.execute(this::check);
+        }
+    }
+
+    @Override
+    public void onInstalling() {
+        log.onInstalling();
+        if (gate.allRoutersServe()) {
+            gate.setReplica(false, Optional.empty());
+        }
+        notifySessions(edge.sessions()::endForCheckpoint);
+    }
+
+    @Override
+    public void onStateOpened() {
+        log.onStateOpened();
+        // A call that was in progress may have started to wait during the installation.
+        notifySessions(edge.sessions()::endForCheckpoint);
+    }
+
+    /** A failing transport must not halt the apply thread. */
+    private static void notifySessions(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            LOGGER.warn("failed to notify a session", e);
+        }
+    }
+}

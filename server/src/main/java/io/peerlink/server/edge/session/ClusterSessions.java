@@ -1,0 +1,90 @@
+package io.peerlink.server.edge.session;
+
+import io.peerlink.relay.v1.LinkMessage;
+import io.peerlink.relay.v1.SessionHolder;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.link.LinkHandler;
+import io.peerlink.server.link.RouterLinks;
+import io.peerlink.server.raft.LinearizableReads;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+
+/** Makes session tokens valid on every router. A token names the router of its session, and the other routers ask that one. Thread-safe. */
+public final class ClusterSessions implements SessionLookup, LinkHandler {
+    /** Any client can present a token, so the requests in flight are limited. */
+    private static final int REQUESTS_MAX = 1_000;
+
+    private final SessionRegistry sessions;
+    private final RouterLinks links;
+    private final LinearizableReads reads;
+    private final Semaphore requests = new Semaphore(REQUESTS_MAX);
+
+    public ClusterSessions(SessionRegistry sessions, RouterLinks links, LinearizableReads reads) {
+        this.sessions = sessions;
+        this.links = links;
+        this.reads = reads;
+        links.add(this);
+    }
+
+    @Override
+    public CompletableFuture<Optional<Principal>> find(String token) {
+        Optional<Principal> local = sessions.principalOf(token);
+        if (local.isPresent()) {
+            return CompletableFuture.completedFuture(local);
+        }
+        if (!requests.tryAcquire()) {
+            return CompletableFuture.failedFuture(new RejectedExecutionException("too many session lookups"));
+        }
+        return links.request(
+                        SessionRegistry.routerOf(token),
+                        LinkMessage.newBuilder().setSessionToken(token))
+                .thenApply(response -> {
+                    requests.release();
+                    return Optional.of(response)
+                            .filter(LinkMessage::hasSessionHolder)
+                            .map(found -> principal(found.getSessionHolder()));
+                });
+    }
+
+    @Override
+    public void onMessage(String router, LinkMessage message, Consumer<LinkMessage.Builder> respond) {
+        if (!message.hasSessionToken()) {
+            return;
+        }
+        // The barrier ends the session if its credential was revoked before the request.
+        reads.awaitReadIndex().whenComplete((passed, failure) -> {
+            LinkMessage.Builder response = LinkMessage.newBuilder();
+            if (failure == null) {
+                sessions.principalOf(message.getSessionToken())
+                        .ifPresent(peer -> response.setSessionHolder(holder(peer)));
+            }
+            respond.accept(response);
+        });
+    }
+
+    private static SessionHolder holder(Principal peer) {
+        return SessionHolder.newBuilder()
+                .setPeer(peer.peer())
+                .setScopes(peer.scopes())
+                .setTokenHash(peer.tokenHash())
+                .setIssuer(peer.issuer())
+                .setSubject(peer.subject())
+                .setExpiresAtMs(peer.expiresAtMs())
+                .setIncarnation(peer.incarnation())
+                .build();
+    }
+
+    private static Principal principal(SessionHolder holder) {
+        return new Principal(
+                holder.getPeer(),
+                holder.getScopes(),
+                holder.getTokenHash(),
+                holder.getIssuer(),
+                holder.getSubject(),
+                holder.getExpiresAtMs(),
+                holder.getIncarnation());
+    }
+}
