@@ -11,6 +11,7 @@ x-router: &router
   image: peerlink
   pull_policy: never
   restart: unless-stopped
+  # shutdown.drain plus 30 s.
   stop_grace_period: 60s
   # Docker's default keeps every line for ever, mostly on the disk that the data are on.
   logging: {driver: local, options: {max-size: 50m, max-file: "5"}}

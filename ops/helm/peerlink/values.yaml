@@ -51,6 +51,9 @@ resources:
 # PEERLINK_MEMORY, such as 3Gi, for routers with thousands of sessions. Set the same amount in resources.
 memory: ""
 
+# At least shutdown.drain plus 30 s.
+terminationGracePeriodSeconds: 60
+
 # More options for the routers' JVM.
 javaOptions: ""
 

@@ -15,7 +15,7 @@ spec:
     - {name: client, port: 7401, targetPort: client}
     - {name: raft, port: 7411, targetPort: raft}
 ---
-# For clients. Any ready router serves them, because followers relay to the leader.
+# For clients. Any ready router serves them.
 apiVersion: v1
 kind: Service
 metadata:

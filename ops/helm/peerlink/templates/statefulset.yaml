@@ -28,7 +28,7 @@ spec:
       automountServiceAccountToken: false
       # The variables of a Service named peerlink-web would look like settings.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 60 }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001

@@ -10,7 +10,7 @@ const MIB = 1 << 20;
 const DISK_LOW = 0.9;
 
 /**
- * The routers in a row. Clients connect to the leader from above, and replication runs from the leader below.
+ * The routers in a row. Clients connect to them from above, and replication runs from the leader below.
  * @param {{routers: Router[], leader?: Router, operator: Operator}} props
  */
 export function Diagram({ routers, leader, operator }) {
@@ -20,11 +20,15 @@ export function Diagram({ routers, leader, operator }) {
     return html`<path class=${to.reachable ? "wire" : "wire broken"} d=${`M${x(from)} 0C${x(from)} ${depth} ${x(to)} ${depth} ${x(to)} 0`} />`;
   };
   const wires = (/** @type {unknown} */ paths) => html`<svg class="wires" viewBox="0 0 100 44" preserveAspectRatio="none" aria-hidden="true">${paths}</svg>`;
+  const reachable = routers.filter((router) => router.reachable);
+  const sessions = reachable.reduce((sum, router) => sum + router.sessions, 0);
+  const clients = (/** @type {Router} */ to) =>
+    html`<path key=${to.router} class=${to.sessions > 0 ? "wire" : "wire idle"} d=${`M50 0C50 34 ${x(to)} 10 ${x(to)} 44`} />`;
   return html`
     <section class="diagram" aria-label="Routers">
       <div class="diagram-content" style=${{ "--routers": String(routers.length) }}>
-        <p class="clients"><${Icon} name="peers" />${leader ? counted(leader.sessions, "session") : "Clients wait for a leader"}</p>
-        ${wires(leader && html`<path class="wire" d=${`M50 0C50 34 ${x(leader)} 10 ${x(leader)} 44`} />`)}
+        <p class="clients"><${Icon} name="peers" />${leader ? counted(sessions, "session") : "Clients wait for a leader"}</p>
+        ${wires(reachable.map(clients))}
         <div class="routers">${routers.map((router) => card(router, leader, operator))}</div>
         ${routers.length > 1 && wires(leader && routers.filter((router) => router !== leader).map((router) => replication(leader, router)))}
       </div>
@@ -71,6 +75,7 @@ function card(router, leader, operator) {
 function facts(router, leader) {
   const used = router.disk_total_mb > 0 ? 1 - router.disk_free_mb / router.disk_total_mb : 0;
   const values = {
+    Sessions: number(router.sessions),
     Term: number(router.term),
     Applied: number(router.applied),
     Lag: leader ? number(Math.max(0, leader.committed - router.applied)) : "–",

@@ -52,7 +52,7 @@ export class ClusterMonitor extends Store {
   }
 
   async #poll() {
-    const previous = this.leader;
+    const previous = this.routers ?? [];
     try {
       const { cluster, routers, read_only } = await this.#operator.get("/v1/cluster/routers");
       this.#operator.setReadOnly(read_only === true && this.#operator.hasToken);
@@ -64,7 +64,7 @@ export class ClusterMonitor extends Store {
     } catch (error) {
       this.error = error;
     }
-    this.#sample(previous, this.error ? undefined : this.leader);
+    this.#sample(previous, this.error ? [] : (this.routers ?? []));
     this.changed();
   }
 
@@ -86,19 +86,39 @@ export class ClusterMonitor extends Store {
   }
 
   /**
-   * @param {Router | undefined} before
-   * @param {Router | undefined} now
+   * @param {Router[]} before
+   * @param {Router[]} now
    */
   #sample(before, now) {
-    // The router's uptime is the clock, so a slow response does not distort a rate.
-    const ms = now && before?.router === now.router ? now.uptime_ms - before.uptime_ms : 0;
-    const rate = (/** @type {"requests" | "deliveries"} */ counter) =>
-      now && before && ms > 0 && now[counter] >= before[counter] ? ((now[counter] - before[counter]) * 1000) / ms : null;
+    const leader = leaderOf(now);
     const time = Date.now();
-    const p99 = now?.commit_p99_us ? now.commit_p99_us / 1000 : null;
-    const sample = { time, requests: rate("requests"), deliveries: rate("deliveries"), p99, backlog: now?.backlog ?? null };
+    const sample = {
+      time,
+      requests: totalRate(before, now, "requests"),
+      deliveries: totalRate(before, now, "deliveries"),
+      p99: leader?.commit_p99_us ? leader.commit_p99_us / 1000 : null,
+      backlog: leader?.backlog ?? null,
+    };
     this.samples = [...this.samples.filter((each) => each.time > time - HISTORY_MS), sample];
   }
+}
+
+/**
+ * Sums a counter's rate over the routers that answered both polls without a restart in between. Returns null if there is none.
+ * @param {Router[]} before
+ * @param {Router[]} now
+ * @param {"requests" | "deliveries"} counter
+ */
+function totalRate(before, now, counter) {
+  const rates = now.flatMap((router) => {
+    const last = before.find((each) => each.router === router.router);
+    if (!router.reachable || !last?.reachable) return [];
+    // The router's uptime is the clock, so a slow response does not distort a rate.
+    const ms = router.uptime_ms - last.uptime_ms;
+    const more = router[counter] - last[counter];
+    return ms > 0 && more >= 0 ? [(more * 1000) / ms] : [];
+  });
+  return rates.length > 0 ? rates.reduce((sum, rate) => sum + rate) : null;
 }
 
 /**

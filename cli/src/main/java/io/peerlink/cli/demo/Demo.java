@@ -154,7 +154,7 @@ final class Demo {
             }
             Thread.sleep(PACE_MS);
         }
-        narrator.say("The senders and receivers did nothing about it; their clients found the new leader.");
+        narrator.say("The senders and receivers did nothing about it; their clients continued on the other routers.");
         CompletableFuture.allOf(sends.toArray(new CompletableFuture<?>[0])).join();
         LocalRouter successor = cluster.awaitLeader(START_LIMIT);
         narrator.say(String.format(

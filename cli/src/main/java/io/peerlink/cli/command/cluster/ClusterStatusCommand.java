@@ -100,7 +100,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 rows.add(row);
             }
             columns.addAll(FORMAT_COLUMNS);
-            Table table = new Table(columns, rows);
+            Table table = Totals.append(new Table(columns, rows), options.format());
             if (watch && options.format() == OutputFormat.TABLE) {
                 options.theme().clearScreen().ifPresent(System.out::print);
             }

@@ -51,7 +51,7 @@ final class TopTable {
             }
         }
         before = seen;
-        return new Table(COLUMNS, rows);
+        return Totals.append(new Table(COLUMNS, rows), format);
     }
 
     private static List<Object> down(ScanResult result) {

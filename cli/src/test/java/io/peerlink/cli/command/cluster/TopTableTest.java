@@ -68,4 +68,20 @@ final class TopTableTest {
         assertThat(cell(shown, "role")).isEqualTo("DOWN");
         assertThat(shown.rows().get(0)).hasSameSizeAs(shown.columns());
     }
+
+    @Test
+    void onlyTheAlignedTableSumsTheRouters() {
+        Object unknown = Table.NOT_KNOWN;
+        Table routers = new Table(
+                List.of("router", "sessions", "requests_s", "deliveries_s", "backlog"),
+                List.of(
+                        List.of("n1", 2, 10L, unknown, 3L),
+                        List.of("n2", 5, 1L, unknown, 3L),
+                        List.of("n3", unknown, unknown, unknown, unknown)));
+
+        assertThat(Totals.append(routers, OutputFormat.TABLE).rows().get(3))
+                .containsExactly("TOTAL", 7L, 11L, unknown, "");
+        assertThat(Totals.append(routers, OutputFormat.PLAIN)).isEqualTo(routers);
+        assertThat(Totals.append(routers, OutputFormat.JSON)).isEqualTo(routers);
+    }
 }
