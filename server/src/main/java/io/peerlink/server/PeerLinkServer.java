@@ -255,13 +255,14 @@ public final class PeerLinkServer implements AutoCloseable {
                 work);
         WebhookDispatcher webhooks = webhooks(config, own, clock);
         meters.watch(webhooks);
+        meters.watch(leadership, log::waitingNanos);
         LocalApi local = new LocalApi(context, access(config, log, meters, operators, purges, webhooks));
         AdapterContext adapters = AdapterContext.of(context);
 
         RelayApi relay = new RelayApi(context, local, raft, raft.dialer(), meters.relay());
         SessionRelay api = new SessionRelay(relay);
         RelayEndpoint endpoint = part("relay endpoint", new RelayEndpoint(adapters, leadership, local, api));
-        ServingDuties clients = new ServingDuties(context, log, local.remoteActivity(), clock::isTrusted);
+        ServingDuties clients = new ServingDuties(context, log, local, clock::isTrusted);
         raft.listen(clients);
         raft.tunnelService().accept(tunnel -> links.accept(tunnel, endpoint::accept));
         EdgeServer edge = part("edge", new EdgeServer(adapters, api, relay, tls));

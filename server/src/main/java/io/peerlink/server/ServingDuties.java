@@ -1,6 +1,7 @@
 package io.peerlink.server;
 
 import io.peerlink.relay.v1.LinkStatus;
+import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.api.RemoteActivity;
 import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
@@ -43,16 +44,15 @@ public final class ServingDuties implements ApplyListener {
     private boolean wasStale;
 
     /** @param clockTrusted returns true if this router's clock may judge the expiry of credentials */
-    public ServingDuties(EdgeContext edge, ClusterLog log, RemoteActivity remote, BooleanSupplier clockTrusted) {
+    public ServingDuties(EdgeContext edge, ClusterLog log, LocalApi api, BooleanSupplier clockTrusted) {
         this.edge = edge;
         this.gate = edge.leadership();
         this.log = log;
         this.thread = log.links().thread();
-        this.remote = remote;
+        this.remote = api.remoteActivity();
         this.clockTrusted = clockTrusted;
         this.signals = new SignalExchange(edge.signals(), log.links(), edge.batcher()::clockMs);
-        this.drain = new SessionDrain(
-                edge.sessions(), gate, edge.placement(), edge.config().drain());
+        this.drain = api.drain();
         this.heldNanos = thread.nanoTime();
         log.observe(this::refresh);
     }

@@ -19,6 +19,7 @@ import io.peerlink.protocol.v1.ChangeMembersRequest;
 import io.peerlink.protocol.v1.CreateCheckpointRequest;
 import io.peerlink.protocol.v1.CreateCheckpointResponse;
 import io.peerlink.protocol.v1.CreateInviteRequest;
+import io.peerlink.protocol.v1.DrainSessionsRequest;
 import io.peerlink.protocol.v1.ErasePeerRequest;
 import io.peerlink.protocol.v1.FreeNameRequest;
 import io.peerlink.protocol.v1.GetErasureRequest;
@@ -386,6 +387,36 @@ public final class ClusterAdmin {
         CreateCheckpointResponse response = call(route.address(), timeout, router -> router.createCheckpoint(request));
         route.requireResponder(response.getRouterId());
         return response.getIndex();
+    }
+
+    /**
+     * Makes one router end some of its sessions gradually, so that their clients attach to other routers. Does not wait for that. Fails
+     * with CHANGE_REFUSED if no other router accepts sessions.
+     *
+     * @param hostPort the router's client address, or {@code host:port/ID} as in {@link ClusterClient}
+     * @param sessions at least 1
+     * @return the number of sessions that will end, which is lower if the router has fewer
+     */
+    public int drainSessions(String hostPort, int sessions) {
+        Route route = Route.parse(hostPort);
+        DrainSessionsRequest request = DrainSessionsRequest.newBuilder()
+                .setTargetRouterId(route.routerId())
+                .setSessions(sessions)
+                .build();
+        try {
+            return call(route.address(), timeout, router -> router.drainSessions(request))
+                    .getSessions();
+        } catch (PeerLinkException e) {
+            if (e.code() != ErrorCode.UNAVAILABLE) {
+                throw e;
+            }
+            throw new PeerLinkException(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    "the router at " + hostPort + " did not respond; it may or may not be ending sessions",
+                    "check its sessions with peerlink cluster status before you retry",
+                    true,
+                    e);
+        }
     }
 
     /**

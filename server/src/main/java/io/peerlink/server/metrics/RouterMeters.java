@@ -14,6 +14,7 @@ import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.WebObserver;
 import io.peerlink.server.edge.admin.RouterLoad;
 import io.peerlink.server.edge.relay.RelayObserver;
+import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.edge.webhook.WebhookDispatcher;
 import io.peerlink.server.monitoring.Readiness;
@@ -27,6 +28,7 @@ import io.peerlink.server.tls.RouterTls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -65,6 +67,11 @@ public final class RouterMeters implements AutoCloseable {
         registry.getPrometheusRegistry().register(new RatisCollector(measures));
         registry.getPrometheusRegistry().register(new QueueCollector(raft));
         registry.getPrometheusRegistry().register(new DelayCollector(raft));
+        long policy = PolicyDigest.of(config);
+        gauge(
+                "peerlink.policy.digest",
+                "Checksum of the registration policy, issuers and limits; must be equal on all routers",
+                () -> policy);
     }
 
     public RelayObserver relay() {
@@ -96,11 +103,11 @@ public final class RouterMeters implements AutoCloseable {
                 () -> batcher.load().unsettledBytes());
         gauge(
                 "peerlink.entries.in.flight",
-                "Entries that this leader has appended but not yet applied",
+                "Batches of commands that this router has proposed but not yet applied",
                 () -> batcher.load().entriesInFlight());
         gauge(
                 "peerlink.ready",
-                "1 if the router knows a leader and has caught up",
+                "1 if the router passes the checks of /readyz",
                 () -> sources.readiness().check().ready() ? 1 : 0);
         gauge(
                 "peerlink.disk.low",
@@ -118,6 +125,19 @@ public final class RouterMeters implements AutoCloseable {
             certificate("client", tls.clients());
             certificate("raft", tls.raft());
         });
+    }
+
+    public void watch(LeaderGate gate, LongSupplier proposalWaitNanos) {
+        gauge("peerlink.serving", "1 if this router accepts clients", () -> acceptsClients(gate) ? 1 : 0);
+        gauge(
+                "peerlink.proposal.oldest.seconds",
+                "Age of this router's oldest batch of commands that is not applied yet; 0 if none waits",
+                () -> proposalWaitNanos.getAsLong() / 1e9);
+    }
+
+    private static boolean acceptsClients(LeaderGate gate) {
+        boolean relays = !gate.allRoutersServe() && gate.otherLeaderAddress().isPresent();
+        return !gate.isStopping() && (gate.isServing() || relays);
     }
 
     public void watch(WebhookDispatcher webhooks) {

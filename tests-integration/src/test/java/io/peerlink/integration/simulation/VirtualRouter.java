@@ -103,7 +103,7 @@ final class VirtualRouter {
                 new FewNonces(scheduler.random()));
         parts = List.of(ticker, dispatcher, own, log, batcher, linkThread);
         api = LocalApi.forPeers(context, log);
-        serving = new ServingDuties(context, log, api.remoteActivity(), () -> true);
+        serving = new ServingDuties(context, log, api, () -> true);
         LeaderDuties duties = new LeaderDuties(process.thread("duties"));
         duties.assume(new LeaderDuties.Duties(
                 leadership,

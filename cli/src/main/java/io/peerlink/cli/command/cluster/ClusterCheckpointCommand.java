@@ -1,7 +1,6 @@
 package io.peerlink.cli.command.cluster;
 
 import io.peerlink.cli.command.cluster.ClusterScanner.ScanResult;
-import io.peerlink.cli.error.CliException;
 import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.error.Failure;
 import io.peerlink.cli.options.CommonOptions;
@@ -72,11 +71,7 @@ final class ClusterCheckpointCommand implements Callable<Integer> {
                         router.equalsIgnoreCase(ALL) || result.routerId().equals(router))
                 .toList();
         if (chosen.isEmpty()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND,
-                    "UNKNOWN_ROUTER",
-                    "no router " + router + " in this cluster",
-                    "list the routers with: peerlink cluster members");
+            throw ClusterScanner.unknownRouter(router);
         }
         return chosen;
     }

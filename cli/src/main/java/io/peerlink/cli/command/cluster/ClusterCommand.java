@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
             ClusterRemoveCommand.class,
             ClusterReplaceCommand.class,
             ClusterTransferCommand.class,
+            ClusterDrainCommand.class,
             ClusterCheckpointCommand.class,
             ClusterBackupCommand.class,
             ClusterRestoreCommand.class,

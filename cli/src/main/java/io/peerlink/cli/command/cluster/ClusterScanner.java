@@ -1,5 +1,7 @@
 package io.peerlink.cli.command.cluster;
 
+import io.peerlink.cli.error.CliException;
+import io.peerlink.cli.error.ExitCode;
 import io.peerlink.client.ErrorCode;
 import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.RouterInfo;
@@ -167,5 +169,13 @@ final class ClusterScanner {
                 .flatMap(result -> result.info().stream())
                 .filter(RouterInfo::ready)
                 .max(java.util.Comparator.comparingLong(RouterInfo::term));
+    }
+
+    static CliException unknownRouter(String router) {
+        return new CliException(
+                ExitCode.NOT_FOUND,
+                "UNKNOWN_ROUTER",
+                "no router " + router + " in this cluster",
+                "list the routers with: peerlink cluster members");
     }
 }

@@ -2,6 +2,7 @@ package io.peerlink.server.edge.admin;
 
 import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.session.LeaderGate;
+import io.peerlink.server.edge.session.SessionDrain;
 import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.server.format.ClusterFormat;
 import java.util.concurrent.Executor;
@@ -12,4 +13,9 @@ import java.util.concurrent.Executor;
  * @param work runs tasks that must not run on an event loop
  */
 public record AdminContext(
-        ServerConfig config, LeaderGate leadership, ClusterFormat format, SessionRegistry sessions, Executor work) {}
+        ServerConfig config,
+        LeaderGate leadership,
+        ClusterFormat format,
+        SessionRegistry sessions,
+        SessionDrain drain,
+        Executor work) {}

@@ -9,6 +9,8 @@ import io.peerlink.protocol.v1.CreateCheckpointRequest;
 import io.peerlink.protocol.v1.CreateCheckpointResponse;
 import io.peerlink.protocol.v1.CreateInviteRequest;
 import io.peerlink.protocol.v1.CreateInviteResponse;
+import io.peerlink.protocol.v1.DrainSessionsRequest;
+import io.peerlink.protocol.v1.DrainSessionsResponse;
 import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.FreeNameRequest;
 import io.peerlink.protocol.v1.FreeNameResponse;
@@ -128,6 +130,19 @@ public final class AdminHandler {
                                 .setRouterId(ErrorMapper.requireDone(outcome))
                                 .setIndex(cluster.status().get().checkpointIndex())
                                 .build()));
+    }
+
+    /** Starts to end sessions on this router, which need not be the leader. */
+    public CompletableFuture<DrainSessionsResponse> drainSessions(OperatorCall<DrainSessionsRequest> call) {
+        return asOperator(call, operator -> {
+            UnaryAdmission.requireFormat(context.format(), call.format());
+            int sessions = context.drain().shed(call.request().getSessions());
+            LOGGER.info("ending {} sessions at the request of operator {}", sessions, operator);
+            return CompletableFuture.completedFuture(DrainSessionsResponse.newBuilder()
+                    .setRouterId(context.config().routerId())
+                    .setSessions(sessions)
+                    .build());
+        });
     }
 
     /** Takes a checkpoint and streams it. The future completes when all parts are sent or the client has gone. */

@@ -35,6 +35,7 @@ import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.JwtLogin;
 import io.peerlink.server.edge.session.PeerStream;
 import io.peerlink.server.edge.session.PollContext;
+import io.peerlink.server.edge.session.SessionDrain;
 import io.peerlink.server.edge.session.SessionListener;
 import io.peerlink.server.edge.session.SessionTransport;
 import io.peerlink.server.edge.session.SubmitHandler;
@@ -64,6 +65,7 @@ public final class LocalApi implements ClientApi, BackupApi {
     private final QueryHandler queries;
     private final LinearizableReads reads;
     private final ActiveWorkers workers;
+    private final SessionDrain drain;
     private final Map<String, Handler<Message, ? extends Message>> handlers = new HashMap<>();
     private final @Nullable AdminHandler admin;
 
@@ -103,6 +105,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         this.reads = reads;
         this.workers = new ActiveWorkers(context.batcher()::clockMs);
         ServerConfig config = context.config();
+        this.drain = new SessionDrain(context.sessions(), context.leadership(), context.placement(), config.drain());
         this.mapper = new FrameMapper(config, context.freeSpace()::refusesMessages, context.batcher()::clockMs);
         UnaryAdmission admission = new UnaryAdmission(
                 config.limits(), context.format(), context.batcher(), context.limits(), context.observer(), mapper);
@@ -146,7 +149,7 @@ public final class LocalApi implements ClientApi, BackupApi {
             OperatorGate gate = new OperatorGate(
                     config, cluster.operators(), cluster.audit(), context.random(), context.observer());
             AdminContext adminContext = new AdminContext(
-                    config, context.leadership(), context.format(), context.sessions(), context.work());
+                    config, context.leadership(), context.format(), context.sessions(), drain, context.work());
             this.admin = new AdminHandler(adminContext, cluster, gate, changes);
             bindClusterOperations(new ClusterHandler(adminContext, cluster, gate), admin);
             bindInspection(admin, queues, tokens);
@@ -242,6 +245,7 @@ public final class LocalApi implements ClientApi, BackupApi {
         operator(Operations.CHANGE_MEMBERS, admin::changeMembers);
         operator(Operations.TRANSFER_LEADERSHIP, admin::transferLeadership);
         operator(Operations.CREATE_CHECKPOINT, admin::createCheckpoint);
+        operator(Operations.DRAIN_SESSIONS, admin::drainSessions);
         operator(Operations.CREATE_INVITE, admin::createInvite);
         operator(Operations.LIST_INVITES, admin::listInvites);
         operator(Operations.REVOKE_INVITE, admin::revokeInvite);
@@ -481,6 +485,10 @@ public final class LocalApi implements ClientApi, BackupApi {
                 ? unbound(method)
                 : admin.admitForRelay(operatorCall(method, request, caller))
                         .thenApply(verified -> verified ? caller : caller.withoutOperatorProof());
+    }
+
+    public SessionDrain drain() {
+        return drain;
     }
 
     /** Returns the observer for the commands of other routers' clients. */

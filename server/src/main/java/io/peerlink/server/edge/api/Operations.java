@@ -37,6 +37,8 @@ import io.peerlink.protocol.v1.CreateTokenRequest;
 import io.peerlink.protocol.v1.CreateTokenResponse;
 import io.peerlink.protocol.v1.DeadLetterChange;
 import io.peerlink.protocol.v1.DeadLetterSelection;
+import io.peerlink.protocol.v1.DrainSessionsRequest;
+import io.peerlink.protocol.v1.DrainSessionsResponse;
 import io.peerlink.protocol.v1.ErasePeerRequest;
 import io.peerlink.protocol.v1.EraseSelfRequest;
 import io.peerlink.protocol.v1.EraseSelfResponse;
@@ -279,6 +281,8 @@ public final class Operations {
             change(AdministrationGrpc.getTransferLeadershipMethod(), Access.OPERATOR, BASELINE);
     public static final Operation<CreateCheckpointRequest, CreateCheckpointResponse> CREATE_CHECKPOINT =
             define(AdministrationGrpc.getCreateCheckpointMethod(), Access.OPERATOR, BASELINE);
+    public static final Operation<DrainSessionsRequest, DrainSessionsResponse> DRAIN_SESSIONS =
+            define(AdministrationGrpc.getDrainSessionsMethod(), Access.OPERATOR, VERSION_0_4);
     public static final Operation<CreateInviteRequest, CreateInviteResponse> CREATE_INVITE =
             change(AdministrationGrpc.getCreateInviteMethod(), Access.OPERATOR, BASELINE);
     public static final Operation<ListInvitesRequest, ListInvitesResponse> LIST_INVITES =

@@ -1,8 +1,11 @@
 package io.peerlink.server.edge.session;
 
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.server.edge.protocol.RouterException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Ends sessions and polls gradually, so that their clients do not all attach to the other routers at once. Link thread only. */
 public final class SessionDrain {
@@ -16,7 +19,12 @@ public final class SessionDrain {
     private final Placement placement;
     private final long stepsMax;
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    /** An operator's request that the next step takes up; 0 if there is none. */
+    private final AtomicInteger requested = new AtomicInteger();
+
     private int perStep;
+    private int toShed;
+    private int shedPerStep;
 
     public SessionDrain(SessionRegistry sessions, LeaderGate leadership, Placement placement, Duration period) {
         this.sessions = sessions;
@@ -30,23 +38,63 @@ public final class SessionDrain {
         return drained;
     }
 
-    /** Ends the next portion if this router stops or is stale. */
+    /**
+     * Starts to end this many sessions, in place of an unfinished earlier request. Any thread may call this.
+     *
+     * @return the number that will end, which is lower if the router has fewer
+     */
+    public int shed(int count) {
+        if (count < 1) {
+            throw new RouterException(ErrorCode.BAD_REQUEST, "sessions must be at least 1, not " + count, "");
+        }
+        if (placement.isAlone()) {
+            throw new RouterException(
+                    ErrorCode.CHANGE_REFUSED,
+                    "no other router accepts sessions",
+                    "check the routers with: peerlink cluster status");
+        }
+        int accepted = Math.min(count, sessions.size());
+        requested.set(accepted);
+        return accepted;
+    }
+
+    /** Ends the next portion if this router stops, is stale or sheds sessions. */
     public void step(boolean stale) {
         if (leadership.isStopping()) {
             if (sendAway("the router is shutting down") < perStep || placement.isAlone()) {
                 drained.complete(null);
             }
         } else if (stale) {
+            requested.set(0);
+            toShed = 0;
             sendAway("this router cannot confirm that its state is current");
         } else {
             perStep = 0;
+            shedPortion();
         }
     }
 
     private int sendAway(String reason) {
-        perStep = (int) Math.max(Math.max(perStep, PER_STEP_MIN), (sessions.clients() + stepsMax - 1) / stepsMax);
+        perStep = Math.max(perStep, portionOf(sessions.clients()));
         // A hint would send the whole crowd to the leader.
         return sessions.goAway(
                 perStep, reason, placement.isCrowded() ? Optional.empty() : leadership.otherLeaderAddress());
+    }
+
+    private void shedPortion() {
+        int request = requested.getAndSet(0);
+        if (request > 0) {
+            toShed = request;
+            shedPerStep = portionOf(request);
+        }
+        toShed = placement.isAlone() ? 0 : Math.min(toShed, sessions.size());
+        if (toShed > 0) {
+            toShed -= sessions.goAway(
+                    Math.min(toShed, shedPerStep), "an operator is rebalancing the sessions", Optional.empty());
+        }
+    }
+
+    private int portionOf(int total) {
+        return (int) Math.max(PER_STEP_MIN, (total + stepsMax - 1) / stepsMax);
     }
 }

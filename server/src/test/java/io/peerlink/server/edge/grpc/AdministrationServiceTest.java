@@ -14,6 +14,8 @@ import io.peerlink.protocol.v1.BackupPart;
 import io.peerlink.protocol.v1.BackupRequest;
 import io.peerlink.protocol.v1.CreateInviteRequest;
 import io.peerlink.protocol.v1.CreateInviteResponse;
+import io.peerlink.protocol.v1.DrainSessionsRequest;
+import io.peerlink.protocol.v1.DrainSessionsResponse;
 import io.peerlink.server.audit.AuditLog;
 import io.peerlink.server.cluster.RouterClient;
 import io.peerlink.server.config.ConfigLoader;
@@ -77,7 +79,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests backups, and invites that could never be used. Everything before the streaming runs on the test's thread, so any step that has not
+ * Tests backups, drains, and invites that could never be used. Everything before the streaming runs on the test's thread, so any step that has not
  * happened when the call returns is waiting for the read index.
  */
 final class AdministrationServiceTest {
@@ -87,6 +89,7 @@ final class AdministrationServiceTest {
     @TempDir
     private Path directory;
 
+    private final Placement placement = new Placement();
     private final Proof proof = new Proof();
     private final AtomicInteger checkpoints = new AtomicInteger();
     private final List<BackupPart> sent = new CopyOnWriteArrayList<>();
@@ -188,6 +191,30 @@ final class AdministrationServiceTest {
         assertThat(error.getDetails(0).unpack(ErrorInfo.class).getReason()).isEqualTo("REGISTRATION_CLOSED");
     }
 
+    @Test
+    void followerValidatesAndAuditsADrain() throws IOException {
+        leadership.lost();
+        LocalApi api = administration("");
+        assertThat(failure(drain(api, 7))).hasMessageContaining("no other router accepts sessions");
+        placement.update(0, List.of(0));
+        assertThat(failure(drain(api, 0))).hasMessageContaining("at least 1");
+        assertThat(failure(drain(api, -1))).hasMessageContaining("at least 1");
+
+        assertThat(drain(api, 7))
+                .isCompletedWithValue(
+                        DrainSessionsResponse.newBuilder().setRouterId("n1").build());
+        assertThat(Files.readString(directory.resolve("audit.log")))
+                .contains("CHANGE_REFUSED", "BAD_REQUEST")
+                .contains("\"call\":\"DrainSessions\",\"what\":\"sessions=7\",\"result\":\"done\"");
+    }
+
+    private CompletableFuture<DrainSessionsResponse> drain(LocalApi api, int sessions) {
+        return api.call(
+                Operations.DRAIN_SESSIONS,
+                DrainSessionsRequest.newBuilder().setSessions(sessions).build(),
+                operator);
+    }
+
     private void backup(boolean mayLag) throws IOException {
         ended = administration("")
                 .backup(BackupRequest.newBuilder().setMayLag(mayLag).build(), operator, sent::add);
@@ -264,7 +291,7 @@ final class AdministrationServiceTest {
                 List::of,
                 new SessionRegistry("n1", config.limits(), new Random(1)),
                 token -> CompletableFuture.completedFuture(Optional.empty()),
-                new Placement(),
+                placement,
                 new Signals(proof, threads, System::currentTimeMillis),
                 new ApiTokens(proof),
                 JwtIssuers.none(proof),
