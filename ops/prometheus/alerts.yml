@@ -48,8 +48,8 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} refuses new messages because the leader's disk is full"
-          description: Free disk space outside data-dir, or transfer leadership (peerlink cluster transfer-leader).
+          summary: "{{ $labels.job }} refuses new messages because a router's disk is full"
+          description: Free disk space outside data-dir on the router that PeerLinkDiskLow names, or stop that router.
 
       - alert: PeerLinkDiskLow
         expr: peerlink_disk_low == 1
@@ -57,7 +57,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has less free disk space than disk-free-min"
-          description: While this router leads, sends fail with STORAGE_LOW. Recipients can still drain the backlog. Free or add disk space.
+          description: Sends through this router fail with STORAGE_LOW, and all sends do while it leads. Recipients can still drain the backlog. Free or add disk space.
 
       - alert: PeerLinkNotReady
         expr: peerlink_ready == 0
@@ -67,13 +67,31 @@ groups:
           summary: "{{ $labels.instance }} is not ready"
           description: Its /readyz endpoint gives the reason.
 
+      # The average also catches a router that is stale repeatedly, and ends sessions each time.
+      - alert: PeerLinkNotServing
+        expr: avg_over_time(peerlink_serving[2m]) < 0.8
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not serve clients, or only intermittently"
+          description: It cannot reach a leader or keep up with it, so the other routers carry its sessions. Check its Raft port, disk and CPU.
+
+      # The delay allows for the rolling restart that changes a setting.
+      - alert: PeerLinkPoliciesDiffer
+        expr: min by (job) (peerlink_policy_digest) != max by (job) (peerlink_policy_digest)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: the routers differ in access.registration, access.issuers or limits"
+          description: Each router applies its own settings, so clients can use the most permissive. Compare peerlink_policy_digest, correct the configuration and restart that router.
+
       - alert: PeerLinkFollowerLags
         expr: peerlink_raft_lag_entries > 1000
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} entries behind"
-          description: This router would be slow to take over from a failed leader.
+          description: Its clients see delays, and it would be slow to take over from a failed leader.
 
       - alert: PeerLinkLeaderUnstable
         expr: max by (job) (increase(peerlink_leader_changes_total[10m])) > 5
@@ -88,7 +106,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has less than a tenth of its disk left"
-          description: Below disk-free-min the leader refuses new messages (STORAGE_LOW); a follower whose disk is full stops. Besides messages, the Raft log takes up to raft.keep-bytes, or raft.catch-up-bytes while a follower catches up.
+          description: Below disk-free-min a router refuses new messages (STORAGE_LOW), and with a full disk it stops. Besides messages, the Raft log takes up to raft.keep-bytes, or raft.catch-up-bytes while a follower catches up.
 
       - alert: PeerLinkCommitSlow
         expr: histogram_quantile(0.99, sum by (job, le) (rate(peerlink_commit_seconds_bucket[5m]))) > 1

@@ -90,7 +90,7 @@ final class ObservabilityIT {
                 before.forEach((router, then) -> assertGrown(GROWING, router, then));
                 assertGrown(GROWING_ON_THE_LEADER, leader, leading);
                 Scrape now = Scrape.of(leader);
-                assertThat(now.sum("peerlink_sessions")).isEqualTo(6);
+                assertThat(sumOverRouters("peerlink_sessions")).isEqualTo(6);
                 assertThat(now.sum("peerlink_rocksdb_rows")).isPositive();
                 assertThat(now.sum("peerlink_resident_bytes")).isPositive();
                 assertThat(now.value("peerlink_raft_role{role=\"leader\"}")).isEqualTo(1);
@@ -103,6 +103,10 @@ final class ObservabilityIT {
                     .pollInterval(MOMENT)
                     .until(() -> sumOverRouters(name) > 0));
             everybody("peerlink_raft_term", scrape -> scrape.sum("peerlink_raft_term"), 1);
+            everybody("peerlink_serving", scrape -> scrape.sum("peerlink_serving"), 1);
+            assertThat(CLUSTER.routers())
+                    .extracting(router -> Scrape.of(router).value("peerlink_policy_digest"))
+                    .containsOnly(leading.value("peerlink_policy_digest"));
             everybody("one role", scrape -> scrape.sum("peerlink_raft_role"), 1);
             assertThat(sumOverRouters("peerlink_elections_total")).isPositive();
             namesOfPeersAreNotShown("moving");
@@ -221,7 +225,10 @@ final class ObservabilityIT {
                     .orElseThrow();
             assertThat(leader.get("requests_s").getAsLong()).isPositive();
             assertThat(leader.get("deliveries_s").getAsLong()).isPositive();
-            assertThat(leader.get("sessions").getAsLong()).isEqualTo(6);
+            assertThat(rows.stream()
+                            .mapToLong(row -> row.get("sessions").getAsLong())
+                            .sum())
+                    .isEqualTo(6);
             assertThat(leader.get("commit_p99_ms").getAsLong()).isPositive();
             assertThat(leader.get("memory_mb").getAsLong()).isPositive();
         }
@@ -273,6 +280,7 @@ final class ObservabilityIT {
         assertThat(Scrape.get(alone, "/healthz").statusCode()).isEqualTo(200);
         await().atMost(TestCluster.PATIENCE).until(() -> health(alone) == ServingStatus.NOT_SERVING);
         assertThat(Scrape.of(alone).sum("peerlink_ready")).isZero();
+        assertThat(Scrape.of(alone).value("peerlink_serving")).isZero();
 
         CLUSTER.startAll();
         CLUSTER.routers().forEach(ObservabilityIT::awaitReady);
