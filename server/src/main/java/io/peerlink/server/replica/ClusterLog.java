@@ -79,7 +79,7 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
         this.statuses = new RouterStatuses(self, links, replica::expedite, this::onLeaderChanged);
         this.proposals = new ProposalLog(self, random, this::send, thread::nanoTime);
         this.intake = new ProposalIntake(config, leaderLog, this::lastApplied, clock, thread);
-        this.barrier = new ReadBarrier(this::commitIndex, replica::whenApplied, thread);
+        this.barrier = new ReadBarrier(this::commitIndex, replica::whenApplied, thread, thread::nanoTime);
         this.freshness =
                 new Freshness(barrier::await, thread::nanoTime, config.raft().staleAfter(), this::changed);
         this.resentNanos = thread.nanoTime();

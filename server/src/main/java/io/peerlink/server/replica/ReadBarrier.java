@@ -1,13 +1,14 @@
 package io.peerlink.server.replica;
 
-import io.peerlink.server.link.LinkThread;
 import io.peerlink.server.raft.NotLeaderException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class ReadBarrier {
     private final Supplier<CompletableFuture<Long>> commitIndex;
     private final LongFunction<CompletableFuture<Void>> whenApplied;
-    private final LinkThread thread;
+    private final Executor executor;
+    private final LongSupplier nanoTime;
     /** The rounds that may still time out, oldest first. */
     private final ArrayDeque<Round> open = new ArrayDeque<>();
     /** The rounds that the latest request is for. There are several after a retry. */
@@ -35,10 +37,12 @@ final class ReadBarrier {
     ReadBarrier(
             Supplier<CompletableFuture<Long>> commitIndex,
             LongFunction<CompletableFuture<Void>> whenApplied,
-            LinkThread thread) {
+            Executor executor,
+            LongSupplier nanoTime) {
         this.commitIndex = commitIndex;
         this.whenApplied = whenApplied;
-        this.thread = thread;
+        this.executor = executor;
+        this.nanoTime = nanoTime;
     }
 
     CompletableFuture<Void> await() {
@@ -49,7 +53,7 @@ final class ReadBarrier {
 
     private synchronized Round join() {
         if (next == null) {
-            next = new Round(thread.nanoTime(), new CompletableFuture<>());
+            next = new Round(nanoTime.getAsLong(), new CompletableFuture<>());
             open.add(next);
         }
         return next;
@@ -89,7 +93,7 @@ final class ReadBarrier {
             rounds = List.copyOf(asked);
             asked.clear();
             if (next != null) {
-                thread.execute(() -> ask(false));
+                executor.execute(() -> ask(false));
             }
         }
         CompletableFuture<Void> applied = whenApplied.apply(index);
@@ -102,7 +106,7 @@ final class ReadBarrier {
 
     /** Returns for how long no leader has answered, or 0 if nothing was asked. */
     synchronized long unansweredNanos() {
-        return asked.isEmpty() ? 0 : thread.nanoTime() - asked.get(0).sinceNanos();
+        return asked.isEmpty() ? 0 : nanoTime.getAsLong() - asked.get(0).sinceNanos();
     }
 
     /** Fails the callers that have waited this long, and repeats a request that failed. Call it periodically. */
@@ -110,7 +114,7 @@ final class ReadBarrier {
         List<Round> ended = new ArrayList<>();
         boolean again;
         synchronized (this) {
-            long now = thread.nanoTime();
+            long now = nanoTime.getAsLong();
             while (!open.isEmpty()
                     && (open.element().passed().isDone() || now - open.element().sinceNanos() >= limitNanos)) {
                 Round round = open.remove();

@@ -9,6 +9,7 @@ import io.peerlink.server.edge.session.SessionRegistry;
 import io.peerlink.statemachine.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /**
  * Lets this router's sessions and limits react to what clients did on other routers. Every router applies those commands anyway, so no
@@ -18,6 +19,10 @@ public final class RemoteActivity {
     /** Older commands are being replayed, and say nothing about current activity. */
     private static final long RECENT_MS = 15_000;
 
+    private static final int QUEUED_BYTES_MAX = 8 << 20;
+    private static final int TASK_OVERHEAD_BYTES = 1024;
+
+    private final Semaphore queuedBytes = new Semaphore(QUEUED_BYTES_MAX);
     private final EdgeContext context;
     private final ActiveWorkers workers;
 
@@ -85,7 +90,9 @@ public final class RemoteActivity {
         }
         List<Outcome.RequestRun> fresh =
                 runs.stream().filter(run -> isFresh(run.result(), atMs)).toList();
-        context.signals().committed(peer, null, command, fresh);
+        if (context.signals().concerns(peer)) {
+            signalLater(peer, command, fresh);
+        }
         if (quota.isPresent()) {
             quota.get()
                     .chargeRequests(
@@ -96,6 +103,19 @@ public final class RemoteActivity {
                             0);
             quota.get().chargeDeliveries(fresh);
         }
+    }
+
+    /** Encoding a signal for each device would delay the next entry. The timer has one thread, so the signals keep their order. */
+    private void signalLater(String peer, Command command, List<Outcome.RequestRun> runs) {
+        int bytes = command.getSerializedSize() + TASK_OVERHEAD_BYTES;
+        if (!queuedBytes.tryAcquire(bytes)) {
+            context.signals().missed(peer);
+            return;
+        }
+        context.timer().execute(() -> {
+            queuedBytes.release(bytes);
+            context.signals().committed(peer, null, command, runs);
+        });
     }
 
     /** Returns false for a refusal, and for the stored outcome of a resent request, which has the time of its first execution. */

@@ -441,7 +441,7 @@ final class AttachedSession implements DeliverySink {
 
     /** Keeps a client that waits for outcomes from looking for another router. */
     void hold() {
-        if (unsettled.get() > 0 && writer.isWritable()) {
+        if (unsettled.get() > 0 && writer.isWritable() && writer.acceptsHeartbeats()) {
             writer.heartbeat();
         }
     }

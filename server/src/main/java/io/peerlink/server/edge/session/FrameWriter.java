@@ -93,4 +93,8 @@ final class FrameWriter {
     boolean isWritable() {
         return transport.isWritable();
     }
+
+    boolean acceptsHeartbeats() {
+        return transport.acceptsHeartbeats();
+    }
 }

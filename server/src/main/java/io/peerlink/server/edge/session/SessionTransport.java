@@ -33,4 +33,9 @@ public interface SessionTransport {
 
     /** Returns the SHA-256 hash of the certificate that the router presented on this connection; empty without TLS. */
     ByteString channelBinding();
+
+    /** Returns false if the client may not expect the empty frames that hold its session during an election. Any thread may call this. */
+    default boolean acceptsHeartbeats() {
+        return true;
+    }
 }

@@ -146,6 +146,14 @@ public final class Signals {
         }
     }
 
+    /** Like {@link #committed}, if there is no room to describe the command. The peer's sessions get {@code Watching} instead. */
+    public void missed(String peer) {
+        if (byWatched.containsKey(peer)) {
+            changing.add(peer);
+        }
+        byOwner.getOrDefault(peer, Set.of()).forEach(this::markBehind);
+    }
+
     /** Signals typing to those of the recipients that watch for it and may see it. */
     public void typing(StateView view, Typing typing, List<String> recipients) {
         String typist = typing.getPeer();
@@ -216,11 +224,15 @@ public final class Signals {
         if (watcher.offer(signal)) {
             return true;
         }
+        markBehind(watcher);
+        return false;
+    }
+
+    private void markBehind(Watcher watcher) {
         behind.add(watcher);
         if (watcher.closed) {
             behind.remove(watcher);
         }
-        return false;
     }
 
     private void catchUp(Watcher watcher) {

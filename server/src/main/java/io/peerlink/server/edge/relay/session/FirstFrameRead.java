@@ -54,4 +54,9 @@ final class FirstFrameRead implements SessionTransport {
     public ByteString channelBinding() {
         return transport.channelBinding();
     }
+
+    @Override
+    public boolean acceptsHeartbeats() {
+        return transport.acceptsHeartbeats();
+    }
 }

@@ -321,4 +321,9 @@ final class WebSocketSession implements SessionTransport {
     public ByteString channelBinding() {
         return channelBinding;
     }
+
+    @Override
+    public boolean acceptsHeartbeats() {
+        return splitsFrames;
+    }
 }
