@@ -92,7 +92,8 @@ test("close commits the last confirmation", async (t) => {
 test("nothing is lost or doubled when the leader is killed", async (t) => {
   const states = [];
   const onState = (state) => states.push(state);
-  const [alice, bob] = [await peer(t, urls, { onState }), await peer(t, urls[1], { onState })];
+  const followerStates = [];
+  const [alice, bob] = [await peer(t, urls, { onState }), await peer(t, urls[1], { onState: (state) => followerStates.push(state) })];
   const texts = Array.from({ length: 1_000 }, (_, index) => String(index));
   const seen = [];
   let receipts = 0;
@@ -117,5 +118,6 @@ test("nothing is lost or doubled when the leader is killed", async (t) => {
   assert.deepEqual(seen, texts);
   assert.deepEqual(sent.map(({ sequence }) => sequence), texts.map((_, index) => index + 1));
   assert.equal(receipts, texts.length);
-  assert.ok(states.filter((state) => state === "reconnecting").length >= 2);
+  assert.ok(states.includes("reconnecting"));
+  assert.ok(!followerStates.includes("reconnecting"));
 });

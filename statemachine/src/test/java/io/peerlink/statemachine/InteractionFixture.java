@@ -75,7 +75,7 @@ final class InteractionFixture {
         SCHEDULED_JOB,
         /** The result of repeating the request that created the direct schedule. */
         IDEMPOTENCY_KEY,
-        /** Whether bob, who has a copy of a group message, is told when its sender is erased. */
+        /** Whether bob, who has a copy of a group message, gets a notice when its sender is erased. */
         NOTICE
     }
 

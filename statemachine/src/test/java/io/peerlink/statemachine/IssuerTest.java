@@ -207,6 +207,18 @@ final class IssuerTest {
         assertThat(scenario.one(assign("nobody"))).isEqualTo(new Outcome.Refused(Rejection.UNKNOWN_NAME));
     }
 
+    @Test
+    void grantOfTheFormerSubjectFailsAfterAnAssignment() {
+        scenario.apply(login("carol", "former"));
+        Command.Builder open = open("carol", "shop").toBuilder();
+        open.getOpenSessionBuilder().getJwtBuilder().setSubject(Commands.hash("former"));
+        assertThat(scenario.one(open.build())).isInstanceOf(Outcome.SessionOpened.class);
+
+        scenario.apply(assign("carol"));
+
+        assertThat(scenario.one(open.build())).isEqualTo(BAD_TOKEN);
+    }
+
     private static Command assign(String peer) {
         return Command.newBuilder()
                 .setAssignPeer(

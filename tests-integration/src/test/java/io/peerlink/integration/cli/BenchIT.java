@@ -69,12 +69,13 @@ final class BenchIT {
     void canSendAndReceiveThroughAFollower() {
         JsonObject figures = bench(false, "deliver", "--via", "relay", "--in-flight", "20");
         assertThat(figures.get("via").getAsString()).isEqualTo("relay");
-        double relayed = CLUSTER.routers().stream()
-                .mapToDouble(router -> Scrape.of(router).sum("peerlink_relay_bytes_total"))
-                .sum();
-        assertThat(relayed)
-                .as("each body crosses the relay twice")
-                .isGreaterThan(2.0 * number(figures, "size") * number(figures, "acknowledged"));
+        String leader = CLUSTER.leader().id();
+        assertThat(CLUSTER.routers().stream()
+                        .filter(router -> !router.id().equals(leader))
+                        .mapToDouble(router -> Scrape.of(router).sum("peerlink_requests_total"))
+                        .sum())
+                .as("requests on followers")
+                .isGreaterThanOrEqualTo((double) number(figures, "acknowledged"));
     }
 
     @Test
@@ -278,7 +279,9 @@ final class BenchIT {
             JsonObject killed = figures.getAsJsonObject("routers").getAsJsonObject(leader);
             assertThat(number(killed, "displaced")).isEqualTo(number(killed, "users_before"));
             assertThat(number(killed, "users_after")).isZero();
-            assertThat(number(figures, "disconnections")).isPositive();
+            assertThat(number(figures, "displaced_users")).isPositive().isEqualTo(number(killed, "users_before"));
+            assertThat(number(figures.getAsJsonObject("delays").getAsJsonObject("surviving"), "messages"))
+                    .isPositive();
             assertThat(number(figures.getAsJsonObject("delays").getAsJsonObject("fault"), "max_us"))
                     .isPositive();
             JsonObject phases = figures.getAsJsonObject("phases");

@@ -85,7 +85,7 @@ public final class NodeClient {
                     duke.sendAsync(OutgoingMessage.text(message.from(), "hello Node"));
                 }
             });
-            // Connect through a follower, which relays the session.
+            // Connect through a follower.
             List<String> words = new ArrayList<>(List.of(
                     "node",
                     // Node warns about TLS to an IP address.

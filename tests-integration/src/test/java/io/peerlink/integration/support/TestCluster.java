@@ -336,6 +336,14 @@ public final class TestCluster
     private void awaitAllUp() {
         leader();
         routers().forEach(this::awaitUp);
+        // Until the format is raised, a follower relays sessions, and it ends them afterwards.
+        await("every router serves clients")
+                .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL)
+                .until(() -> routers().stream()
+                        .allMatch(
+                                router -> Scrape.get(router, "/readyz").body().contains("the router serves clients")));
     }
 
     private void awaitUp(LocalRouter router) {

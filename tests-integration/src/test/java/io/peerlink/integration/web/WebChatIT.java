@@ -109,7 +109,6 @@ final class WebChatIT {
 
             CLUSTER.kill(CLUSTER.leader());
 
-            assertThat(signals.next("type")).isEqualTo("watching");
             fred.post("/v1/conversations/fay/typing", "{'stopped':true}").expect(204);
             assertThat(signals.next("type", "peer", "stopped")).isEqualTo("typing fred true");
             fred.send("fay", "two").expect(201);

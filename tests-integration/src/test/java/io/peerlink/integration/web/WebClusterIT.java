@@ -94,7 +94,8 @@ final class WebClusterIT {
             carol.send("dave", "two", "Idempotency-Key", "2").expect(201);
             assertThat(events.next("id", "text")).isEqualTo("carol~dave/2 two");
             assertThat(poll.join().column("items", "text")).containsExactly("two");
-            session.expect("going_away");
+            session.send("{'ping':{}}");
+            session.expect("pong");
             dave.acknowledge(events.lastId());
             assertThat(carol.take().column("items", "type")).containsExactly("delivered", "delivered");
         }

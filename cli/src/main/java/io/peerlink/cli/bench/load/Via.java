@@ -12,7 +12,7 @@ import java.util.List;
 enum Via {
     /** gRPC to the leader. */
     DIRECT,
-    /** gRPC to one follower, which relays to the leader. */
+    /** gRPC to one follower, which forwards the commands to the leader. */
     RELAY,
     /** Senders use the leader's HTTP API. All other clients use gRPC to the leader. */
     HTTP,

@@ -8,6 +8,7 @@ import io.peerlink.cli.error.ExitCode;
 import io.peerlink.cli.local.LocalCluster;
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.cli.local.Polling;
+import io.peerlink.client.PeerLinkException;
 import io.peerlink.client.admin.RouterInfo;
 import java.io.IOException;
 import java.time.Duration;
@@ -113,7 +114,11 @@ final class OnlineBench implements AutoCloseable {
     private void fault(LocalRouter leader) throws InterruptedException {
         CompletableFuture.runAsync(population::beginFault, loop).join();
         long endNanos = System.nanoTime() + plan.faultTime().toNanos();
-        plan.fault().inject(cluster, leader);
+        try {
+            plan.fault().inject(cluster, leader);
+        } catch (PeerLinkException e) {
+            problems.add("the fault was not confirmed: " + e.getMessage());
+        }
         if (plan.fault().removesLeader()) {
             serving.remove(leader);
         }

@@ -12,7 +12,7 @@ import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.RouterGrpc;
 import java.util.concurrent.Executor;
 
-/** Carries each session on its own gRPC connection. The SDK's sessions would move to the leader, whichever router they were given. */
+/** Carries each session on its own gRPC connection. The SDK would need a thread for each session. */
 final class GrpcTransport implements Transport {
     private final Executor loop;
     private final Channels channels;
