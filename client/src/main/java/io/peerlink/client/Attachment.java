@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The result of the session handshake with the leader. See {@link PeerLinkClient#attachment()}.
+ * The result of the session handshake with a router. See {@link PeerLinkClient#attachment()}.
  *
  * @param peer this client's peer name
  * @param incarnation identifies this client among all clients that have attached as this peer; stable across reconnects
- * @param router the leader's id
- * @param address the address (host:port) at which the client reached the leader
+ * @param router the id of the leader at the time of the handshake, which need not be the session's router
+ * @param address the address (host:port) at which the client reached its router
  * @param term the leader's Raft term
  * @param clusterId the cluster's id
  * @param registered true if this handshake registered the name

@@ -62,7 +62,7 @@ public final class ClientBuilder {
     ClientBuilder() {}
 
     /**
-     * Sets the routers to contact first. The client learns the other routers from the leader. The default is
+     * Sets the routers to contact first. The client learns the other routers when it attaches. The default is
      * {@code localhost:7401}, {@code localhost:7402} and {@code localhost:7403}.
      *
      * @param hostPort the routers' client addresses, each as host:port
@@ -165,8 +165,8 @@ public final class ClientBuilder {
     }
 
     /**
-     * Sets how long the leader may stay silent while a response is outstanding before the client disconnects from it.
-     * After half of this time, the client starts to look for another leader in parallel. Any byte from the leader ends the silence.
+     * Sets how long the router may stay silent while a response is outstanding before the client disconnects from it.
+     * After half of this time, the client starts to look for another leader in parallel. Any byte from the router ends the silence.
      * The default is 2 seconds.
      */
     public ClientBuilder ackTimeout(Duration limit) {

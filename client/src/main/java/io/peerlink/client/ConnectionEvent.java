@@ -2,18 +2,18 @@ package io.peerlink.client;
 
 /** A change in the client's connection, reported to the {@link ConnectionListener}. */
 public sealed interface ConnectionEvent {
-    /** The client has started to look for the leader, at startup or after losing the connection. */
+    /** The client has started to look for a router, at startup or after losing the connection. */
     record Connecting() implements ConnectionEvent {}
 
     /**
-     * The client has attached to the leader.
+     * The client has attached to a router.
      *
      * @param attachment the result of the handshake
      */
     record Attached(Attachment attachment) implements ConnectionEvent {}
 
     /**
-     * The client has lost its connection to the leader. It reconnects automatically and keeps all pending requests.
+     * The client has lost its connection to its router. It reconnects automatically and keeps all pending requests.
      *
      * @param reason a human-readable description
      */

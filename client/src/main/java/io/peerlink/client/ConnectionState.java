@@ -2,9 +2,9 @@ package io.peerlink.client;
 
 /** The state of a client's connection. See {@link PeerLinkClient#state()}. */
 public enum ConnectionState {
-    /** The client is looking for the leader. */
+    /** The client is looking for a router. */
     CONNECTING,
-    /** The client is attached to the leader. */
+    /** The client is attached to a router. */
     ATTACHED,
     /**
      * A router has rejected the client permanently. {@link ConnectionEvent.Refused} and {@link PeerLinkClient#connect}

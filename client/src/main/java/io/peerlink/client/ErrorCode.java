@@ -132,7 +132,7 @@ public enum ErrorCode {
     /** The text is not a valid message id or conversation id. */
     BAD_ID,
 
-    /** The router is not the leader. The SDK redirects automatically. */
+    /** The router cannot serve the request now. The SDK redirects automatically. */
     NOT_LEADER,
     /** The router has too much queued work. Back off and retry. */
     OVERLOADED,

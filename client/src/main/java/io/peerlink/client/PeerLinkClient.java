@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * A connection to a PeerLink cluster as one peer. Use it to send and receive messages, manage groups and query delivery
  * status. Create it with {@link #builder()}.
  *
- * <p>The client finds the leader among the configured servers and follows leader changes. After a reconnect it resends
+ * <p>The client attaches to one of the configured servers, and to another if that fails. After a reconnect it resends
  * every request that has no outcome yet. The routers deduplicate resends, so a send is neither lost nor applied twice.
  *
  * <p><b>Errors.</b> Every future completes, either with a value or with a {@link PeerLinkException}. "Fails with" in a
@@ -379,7 +379,7 @@ public interface PeerLinkClient extends AutoCloseable {
      */
     boolean drain(Duration limit);
 
-    /** Returns the time at which the last frame from the leader arrived, or empty while the client is not attached. */
+    /** Returns the time at which the last frame from the router arrived, or empty while the client is not attached. */
     Optional<Instant> lastHeard();
 
     /** Returns the total time for which large messages have kept a slow link busy. Request timeouts do not count this time. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 public record Presence(String peer, State state, Optional<Instant> lastSeen) {
     /** The presence of a peer. */
     public enum State {
-        /** The peer has not connected since this leader took over, hides its presence, blocks this peer or does not exist. */
+        /** No router remembers the peer, or it hides its presence, blocks this peer or does not exist. */
         UNKNOWN,
         /** The peer is connected, or was in the last 5 seconds. */
         ONLINE,

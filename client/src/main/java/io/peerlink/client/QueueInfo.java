@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param name the queue's name
  * @param options its settings
  * @param members the number of members
- * @param workers the members that asked the leader for a job or extended a lease in the last two minutes
+ * @param workers the members that asked for a job or extended a lease in the last two minutes
  * @param ready the jobs that are available to a worker
  * @param delayed the jobs that wait for a retry
  * @param leased the jobs that workers hold

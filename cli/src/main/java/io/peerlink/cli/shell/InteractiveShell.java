@@ -99,10 +99,10 @@ final class InteractiveShell {
 
     private void onConnection(ConnectionEvent event) {
         if (event instanceof ConnectionEvent.Lost lost) {
-            printAbove(theme.style("yellow", "· link lost (" + lost.reason() + "), looking for the leader"));
+            printAbove(theme.style("yellow", "· link lost (" + lost.reason() + "), looking for a router"));
         } else if (event instanceof ConnectionEvent.Attached attached) {
             printAbove(theme.style(
-                    "faint", "· attached to " + attached.attachment().router()));
+                    "faint", "· attached to " + attached.attachment().address()));
         }
     }
 
