@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.ChatListener;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.MessageStatus;
@@ -13,29 +14,99 @@ import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.Presence;
 import io.peerlink.client.QueueOptions;
 import io.peerlink.client.Worker;
+import io.peerlink.client.admin.ClusterAdmin;
+import io.peerlink.integration.support.TestCluster;
 import io.peerlink.testkit.PeerLinkExtension;
 import io.peerlink.testkit.TestRouter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The release's SDK works beside a peer that uses queues, rejections, requests, chat, schedules, cancellation, retraction and erasure.
+ * Its Java and JavaScript clients also stay connected through leader changes.
  *
  * <p>It needs the release's distribution, so it runs only on request; {@code docs/compatibility.md} has the command.
  */
 @ExtendWith(PeerLinkExtension.class)
 final class ReleasedClient {
     private static final Duration WAIT = Duration.ofSeconds(60);
+
+    @RegisterExtension
+    static final TestCluster CLUSTER = TestCluster.ofThree().withWeb();
+
+    @Test
+    void releasedClientsStayConnectedThroughTransfersAndKillsOfAnotherRouter(@TempDir Path directory) throws Exception {
+        Release release = Release.given();
+        List<LocalRouter> routers = CLUSTER.routers();
+        LocalRouter victim = routers.get(2);
+        Map<Path, Process> loads = new LinkedHashMap<>();
+        try {
+            startLoad(
+                    loads,
+                    directory.resolve("java.log"),
+                    release.java(FailoverLoad.class, CLUSTER.servers().subList(0, 2)));
+            if (release.hasHttpApi()) {
+                List<String> urls = routers.stream()
+                        .limit(2)
+                        .map(router -> "http://" + router.webAddress())
+                        .toList();
+                startLoad(
+                        loads,
+                        directory.resolve("javascript.log"),
+                        release.node("compatibility/failover-load.js", urls));
+            }
+
+            // The victim leads last. It dies once as the leader and once as a follower.
+            routers.forEach(ReleasedClient::lead);
+            CLUSTER.kill(victim);
+            CLUSTER.leaderOtherThan(victim);
+            CLUSTER.startAll();
+            CLUSTER.kill(victim);
+
+            for (Map.Entry<Path, Process> load : loads.entrySet()) {
+                finishLoad(load.getKey(), load.getValue());
+            }
+        } finally {
+            loads.values().forEach(Process::destroyForcibly);
+        }
+    }
+
+    private static void lead(LocalRouter router) {
+        ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), WAIT);
+        await().atMost(WAIT)
+                .ignoreExceptions()
+                .until(() -> admin.transferLeadership(Optional.of(router.id())).equals(router.id()));
+    }
+
+    private static void startLoad(Map<Path, Process> loads, Path log, ProcessBuilder command) throws IOException {
+        loads.put(
+                log,
+                command.redirectErrorStream(true).redirectOutput(log.toFile()).start());
+        await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(Files.readAllLines(log)).contains("started"));
+    }
+
+    private static void finishLoad(Path log, Process load) throws IOException, InterruptedException {
+        assertThat(load.isAlive()).as("%s", Files.readString(log)).isTrue();
+        load.getOutputStream().write('\n');
+        load.getOutputStream().flush();
+        assertThat(load.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(load.exitValue()).as("%s", Files.readString(log)).isZero();
+    }
 
     @Test
     void releasedSdkSeesOnlyStatesThatItSupports(TestRouter router, @TempDir Path directory) throws Exception {
