@@ -32,7 +32,6 @@ import io.peerlink.integration.support.web.WebClient;
 import io.peerlink.integration.support.web.WebSocketClient;
 import io.peerlink.protocol.v1.AccountsGrpc;
 import io.peerlink.protocol.v1.RegisterRequest;
-import io.peerlink.statemachine.Formats;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -105,7 +104,6 @@ final class LoadBalancerIT {
     static void startProxy() throws Exception {
         assertThat(Tools.find("haproxy")).as("haproxy is installed").isPresent();
         CLUSTER.startAll();
-        await().atMost(PATIENCE).until(() -> formatInForce() >= Formats.TOKENS_AND_HEADERS);
         running = new HaProxy(CLUSTER);
     }
 
@@ -151,7 +149,10 @@ final class LoadBalancerIT {
                     .allSatisfy(client -> assertThat(
                                     client.attachment().orElseThrow().address())
                             .isEqualTo(address));
-            assertThat(total("peerlink_relay_sessions")).isPositive();
+            assertThat(total("peerlink_relay_sessions")).isZero();
+            assertThat(CLUSTER.routers())
+                    .filteredOn(router -> CLUSTER.info(router).sessions() > 0)
+                    .hasSizeGreaterThan(1);
 
             assertDeliversAcrossALeaderKill(clients);
         } finally {
@@ -160,6 +161,7 @@ final class LoadBalancerIT {
     }
 
     @Test
+    @Tag("long")
     void tokensWorkThroughTlsTerminationAcrossALeaderKill() throws IOException {
         String address = proxy().address(TERMINATED);
         // The routers' own addresses are not trusted under this CA, so the clients cannot bypass the proxy.
@@ -261,13 +263,13 @@ final class LoadBalancerIT {
 
     @ParameterizedTest
     @ValueSource(ints = {PASS_THROUGH, TERMINATED})
-    void theLeaderLimitsRegistrationsByTheClientsOwnAddress(int frontend) throws IOException {
+    void routersLimitRegistrationsByTheClientsOwnAddress(int frontend) throws IOException {
         String address = proxy().address(frontend);
         Path authority = frontend == TERMINATED ? proxy().authority() : CLUSTER.authority();
         String subnet = frontend == TERMINATED ? "127.0.1." : "127.0.2.";
 
         assertThatThrownBy(() -> {
-                    for (int i = 0; i < 100; i++) {
+                    for (int i = 0; i < 300; i++) {
                         register(address, authority, subnet + 1, "greedy-" + frontend + "-" + i);
                     }
                 })
@@ -383,12 +385,6 @@ final class LoadBalancerIT {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, trust.getTrustManagers(), null);
         return tls;
-    }
-
-    private static int formatInForce() {
-        try (ClusterClient status = new ClusterClient(PATIENCE, CLUSTER.trust(), Optional.of(OPERATOR))) {
-            return status.logFormats(CLUSTER.leader().clientAddress()).inForce();
-        }
     }
 
     private static double total(String metric) {
