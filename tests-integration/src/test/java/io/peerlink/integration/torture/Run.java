@@ -12,6 +12,7 @@ import io.peerlink.integration.torture.check.Verdict;
 import io.peerlink.integration.torture.client.ClientSettings;
 import io.peerlink.integration.torture.client.JobProducer;
 import io.peerlink.integration.torture.client.OutboxWorkload;
+import io.peerlink.integration.torture.client.ReadProbe;
 import io.peerlink.integration.torture.environment.Environment;
 import io.peerlink.integration.torture.history.Event;
 import io.peerlink.integration.torture.history.HistoryWriter;
@@ -127,18 +128,20 @@ final class Run implements AutoCloseable {
         stage.restoreCluster();
         try (JobProducer producer = plan.cast().hasQueue() ? new JobProducer(settings, history) : null;
                 OutboxWorkload outbox =
-                        plan.hasOutbox() ? new OutboxWorkload(settings, history, endpoint, plan.purges()) : null) {
-            play(Optional.ofNullable(producer), Optional.ofNullable(outbox));
+                        plan.hasOutbox() ? new OutboxWorkload(settings, history, endpoint, plan.purges()) : null;
+                ReadProbe probe = plan.probesReads() ? new ReadProbe(settings, history) : null) {
+            play(Optional.ofNullable(producer), Optional.ofNullable(outbox), Optional.ofNullable(probe));
         } finally {
             noteEnded();
         }
     }
 
-    private void play(Optional<JobProducer> producer, Optional<OutboxWorkload> outbox) {
+    private void play(Optional<JobProducer> producer, Optional<OutboxWorkload> outbox, Optional<ReadProbe> probe) {
         clients.start();
         clients.send("go");
         producer.ifPresent(JobProducer::start);
         outbox.ifPresent(OutboxWorkload::start);
+        probe.ifPresent(ReadProbe::start);
         new Nemesis(stage, FaultCatalogue.named(plan.faults()), plan.seed(), history)
                 .injectFaults(plan.time(), this::checkSoFar);
         stage.checkAlive();
@@ -147,6 +150,7 @@ final class Run implements AutoCloseable {
         }
         producer.ifPresent(JobProducer::stop);
         outbox.ifPresent(OutboxWorkload::stop);
+        probe.ifPresent(ReadProbe::finish);
         clients.send("stop");
         checkSoFar();
         settle();
@@ -211,7 +215,9 @@ final class Run implements AutoCloseable {
             Verdict verdict = Checker.checkSoFar(plan.directory());
             if (verdict.missing().isEmpty()
                     && verdict.outbox().missing().isEmpty()
-                    && verdict.traffic().missing(plan.routers() > 1).isEmpty()) {
+                    && verdict.traffic()
+                            .missing(plan.routers(), plan.probesReads())
+                            .isEmpty()) {
                 return;
             }
             LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());

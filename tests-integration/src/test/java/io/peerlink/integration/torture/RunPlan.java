@@ -76,6 +76,11 @@ record RunPlan(
         return plant.map(Plant::needsOutbox).orElse(true);
     }
 
+    /** Returns whether the run checks that reads are linearizable. The probe's messages would absorb hits of a planted bug. */
+    boolean probesReads() {
+        return plant.isEmpty();
+    }
+
     /** Returns whether the routers purge their files after each erasure. A short run would spend too much of its time on that. */
     boolean purges() {
         return plant.isEmpty() && time.compareTo(Duration.ofMinutes(1)) >= 0;

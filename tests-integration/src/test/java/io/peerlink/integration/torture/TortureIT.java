@@ -42,7 +42,8 @@ final class TortureIT {
             "one-way-connections",
             "overtaking-connections",
             "lost-answers",
-            "clock-jump");
+            "clock-jump",
+            "cut-links");
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)

@@ -43,7 +43,7 @@ record Trial(RunPlan plan, Verdict verdict, Optional<String> failure) {
     /** Lists the operations that were too rare for the run to prove anything. */
     List<String> missing() {
         List<String> missing = new ArrayList<>(verdict.missing());
-        missing.addAll(verdict.traffic().missing(plan.routers() > 1));
+        missing.addAll(verdict.traffic().missing(plan.routers(), plan.probesReads()));
         if (plan.cast().hasQueue()) {
             missing.addAll(verdict.jobs().missing());
         }

@@ -41,6 +41,7 @@ public final class Checker {
             new LeaderTerms(),
             new ReplicasConverge(),
             new DurableCursors(),
+            new LinearizableReads(),
             new Liveness(),
             new Authorization(),
             new JustifiedRefusals(),

@@ -192,6 +192,34 @@ final class CheckerTest {
     }
 
     @Test
+    void aQueryMustSeeASendThatWasAcknowledgedBeforeItBegan() {
+        add(event(Kind.PROBE_SENT, 0).place(2));
+        add(event(Kind.PROBE_QUERIED, 0));
+        add(event(Kind.PROBE_ANSWERED, 0).place(1));
+        assertViolated("I17");
+    }
+
+    @Test
+    void aQueryMustSeeWhatAnEarlierQuerySaw() {
+        add(event(Kind.PROBE_QUERIED, 0).number(1));
+        add(event(Kind.PROBE_ANSWERED, 0).number(1).place(2));
+        add(event(Kind.PROBE_QUERIED, 0).number(2));
+        add(event(Kind.PROBE_ANSWERED, 0).number(2).place(1));
+        assertViolated("I17");
+    }
+
+    @Test
+    void aQueryMayMissAConcurrentSend() {
+        add(event(Kind.PROBE_SENT, 0).place(1));
+        add(event(Kind.PROBE_QUERIED, 0).number(1));
+        add(event(Kind.PROBE_SENT, 0).place(2));
+        add(event(Kind.PROBE_QUERIED, 0).number(2));
+        add(event(Kind.PROBE_ANSWERED, 0).number(2).place(2));
+        add(event(Kind.PROBE_ANSWERED, 0).number(1).place(1));
+        assertThat(verdict().violates("I17")).isFalse();
+    }
+
+    @Test
     void anHttpPeerMustReachTheEndOfItsInbox() {
         add(event(Kind.ROUTE, 3).code(Protocol.HTTP.code()));
         assertViolated("I18");
@@ -200,30 +228,33 @@ final class CheckerTest {
     @Test
     void operationsAreCountedByProtocolAndRouterRole() {
         message(1);
-        add(event(Kind.ROUTE, 1).code(Protocol.HTTP.code()).extra(1));
-        add(event(Kind.ROUTE, 2).code(Protocol.WEBSOCKET.code()));
+        add(event(Kind.ROUTE, 1).code(Protocol.HTTP.code()).other(2).extra(1));
+        add(event(Kind.ROUTE, 2).code(Protocol.WEBSOCKET.code()).other(3));
         message(2);
-        add(event(Kind.ROUTE, 1).code(Protocol.HTTP.code()));
+        add(event(Kind.ROUTE, 1).code(Protocol.HTTP.code()).other(1));
         message(3);
         assertThat(verdict().traffic().toString().lines())
                 .containsExactly(
-                        "gRPC: 1 requests accepted, 1 messages received",
-                        "WebSocket: 0 requests accepted, 2 messages received, 0 of both through a follower",
+                        "gRPC: 1 requests accepted, 1 messages received, 0 of both through a follower, by router {}",
+                        "WebSocket: 0 requests accepted, 2 messages received, 0 of both through a follower, by router {3=2}",
                         "HTTP: 2 requests accepted, 0 messages received, 1 of both through a follower,"
-                                + " 0 idempotency keys repeated");
+                                + " by router {1=1, 2=1}, 0 idempotency keys repeated",
+                        "reads checked, by router {}");
     }
 
     @Test
     void aRunWithoutWebTrafficLacksCoverage() {
         message(1);
         Traffic traffic = verdict().traffic();
-        assertThat(traffic.missing(true))
+        assertThat(traffic.missing(3, true))
                 .contains(
                         "0 WebSocket messages received (of at least 20)",
                         "0 HTTP requests accepted (of at least 20)",
                         "0 HTTP operations through a follower (of at least 20)",
+                        "0 gRPC operations on router 3 (of at least 1)",
+                        "0 reads checked on router 2 (of at least 1)",
                         "0 idempotency keys repeated (of at least 1)");
-        assertThat(traffic.missing(false)).isNotEmpty().noneMatch(line -> line.contains("follower"));
+        assertThat(traffic.missing(1, false)).isNotEmpty().noneMatch(line -> line.contains("follower"));
     }
 
     @Test

@@ -8,16 +8,19 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/** Counts the accepted requests and the received messages of each protocol, and how many went through a follower. */
+/** Counts the accepted requests and the received messages of each protocol, by router and role, and the read probe's queries. */
 public final class Traffic {
     private static final int OPERATIONS_MIN = 20;
 
     private final Map<Integer, Event> routes = new HashMap<>();
     private final Map<Protocol, Counts> counts = new EnumMap<>(Protocol.class);
+    private final Map<Integer, Long> reads = new TreeMap<>();
     private long repeatedKeys;
 
     private static final class Counts {
+        private final Map<Integer, Long> byRouter = new TreeMap<>();
         private long accepted;
         private long received;
         private long throughFollower;
@@ -29,6 +32,7 @@ public final class Traffic {
         switch (event.kind()) {
             case ROUTE -> routes.put(event.peer(), event);
             case REPEATED -> repeatedKeys++;
+            case PROBE_ANSWERED -> reads.merge(event.other(), 1L, Long::sum);
             case OK, PRESENT -> count(event);
             default -> {}
         }
@@ -42,6 +46,9 @@ public final class Traffic {
         } else {
             own.received++;
         }
+        if (route != null && route.other() > 0) {
+            own.byRouter.merge(route.other(), 1L, Long::sum);
+        }
         if (route != null && route.extra() == 1) {
             own.throughFollower++;
         }
@@ -51,14 +58,15 @@ public final class Traffic {
         return counts.computeIfAbsent(protocol, any -> new Counts());
     }
 
-    /** Lists the counts that are too low for the run to have tested each protocol. */
-    public List<String> missing(boolean hasFollowers) {
+    /** Lists the counts that are too low for the run to have tested each protocol on each router. */
+    public List<String> missing(int routers, boolean probesReads) {
         List<String> missing = new ArrayList<>();
         for (Protocol protocol : Protocol.values()) {
             Counts own = counts(protocol);
             require(missing, own.accepted, protocol.label() + " requests accepted", OPERATIONS_MIN);
             require(missing, own.received, protocol.label() + " messages received", OPERATIONS_MIN);
-            if (hasFollowers && protocol != Protocol.GRPC) {
+            requireOnEach(missing, own.byRouter, protocol.label() + " operations", routers);
+            if (routers > 1) {
                 require(
                         missing,
                         own.throughFollower,
@@ -67,7 +75,16 @@ public final class Traffic {
             }
         }
         require(missing, repeatedKeys, "idempotency keys repeated", 1);
+        if (probesReads) {
+            requireOnEach(missing, reads, "reads checked", routers);
+        }
         return missing;
+    }
+
+    private static void requireOnEach(List<String> missing, Map<Integer, Long> counts, String what, int routers) {
+        for (int router = 1; router <= routers; router++) {
+            require(missing, counts.getOrDefault(router, 0L), what + " on router " + router, 1);
+        }
     }
 
     static void require(List<String> missing, long count, String what, int minimum) {
@@ -76,7 +93,7 @@ public final class Traffic {
         }
     }
 
-    /** Returns one line for each protocol. */
+    /** Returns one line for each protocol, and one for the reads. */
     @Override
     public String toString() {
         List<String> lines = new ArrayList<>();
@@ -84,9 +101,10 @@ public final class Traffic {
             Counts own = counts(protocol);
             lines.add(protocol.label() + ": " + own.accepted + " requests accepted, " + own.received
                     + " messages received"
-                    + (protocol == Protocol.GRPC ? "" : ", " + own.throughFollower + " of both through a follower")
+                    + ", " + own.throughFollower + " of both through a follower, by router " + own.byRouter
                     + (protocol == Protocol.HTTP ? ", " + repeatedKeys + " idempotency keys repeated" : ""));
         }
+        lines.add("reads checked, by router " + reads);
         return String.join(System.lineSeparator(), lines);
     }
 }

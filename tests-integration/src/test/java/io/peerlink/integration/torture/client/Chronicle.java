@@ -52,9 +52,12 @@ public final class Chronicle {
         history.accept(event);
     }
 
-    /** Records the protocol and router role that just served this peer, if they differ from the last record. */
-    synchronized void route(Protocol protocol, boolean follower) {
-        Event route = event(Kind.ROUTE, Op.NONE, 0).code(protocol.code()).extra(follower ? 1 : 0);
+    /** Records the protocol, router index and role that just served this peer, if they differ from the last record. */
+    synchronized void route(Protocol protocol, int router, boolean follower) {
+        Event route = event(Kind.ROUTE, Op.NONE, 0)
+                .code(protocol.code())
+                .other(router + 1)
+                .extra(follower ? 1 : 0);
         if (!route.equals(lastRoute)) {
             lastRoute = route;
             write(route);

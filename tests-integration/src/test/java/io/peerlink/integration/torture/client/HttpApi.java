@@ -82,7 +82,9 @@ final class HttpApi {
                 settings,
                 chronicle.peer(),
                 router -> chronicle.route(
-                        Protocol.HTTP, roles.isFollower(settings.servers().get(router))));
+                        Protocol.HTTP,
+                        router,
+                        roles.isFollower(settings.servers().get(router))));
     }
 
     /** @param onAccepted gets the index of each router that accepts a request */
@@ -108,6 +110,10 @@ final class HttpApi {
 
     void useToken(String secret) {
         token = secret;
+    }
+
+    void moveTo(int router) {
+        position.set(router);
     }
 
     void moveToNextRouter() {

@@ -1,6 +1,7 @@
 package io.peerlink.integration.torture.client;
 
 import io.peerlink.client.AckMode;
+import io.peerlink.client.ConnectionEvent;
 import io.peerlink.client.IncomingMessage;
 import io.peerlink.client.MessageId;
 import io.peerlink.client.PeerLinkClient;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One session of a peer, from attach to close. It records its messages and receipts in the history. */
@@ -23,6 +26,9 @@ final class Life implements AutoCloseable {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(60);
     /** Shorter than the default, so that an unsettled request gets OUTCOME_UNKNOWN before the run ends. */
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(30);
+
+    /** The SDK prefers the leader. For this long, a new session can therefore reach only one router, which changes with each session. */
+    private static final Duration STEERING = Duration.ofSeconds(2);
 
     private static final int CREDIT = 200;
 
@@ -57,19 +63,18 @@ final class Life implements AutoCloseable {
         this.cursor = peerState.cursor();
         this.slowDown = peerState.slowDown();
         List<String> servers = new ArrayList<>(settings.servers());
-        Platform platform = Platform.system(RouterTrust.plainText(), false);
-        if (Protocol.ofPeer(peerState.chronicle().peer()) == Protocol.WEBSOCKET) {
-            // Each session starts at a different router. The SDK tends to end up at the leader, so odd-numbered
-            // sessions avoid the leader.
-            Collections.rotate(servers, peerState.chronicle().peer() + number);
-            platform = WebSocketChannel.platform(
-                    platform,
-                    settings,
-                    address -> number % 2 == 0 || peerState.roles().isFollowerIfAny(address),
-                    address -> peerState
-                            .chronicle()
-                            .route(Protocol.WEBSOCKET, peerState.roles().isFollower(address)));
-        }
+        Chronicle chronicle = peerState.chronicle();
+        Protocol protocol = Protocol.ofPeer(chronicle.peer());
+        Collections.rotate(servers, chronicle.peer() + number);
+        long start = System.nanoTime();
+        Predicate<String> usable =
+                address -> address.equals(servers.get(0)) || System.nanoTime() - start > STEERING.toNanos();
+        Consumer<String> served = address -> chronicle.route(
+                protocol, settings.servers().indexOf(address), peerState.roles().isFollower(address));
+        Platform system = Platform.system(RouterTrust.plainText(), false);
+        Platform platform = protocol == Protocol.WEBSOCKET
+                ? WebSocketChannel.platform(system, settings, usable, served)
+                : WebSocketChannel.grpcPlatform(system, usable);
         client = PeerLinkClient.builder()
                 .servers(servers)
                 .identity(peerState.identity())
@@ -77,7 +82,12 @@ final class Life implements AutoCloseable {
                 .requestTimeout(REQUEST_LIMIT)
                 .credit(CREDIT)
                 .cursorStore(cursor)
-                .connectionListener(witness::onEvent)
+                .connectionListener(event -> {
+                    witness.onEvent(event);
+                    if (event instanceof ConnectionEvent.Attached attached) {
+                        served.accept(attached.attachment().address());
+                    }
+                })
                 .errorListener(witness)
                 .agent("torture")
                 .build(platform);

@@ -34,11 +34,6 @@ final class RouterRoles {
         return roles;
     }
 
-    /** Returns true if this router is a follower, or if no router is known to be a follower. */
-    boolean isFollowerIfAny(String server) {
-        return followers.isEmpty() || isFollower(server);
-    }
-
     /** Returns whether the router at this client address named another router as the leader in its last response. */
     boolean isFollower(String server) {
         return followers.contains(server);

@@ -52,6 +52,21 @@ final class WebSocketChannel extends ManagedChannel {
                 system.chance());
     }
 
+    /** Returns a platform whose sessions use gRPC, and fail at once at a router that is not usable. */
+    static Platform grpcPlatform(Platform system, Predicate<String> usable) {
+        return new Platform(
+                system.nanoTime(),
+                system.wallClock(),
+                system.threads(),
+                address -> usable.test(address)
+                        ? system.channels().apply(address)
+                        : new WebSocketChannel(
+                                address,
+                                () -> new WebSocketCall(Optional.empty(), () -> {}),
+                                () -> system.channels().apply(address)),
+                system.chance());
+    }
+
     /** Returns the router's WebSocket URL. It is empty for a router that a fault added, because the clients do not know its web port. */
     private static Optional<URI> endpoint(ClientSettings settings, String address) {
         int router = settings.servers().indexOf(address);

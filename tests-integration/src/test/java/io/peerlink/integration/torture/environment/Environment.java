@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class Environment implements AutoCloseable {
     /** True if the routers are reachable only through their proxies. */
     private boolean proxied;
 
+    private boolean cutsLinks;
     private @Nullable Clocks clocks;
     private @Nullable Network network;
     private @Nullable Disk disk;
@@ -46,7 +48,9 @@ public final class Environment implements AutoCloseable {
         /** A proxy at each router's advertised addresses, for clients and for the other routers. */
         PROXY,
         /** Routers whose wall clocks can be set. */
-        CLOCKS
+        CLOCKS,
+        /** Routers whose links to each other can be cut. */
+        LINKS
     }
 
     private Environment(int routers, Path runDirectory) {
@@ -72,7 +76,7 @@ public final class Environment implements AutoCloseable {
             case NETWORK -> Network.obstacle();
             case DISK -> Disk.obstacle();
             case PROXY -> loopbackObstacle();
-            case CLOCKS -> Optional.empty();
+            case CLOCKS, LINKS -> Optional.empty();
         };
         if (obstacle.isPresent()) {
             missing.put(need, obstacle.get());
@@ -83,6 +87,7 @@ public final class Environment implements AutoCloseable {
             case DISK -> disk = Disk.image(runDirectory.resolve("disk.img"));
             case PROXY -> proxied = true;
             case CLOCKS -> clocks = new Clocks(runDirectory);
+            case LINKS -> cutsLinks = true;
         }
     }
 
@@ -102,6 +107,7 @@ public final class Environment implements AutoCloseable {
             case DISK -> disk != null;
             case PROXY -> proxied;
             case CLOCKS -> clocks != null;
+            case LINKS -> cutsLinks;
         };
         return there ? Optional.empty() : Optional.of(missing.getOrDefault(need, "not asked for"));
     }
@@ -138,6 +144,9 @@ public final class Environment implements AutoCloseable {
         if (clocks != null) {
             whole.putAll(clocks.environment(number));
         }
+        if (cutsLinks) {
+            whole.put("TORTURE_LINKS", linkSwitches().toString());
+        }
         return place(number, proxied ? KNOWN_HOST : BOUND_HOST, whole);
     }
 
@@ -164,7 +173,19 @@ public final class Environment implements AutoCloseable {
 
     /** Byteman rules that all routers need. */
     public List<Path> routerRules() {
-        return clocks == null ? List.of() : List.of(Rules.script("clock.btm"));
+        List<Path> rules = new ArrayList<>();
+        if (clocks != null) {
+            rules.add(Rules.script("clock.btm"));
+        }
+        if (cutsLinks) {
+            rules.add(Rules.script("links.btm"));
+        }
+        return rules;
+    }
+
+    /** Returns the directory of the files that control {@code links.btm}. */
+    public Path linkSwitches() {
+        return runDirectory.toAbsolutePath();
     }
 
     /** Returns the command prefix that runs a client in its namespace. */

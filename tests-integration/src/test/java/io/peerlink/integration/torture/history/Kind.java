@@ -45,8 +45,8 @@ public enum Kind {
     /** A router had exited by the end of the run: {@code other} is the router, and {@code code} its exit status. */
     ENDED,
     /**
-     * A router served the peer on its web port: {@code code} is the {@link Protocol}, and {@code extra} is 1 if the router is a
-     * follower. It applies until the peer's next such record. A peer without one uses gRPC.
+     * Router {@code other} served the peer: {@code code} is the {@link Protocol}, and {@code extra} is 1 if the router is a follower.
+     * Routers count from 1, and 0 is one that a fault added. It applies until the peer's next such record. A peer without one uses gRPC.
      */
     ROUTE,
     /** The response to a repeat of the accepted send {@code number}: {@code place} is its sequence, or 0 if it was refused. */
@@ -92,7 +92,13 @@ public enum Kind {
     /** The endpoint is about to answer a post of that message with the status {@code code}. {@code hash} identifies the post. */
     WEBHOOK_POSTED,
     /** The sender got a receipt for sequence {@code place}, which implies that the endpoint responded with {@code code}. */
-    WEBHOOK_RECEIPT;
+    WEBHOOK_RECEIPT,
+    /** A router acknowledged the read probe's message with the sequence {@code place}. */
+    PROBE_SENT,
+    /** Reader {@code number} is about to query the read probe's history. */
+    PROBE_QUERIED,
+    /** Router {@code other} showed reader {@code number} a history that ends at the sequence {@code place}. */
+    PROBE_ANSWERED;
 
     @SuppressWarnings("EnumOrdinal") // the constants are append only
     int number() {

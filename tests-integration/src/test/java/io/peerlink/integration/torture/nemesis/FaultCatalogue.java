@@ -43,7 +43,8 @@ public final class FaultCatalogue {
             new ProxyFault(Effect.OVERTAKING_CONNECTIONS),
             new ClockJump(),
             new ProxyFault(Effect.LOST_ANSWERS),
-            new PauseClient());
+            new PauseClient(),
+            new CutLinks());
 
     private FaultCatalogue() {}
 
