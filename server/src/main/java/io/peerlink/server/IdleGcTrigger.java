@@ -2,7 +2,6 @@ package io.peerlink.server;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -66,8 +65,8 @@ final class IdleGcTrigger implements Runnable {
     private static boolean hasGrown() {
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             MemoryUsage collected = pool.getCollectionUsage();
-            // The old generation is the only heap pool that supports a usage threshold.
-            if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported() && collected != null) {
+            // Only the serial collector has this pool. G1 and ZGC collect the old generation without a long pause.
+            if (pool.getName().equals("Tenured Gen") && collected != null) {
                 long liveBytes = collected.getUsed();
                 return liveBytes > 0
                         && liveBytes <= LIVE_BYTES_MAX

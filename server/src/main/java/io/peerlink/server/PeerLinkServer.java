@@ -497,7 +497,7 @@ public final class PeerLinkServer implements AutoCloseable {
                     .completeOnTimeout(null, drain.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             // This router may have won an election during the drain.
-            transferred |= !wasLeader && raft.handOver();
+            transferred |= (transferred || !wasLeader) && raft.handOver();
         }
         sessions.goAway("the router is shutting down", raft.otherLeaderAddress());
         if (transferred) {

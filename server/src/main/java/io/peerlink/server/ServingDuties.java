@@ -104,7 +104,8 @@ public final class ServingDuties implements ApplyListener {
         // An isolated leader may not have stepped down yet, so its role is not enough.
         if (log.waitingNanos() >= HOLD_NANOS
                 && now - heldNanos >= HOLD_NANOS
-                && !log.freshness().isStale()) {
+                && !log.freshness().isStale()
+                && edge.members().get().size() > 1) {
             heldNanos = now;
             edge.sessions().hold();
         }

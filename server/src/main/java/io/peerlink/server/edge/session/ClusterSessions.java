@@ -54,6 +54,10 @@ public final class ClusterSessions implements SessionLookup, LinkHandler {
         if (!message.hasSessionToken()) {
             return;
         }
+        if (sessions.principalOf(message.getSessionToken()).isEmpty()) {
+            respond.accept(LinkMessage.newBuilder());
+            return;
+        }
         // The barrier ends the session if its credential was revoked before the request.
         reads.awaitReadIndex().whenComplete((passed, failure) -> {
             LinkMessage.Builder response = LinkMessage.newBuilder();

@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerStream implements SessionListener {
     private static final int PROTOCOL_VERSION = 1;
+    /** Attaches share one lane of the log's queue, so that a displaced crowd does not delay the attached sessions. No name has a "~". */
+    private static final String ATTACHES = "~attaches";
     /** The limit on pings before the attach, which takes at most a few seconds. */
     private static final int UNATTACHED_PINGS_MAX = 100;
 
@@ -280,7 +282,7 @@ public final class PeerStream implements SessionListener {
                 attached(opened);
             }
         })));
-        context.batcher().submit(name, steps);
+        context.batcher().submit(ATTACHES, steps);
     }
 
     private void attached(Outcome.SessionOpened opened) {
