@@ -59,6 +59,14 @@ final class ErasedPeers {
         return erased.add(peer);
     }
 
+    /** Requests the last purge. A purge that a fault has prolonged postpones the next automatic one beyond the end of the run. */
+    void expeditePurge(HttpApi operator) {
+        if (goal == Erasure.PURGED && !erased.isEmpty()) {
+            operator.put("/v1/cluster/erasures/" + PREFIX + erased.get(erased.size() - 1), "{\"now\":true}")
+                    .require();
+        }
+    }
+
     boolean areFinished(HttpApi operator) {
         return erased.stream().allMatch(peer -> state(operator, peer).compareTo(goal) >= 0);
     }

@@ -151,6 +151,7 @@ public final class OutboxWorkload implements AutoCloseable {
         sender.recordStatuses();
         HttpApi operator = new HttpApi(settings, 0, router -> {});
         operator.useToken(token.secret());
+        erased.expeditePurge(operator);
         Waiting.isMetWithin(ERASURE_LIMIT, () -> erased.areFinished(operator));
         erased.recordResults(operator, readerApis.get(0));
     }
