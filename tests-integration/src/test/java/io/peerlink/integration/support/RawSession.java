@@ -1,6 +1,7 @@
 package io.peerlink.integration.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
