@@ -20,7 +20,8 @@ await receiver.queue("js-jobs").join();
 const handled = [];
 const done = new Set();
 receiver.subscribe((message) => void handled.push(Number(message.text)));
-receiver.queue("js-jobs").work((job) => void done.add(job.text));
+// A job takes two commits and a send takes one, so a serial worker would fall behind on a slow machine.
+receiver.queue("js-jobs").work((job) => void done.add(job.text), { concurrency: 8 });
 sender.subscribeToReceipts();
 console.log("started");
 
