@@ -14,15 +14,18 @@ import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import io.peerlink.statemachine.snapshot.CheckpointWriter;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.ColumnFamily;
 import io.peerlink.statemachine.store.RocksStore;
 import io.peerlink.statemachine.store.StoreException;
 import io.peerlink.statemachine.store.StoreOperations;
 import io.peerlink.statemachine.store.StoreUsage;
+import io.peerlink.statemachine.store.TableWrites;
 import io.peerlink.statemachine.store.Transaction;
 import io.peerlink.statemachine.view.SnapshotStateView;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +147,11 @@ public final class StateMachine implements AutoCloseable {
     /** Returns the calls that have reached RocksDB. Thread-safe. */
     public StoreOperations storeOperations() {
         return store.operations();
+    }
+
+    /** See {@link RocksStore#writes}. */
+    public Map<ColumnFamily, TableWrites> tableWrites() {
+        return store.writes();
     }
 
     /** See {@link RocksStore#compactDeletedRows}. */

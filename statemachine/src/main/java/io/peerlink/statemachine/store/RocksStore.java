@@ -56,8 +56,7 @@ public final class RocksStore implements AutoCloseable {
     private final BlobFiles bodies;
     private final LongAdder gets = new LongAdder();
     private final LongAdder seeks = new LongAdder();
-    private final LongAdder puts = new LongAdder();
-    private final LongAdder deletes = new LongAdder();
+    private final Map<ColumnFamily, TableWrites> writes = new ConcurrentHashMap<>();
     private @Nullable TablePurge purge;
     private long purgeId;
     private boolean closed;
@@ -307,7 +306,13 @@ public final class RocksStore implements AutoCloseable {
 
     /** Thread-safe. */
     public StoreOperations operations() {
-        return new StoreOperations(gets.sum(), seeks.sum(), puts.sum(), deletes.sum());
+        TableWrites all = writes.values().stream().reduce(new TableWrites(0, 0, 0), TableWrites::plus);
+        return new StoreOperations(gets.sum(), seeks.sum(), all.puts(), all.deletes());
+    }
+
+    /** Returns the rows written since the database was opened. Thread-safe. */
+    public Map<ColumnFamily, TableWrites> writes() {
+        return Map.copyOf(writes);
     }
 
     /** Sums a property over all column families. */
@@ -375,7 +380,7 @@ public final class RocksStore implements AutoCloseable {
         // The perf level is per thread. By default RocksDB counts every key comparison, which took a ninth of the apply
         // time.
         db.setPerfLevel(PerfLevel.DISABLE);
-        changes.values().forEach(this::count);
+        changes.forEach((family, rows) -> writes.merge(family, TableWrites.of(rows), TableWrites::plus));
         run("write", () -> {
             for (ColumnFamily family : changes.keySet()) {
                 if (!families.containsKey(family)) {
@@ -387,15 +392,6 @@ public final class RocksStore implements AutoCloseable {
                 db.write(writeOptions, batch);
             }
         });
-    }
-
-    private void count(Change[] written) {
-        int deleted = 0;
-        for (Change change : written) {
-            deleted += change.value() == null ? 1 : 0;
-        }
-        deletes.add(deleted);
-        puts.add(written.length - deleted);
     }
 
     static void run(String what, NativeCall call) {

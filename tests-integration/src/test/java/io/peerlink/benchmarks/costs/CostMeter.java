@@ -32,6 +32,10 @@ final class CostMeter {
         return result;
     }
 
+    long nanos() {
+        return nanos;
+    }
+
     void reset() {
         operations = StoreOperations.NONE;
         nanos = 0;

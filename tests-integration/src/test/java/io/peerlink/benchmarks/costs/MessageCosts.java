@@ -3,11 +3,16 @@ package io.peerlink.benchmarks.costs;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
+import io.peerlink.statemachine.store.ColumnFamily;
+import io.peerlink.statemachine.store.TableWrites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,19 +25,29 @@ import picocli.CommandLine.Option;
         showDefaultValues = true,
         description = {
             "Applies the commands of peers that write to each other at random, on a simulated clock.",
-            "Prints the RocksDB calls and the thread CPU time per message. Background flushes and compactions are not included."
+            "Prints the RocksDB calls and the CPU time per message."
         })
 public final class MessageCosts implements Callable<Integer> {
-    private static final Path IO_COUNTERS = Path.of("/proc/self/io");
 
     @Option(names = "--peers", defaultValue = "100", description = "number of peers")
     private int peers;
 
-    @Option(names = "--offline", description = "one peer sends, and nobody confirms")
+    @Option(names = "--contacts", defaultValue = "0", description = "peers to which each one writes; 0 for all")
+    private int contacts;
+
+    @Option(
+            names = {"--scatter", "--offline"},
+            description = "one peer writes to the others in turn, and nobody confirms")
     private boolean offline;
 
     @Option(names = "--size", defaultValue = "100", description = "body size in bytes")
     private int size;
+
+    @Option(
+            names = "--bodies",
+            paramLabel = "FILE",
+            description = "cut the bodies from this file instead of random bytes")
+    private @Nullable Path sample;
 
     @Option(names = "--rate", defaultValue = "5000", description = "messages per simulated second")
     private int rate;
@@ -58,50 +73,92 @@ public final class MessageCosts implements Callable<Integer> {
             description = "log format; before 14, ticks trim the history")
     private int format;
 
+    @Option(names = "--tables", description = "also print the rows written to each table")
+    private boolean tables;
+
+    @Option(names = "--compact", description = "also print the size of the tables after a full compaction")
+    private boolean compact;
+
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new MessageCosts()).execute(arguments));
     }
 
     @Override
     public Integer call() throws IOException {
+        if (peers < 2 || contacts < 0 || contacts >= peers || perEntry < 1 || seconds < 1) {
+            System.err.println(
+                    "error: --peers must exceed 1 and --contacts, and --per-entry and --seconds must be positive");
+            return 2;
+        }
         Path directory = Files.createTempDirectory("peerlink-costs-");
         try (StateMachine machine = StateMachine.open(directory.resolve("live"), null)) {
-            MeshTraffic traffic = new MeshTraffic(peers, offline, Duration.ofSeconds(ttl), size);
+            Traffic traffic = new Traffic(
+                    peers,
+                    contacts == 0 ? peers - 1 : contacts,
+                    offline,
+                    Duration.ofSeconds(ttl),
+                    new Bodies(sample, size));
             SimulatedLeader leader = new SimulatedLeader(machine, format, Duration.ofSeconds(history), !offline);
             for (int peer = 0; peer < peers; peer++) {
-                leader.apply(MeshTraffic.registration(peer), 0);
+                leader.apply(Traffic.registration(peer), 0);
             }
-            run(leader, traffic, warmUp);
+            long stored = run(leader, traffic, warmUp);
             leader.meters().forEach(CostMeter::reset);
-            long writtenBefore = bytesWritten();
+            Map<ColumnFamily, TableWrites> rowsBefore = tables ? machine.tableWrites() : Map.of();
+            BackgroundCosts before = BackgroundCosts.now();
             long messages = run(leader, traffic, seconds);
-            System.out.println(CostMeter.HEADER);
-            leader.meters().forEach(meter -> System.out.println(meter.row((double) messages)));
-            if (Files.exists(IO_COUNTERS)) {
-                System.out.printf(
-                        "%nBytes written per message, including flushes and compactions: %d%n",
-                        (bytesWritten() - writtenBefore) / messages);
-            }
+            printCosts(leader, BackgroundCosts.now().minus(before), (double) messages);
             System.out.printf(
                     "Size of the tables: %d MiB%n", machine.storeUsage().tableBytes() >> 20);
+            if (compact) {
+                while (!machine.purgeTables(1, Long.MAX_VALUE)) {
+                    // Each call compacts one key range.
+                }
+                System.out.printf(
+                        "Compacted: %d bytes per message%n",
+                        machine.storeUsage().tableBytes() / (stored + messages));
+            }
+            if (tables) {
+                printRows(TableWrites.between(rowsBefore, machine.tableWrites()), (double) messages);
+            }
         } finally {
             CheckpointFiles.delete(directory);
         }
         return 0;
     }
 
-    /** Returns the bytes that this process has passed to write calls, or 0 outside Linux. */
-    private static long bytesWritten() throws IOException {
-        return !Files.exists(IO_COUNTERS)
-                ? 0
-                : Files.readAllLines(IO_COUNTERS).stream()
-                        .filter(line -> line.startsWith("wchar: "))
-                        .mapToLong(line -> Long.parseLong(line.substring("wchar: ".length())))
-                        .sum();
+    private static void printCosts(SimulatedLeader leader, BackgroundCosts background, double messages) {
+        System.out.println(CostMeter.HEADER);
+        leader.meters().forEach(meter -> System.out.println(meter.row(messages)));
+        if (BackgroundCosts.isAvailable()) {
+            printTime("Garbage collection", background.collectorNanos() / messages);
+            printTime("Flushes", background.flushNanos() / messages);
+            printTime("Compactions", background.compactionNanos() / messages);
+            printTime("Every router: all but the leader's rows", (leader.applyNanos() + background.nanos()) / messages);
+            System.out.printf(
+                    Locale.ROOT,
+                    "%nBytes written per message, including flushes and compactions: %.0f%n",
+                    background.bytesWritten() / messages);
+        }
+    }
+
+    private static void printTime(String label, double nanos) {
+        System.out.printf(Locale.ROOT, "| %s | | | | | %.1f us |%n", label, nanos / 1e3);
+    }
+
+    private static void printRows(Map<ColumnFamily, TableWrites> written, double messages) {
+        System.out.printf("%n| Per message | Puts | Deletes | Bytes |%n|---|---|---|---|%n");
+        written.forEach((table, rows) -> System.out.printf(
+                Locale.ROOT,
+                "| %s | %.2f | %.2f | %.0f |%n",
+                table,
+                rows.puts() / messages,
+                rows.deletes() / messages,
+                rows.bytes() / messages));
     }
 
     /** Returns the number of messages sent. */
-    private long run(SimulatedLeader leader, MeshTraffic traffic, int simulatedSeconds) {
+    private long run(SimulatedLeader leader, Traffic traffic, int simulatedSeconds) {
         int entries = Math.max(1, rate / perEntry);
         for (int second = 0; second < simulatedSeconds; second++) {
             for (int entry = 0; entry < entries; entry++) {

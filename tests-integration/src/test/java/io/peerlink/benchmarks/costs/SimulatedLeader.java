@@ -22,6 +22,7 @@ final class SimulatedLeader {
     private static final int ROWS_PER_TICK = 300;
     private static final int KEYS_PER_TRIM = 500;
     private static final long EXPIRY_AHEAD_MS = 10_000;
+    private static final long SWEEP_SECONDS_MIN = 10;
     private static final long SWEEP_SECONDS_MAX = 3_600;
 
     private final StateMachine machine;
@@ -47,6 +48,10 @@ final class SimulatedLeader {
         this.deletions = new CostMeter("Apply thread: ticks and trims", machine);
         this.reads = new CostMeter("Leader: inbox reads", machine);
         this.plans = new CostMeter("Leader: trim plans", machine);
+    }
+
+    long applyNanos() {
+        return commands.nanos() + deletions.nanos();
     }
 
     List<CostMeter> meters() {
@@ -88,7 +93,7 @@ final class SimulatedLeader {
 
         TrimView trims = machine.view().trims();
         expiryPosition = sweep(expiryPosition, from -> trims.expiries(from, EXPIRY_AHEAD_MS, KEYS_PER_TRIM));
-        if (second % Math.max(1, Math.min(SWEEP_SECONDS_MAX, retention.toSeconds() / 10)) == 0) {
+        if (second % Math.max(SWEEP_SECONDS_MIN, Math.min(SWEEP_SECONDS_MAX, retention.toSeconds() / 10)) == 0) {
             long cutoffMs = machine.view().clockMs() - retention.toMillis();
             sweep(ByteString.EMPTY, from -> trims.history(from, cutoffMs, KEYS_PER_TRIM));
         }

@@ -15,34 +15,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.function.LongToIntFunction;
 
 /**
- * Generates the commands that online peers cause by writing to each other at random. Each peer confirms its messages and receipts a few
+ * Generates the commands of the mesh load or the scatter load. In the mesh, each peer confirms its messages and receipts a few
  * entries after they reach its inbox. Not thread-safe.
  */
-final class MeshTraffic {
+final class Traffic {
     private static final int ENTRIES_UNTIL_CONFIRMATION = 3;
 
-    /** A sender's newest requests are still unsettled when it sends the next one. */
-    private static final int UNSETTLED_REQUESTS = 2;
+    /** A sender's newest commands are still unsettled when it sends the next one. */
+    private static final int UNSETTLED_COMMANDS = 2;
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final long[] lastSequences;
     private final boolean offline;
     private final Duration ttl;
-    private final ByteString body;
+    private final Bodies bodies;
+    private final int contacts;
     private final Queue<List<Command>> confirmations = new ArrayDeque<>();
 
-    /** @param offline if true, the first peer sends every message and nobody confirms */
-    MeshTraffic(int peers, boolean offline, Duration ttl, int bodyBytes) {
-        this.body = ByteString.copyFrom(new byte[bodyBytes]);
+    /**
+     * @param contacts the number of peers to which each one writes
+     * @param offline if true, the first peer writes to the others in turn, and nobody confirms
+     */
+    Traffic(int peers, int contacts, boolean offline, Duration ttl, Bodies bodies) {
+        this.bodies = bodies;
+        this.contacts = contacts;
         this.lastSequences = new long[peers];
         this.offline = offline;
         this.ttl = ttl;
     }
 
+    /** Returns 25 bytes, like the name of a peer that signs in with a JWT. */
     private static String name(int peer) {
-        return "peer-" + peer;
+        return "customer-" + Long.toHexString((peer * 0x9E37_79B9_7F4A_7C15L) | Long.MIN_VALUE);
     }
 
     static List<Command> registration(int peer) {
@@ -64,10 +71,14 @@ final class MeshTraffic {
         if (confirmations.size() >= ENTRIES_UNTIL_CONFIRMATION) {
             commands.addAll(confirmations.remove());
         }
+        if (offline) {
+            commands.add(send(0, messages, sequence -> 1 + (int) (sequence % contacts)));
+            return commands;
+        }
         int peers = lastSequences.length;
         for (int i = 0; i < messages; i++) {
-            int from = offline ? 0 : random.nextInt(peers);
-            commands.add(send(from, (from + 1 + random.nextInt(peers - 1)) % peers));
+            int from = random.nextInt(peers);
+            commands.add(send(from, 1, sequence -> (from + 1 + random.nextInt(contacts)) % peers));
         }
         return commands;
     }
@@ -85,21 +96,22 @@ final class MeshTraffic {
         }
     }
 
-    private Command send(int from, int to) {
-        long sequence = ++lastSequences[from];
-        SendMessage.Builder message = SendMessage.newBuilder()
-                .setTo(name(to))
-                .setContentType("text/plain")
-                .setTtlMs(ttl.toMillis())
-                .addBodies(body);
-        return Command.newBuilder()
-                .setSessionRequests(SessionRequests.newBuilder()
-                        .setPeer(name(from))
-                        .setIncarnation(1)
-                        .setFirstSequence(sequence)
-                        .setLowestUnsettled(Math.max(1, sequence - UNSETTLED_REQUESTS))
-                        .addRequests(
-                                Request.newBuilder().setSendMessage(message).addChecksums((int) sequence)))
-                .build();
+    private Command send(int from, int messages, LongToIntFunction recipient) {
+        long first = lastSequences[from] + 1;
+        SessionRequests.Builder requests = SessionRequests.newBuilder()
+                .setPeer(name(from))
+                .setIncarnation(1)
+                .setFirstSequence(first)
+                .setLowestUnsettled(Math.max(1, first - (long) UNSETTLED_COMMANDS * messages));
+        for (long sequence = first; sequence < first + messages; sequence++) {
+            SendMessage.Builder message = SendMessage.newBuilder()
+                    .setTo(name(recipient.applyAsInt(sequence)))
+                    .setContentType("text/plain")
+                    .setTtlMs(ttl.toMillis())
+                    .addBodies(bodies.next());
+            requests.addRequests(Request.newBuilder().setSendMessage(message).addChecksums((int) sequence));
+        }
+        lastSequences[from] += messages;
+        return Command.newBuilder().setSessionRequests(requests).build();
     }
 }
