@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
@@ -89,9 +90,12 @@ record BackupDirectory(
                 checkpoint.contents());
     }
 
-    /** Copies the files and verifies the size and checksum of each copy. */
-    void copyTo(Path target) throws IOException {
+    /** Copies the files that are not present yet, and verifies the size and checksum of each copy. */
+    void copyTo(Path target, Set<Checkpoint.Content> present) throws IOException {
         for (Checkpoint.Content file : files) {
+            if (present.contains(file)) {
+                continue;
+            }
             String name = file.name();
             // The manifest is untrusted, so a name must not escape the directory.
             if (name.indexOf('/') >= 0 || name.indexOf(0) >= 0 || !Files.isRegularFile(path.resolve(name))) {

@@ -116,7 +116,7 @@ final class BackupStore {
     }
 
     /**
-     * Verifies the checkpoint, reads all of its rows, copies it and verifies the copy.
+     * Verifies the checkpoint, reads all of its rows, copies what no earlier backup has, and verifies the copy.
      *
      * @param reserveBytes the space that must stay free, because the directory may be on the disk of the data
      */
@@ -125,10 +125,12 @@ final class BackupStore {
         try (PinnedCheckpoint pinned = PinnedCheckpoint.in(pin, newest)) {
             Checkpoint checkpoint = pinned.checkpoint();
             CheckpointFiles.recreate(partial);
-            requireSpace(checkpoint, reserveBytes);
             checkpoint.verify();
+            Set<Checkpoint.Content> shared = SharedFiles.link(
+                    checkpoint, times().stream().map(this::pathOf).toList(), partial);
+            requireSpace(checkpoint, shared, reserveBytes);
             BackupDirectory backup = BackupDirectory.of(config.clusterId(), checkpoint, pin.resolve("live"));
-            backup.copyTo(partial);
+            backup.copyTo(partial, shared);
             backup.files().forEach(file -> CheckpointFiles.sync(partial.resolve(file.name())));
             backup.writeManifest(partial, config.routerId(), checkpoint.format(), time);
             Path target = pathOf(time);
@@ -142,9 +144,11 @@ final class BackupStore {
         }
     }
 
-    private void requireSpace(Checkpoint checkpoint, long reserveBytes) throws IOException {
+    private void requireSpace(Checkpoint checkpoint, Set<Checkpoint.Content> shared, long reserveBytes)
+            throws IOException {
         long needed = reserveBytes
                 + checkpoint.tables().stream()
+                        .filter(file -> !shared.contains(file))
                         .mapToLong(Checkpoint.Content::sizeBytes)
                         .sum();
         long free = Files.getFileStore(directory).getUsableSpace();

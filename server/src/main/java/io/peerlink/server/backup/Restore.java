@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -177,7 +178,7 @@ public final class Restore {
     private void copy() throws IOException {
         log.layOut();
         Files.createDirectory(checkpoint.directory());
-        backup.copyTo(checkpoint.directory());
+        backup.copyTo(checkpoint.directory(), Set.of());
     }
 
     private void check() {

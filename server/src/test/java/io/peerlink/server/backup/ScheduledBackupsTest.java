@@ -13,6 +13,7 @@ import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
+import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,5 +258,36 @@ final class ScheduledBackupsTest {
     void theDirectoryMustBeOutsideTheData() {
         assertThatThrownBy(() -> ConfigLoader.load(Optional.empty(), Map.of("PEERLINK_BACKUPS_DIR", "data/n1/backup")))
                 .hasMessageContaining("must be outside data-dir");
+    }
+
+    @Test
+    void backupsShareUnchangedFilesAndEachRestoresAlone() throws IOException {
+        String table = checkpoint.tables().get(0).name();
+        Path first = backups.resolve("acme-20300101T030000Z");
+        Path second = backups.resolve("acme-20300102T030000Z");
+        runAt("01T03:00", router("n1"));
+        runAt("02T03:00", router("n1"));
+
+        assertThat(Files.isSameFile(first.resolve(table), second.resolve(table)))
+                .isTrue();
+        assertThat(Files.isSameFile(first.resolve(table), checkpoint.directory().resolve(table)))
+                .isFalse();
+        CheckpointFiles.delete(first);
+        assertThat(Restore.run(config("n2"), second, false, false).position()).isEqualTo(POSITION);
+    }
+
+    @Test
+    void aBackupCopiesTheFilesThatAreDamagedOrCannotBeLinked() throws IOException {
+        runAt("01T03:00", router("n1"));
+        Path first = backups.resolve("acme-20300101T030000Z");
+        Checkpoint.Content damaged = checkpoint.tables().get(0);
+        Files.write(first.resolve(damaged.name()), new byte[(int) damaged.sizeBytes()]);
+        Files.delete(first.resolve(checkpoint.tables().get(1).name()));
+
+        runAt("02T03:00", router("n1"));
+
+        assertThat(Restore.run(config("n2"), backups.resolve("acme-20300102T030000Z"), false, false)
+                        .position())
+                .isEqualTo(POSITION);
     }
 }
