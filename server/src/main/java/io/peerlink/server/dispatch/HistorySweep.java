@@ -7,10 +7,13 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Schedules the passes over all conversations. A pass starts once per period, which is a tenth of the retention and at most an hour. Its
+ * Schedules the passes over all conversations. A pass starts once per period, which is a tenth of the retention but from 10 s to an hour, and never longer than the retention. Its
  * steps are spread over half of the period, judging by the previous pass. An overdue pass does not pause.
  */
 final class HistorySweep implements Sweep {
+    /** A pass costs several seeks per active conversation, however few messages it deletes. */
+    private static final Duration PERIOD_MIN = Duration.ofSeconds(10);
+
     private static final Duration PERIOD_MAX = Duration.ofHours(1);
     private static final int PASSES_PER_RETENTION = 10;
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -39,7 +42,9 @@ final class HistorySweep implements Sweep {
     HistorySweep(Duration retention, long nowNanos) {
         Duration share = retention.dividedBy(PASSES_PER_RETENTION);
         this.retention = retention;
-        this.periodNanos = (share.compareTo(PERIOD_MAX) < 0 ? share : PERIOD_MAX).toNanos();
+        this.periodNanos = Math.max(
+                Math.min(retention.toNanos(), PERIOD_MIN.toNanos()),
+                (share.compareTo(PERIOD_MAX) < 0 ? share : PERIOD_MAX).toNanos());
         this.dueNanos = nowNanos;
     }
 

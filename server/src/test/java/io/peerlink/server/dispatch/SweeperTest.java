@@ -34,6 +34,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SweeperTest {
     private static final Duration RETENTION = Duration.ofMillis(200);
@@ -91,6 +93,13 @@ final class SweeperTest {
         sweep.advance(unfinished, 3 * minute);
         assertThat(sweep.dueNanos()).isEqualTo(3 * minute);
         assertThat(sweep.overdueNanos(3 * minute)).isEqualTo(minute);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "10, 10", "60, 10", "600, 60", "604800, 3600"})
+    void passesAreTenSecondsApartUnlessTheRetentionIsShorter(long retentionSeconds, long periodSeconds) {
+        assertThat(new HistorySweep(Duration.ofSeconds(retentionSeconds), 0).periodNanos())
+                .isEqualTo(TimeUnit.SECONDS.toNanos(periodSeconds));
     }
 
     private int storedMessages() {
