@@ -81,8 +81,8 @@ public final class Entitlements {
      * is recognized only if a message was delivered to it.
      */
     public static boolean isParticipant(Rows rows, String conversation, String peer) {
-        return Marks.DELIVERED.watermark(rows, conversation, peer) > 0
-                || latest(rows, conversation, peer, Interval.OPEN) != null;
+        return latest(rows, conversation, peer, Interval.OPEN) != null
+                || Marks.DELIVERED.watermark(rows, conversation, peer) > 0;
     }
 
     /** Returns true if the peer was a recipient of this sender's message at this sequence. */

@@ -59,16 +59,26 @@ final class MergedRange implements AutoCloseable {
     /** Opens a range whose first row is the one with the greatest key in {@code lowest..highest}. */
     static MergedRange floor(
             Overlay overlay, ColumnFamily family, StoredRange.@Nullable Source source, byte[] lowest, byte[] highest) {
-        byte[] above = KeyCodec.after(highest);
-        Change nearest = overlay.lower(family, above);
+        Change nearest = overlay.lower(family, KeyCodec.after(highest));
         // Stop the RocksDB seek at a live row of the overlay. Below it, the iterator might scan many tombstones.
         byte[] bound = nearest != null
                         && nearest.value() != null
                         && Arrays.compareUnsigned(nearest.key().bytes(), lowest) > 0
                 ? nearest.key().bytes()
                 : lowest;
+        return descending(overlay, family, source, bound, highest);
+    }
+
+    /** Opens the rows with {@code lowest <= key <= highest}. */
+    static MergedRange descending(
+            Overlay overlay, ColumnFamily family, StoredRange.@Nullable Source source, byte[] lowest, byte[] highest) {
         return new MergedRange(
-                overlay, family, false, above, bound, source == null ? null : source.descending(bound, highest));
+                overlay,
+                family,
+                false,
+                KeyCodec.after(highest),
+                lowest,
+                source == null ? null : source.descending(lowest, highest));
     }
 
     /** Moves to the next live row, or to the first one. Returns false at the end. */

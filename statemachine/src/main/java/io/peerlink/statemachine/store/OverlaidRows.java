@@ -86,6 +86,17 @@ class OverlaidRows implements Rows {
         }
     }
 
+    /** Visits rows with {@code lowest <= key <= highest} in descending order until the visitor returns false. */
+    public <V extends MessageLite> void scanBack(Table<V> table, byte[] lowest, byte[] highest, Visitor<V> visitor) {
+        try (MergedRange range =
+                MergedRange.descending(overlay, table.family(), stored(table.family()), lowest, highest)) {
+            boolean more = range.advance();
+            while (more) {
+                more = visitor.visit(range.row(table)) && range.advance();
+            }
+        }
+    }
+
     final MergedRange ascending(ColumnFamily family, byte[] from, byte @Nullable [] end) {
         return MergedRange.ascending(overlay, family, stored(family), from, end);
     }

@@ -9,6 +9,7 @@ import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
@@ -71,21 +72,25 @@ final class HistoryReader {
 
     /** Adds the interval's messages to the page, and returns the sequence at which to continue. No message is skipped in between. */
     private long collect(Interval interval, Page page) {
-        long sequence = interval.last();
-        while (sequence >= interval.first()) {
-            var found = messages.floor(conversation, sequence);
-            if (found == null) {
-                return 0;
-            }
-            sequence = Math.min(sequence, found.lastSequence());
-            while (sequence >= Math.max(interval.first(), found.first())) {
-                if (!page.add(found.view(sequence))) {
-                    return sequence;
-                }
-                sequence--;
-            }
+        if (interval.isEmpty()) {
+            return interval.last();
         }
-        return sequence;
+        // The first row is often cached, and may fill the page.
+        var newest = messages.floor(conversation, interval.last());
+        if (newest == null) {
+            return 0;
+        }
+        if (page.addAll(newest, interval)) {
+            byte[] prefix = KeyCodec.prefix(conversation);
+            rows.scanBack(
+                    Tables.MESSAGES,
+                    prefix,
+                    KeyCodec.append(prefix, newest.first() - 1),
+                    row -> page.addAll(
+                            new MessageReader.Found(conversation, row.lastNumber(), new StoredRun(row.value())),
+                            interval));
+        }
+        return Math.min(interval.first() - 1, newest.lastSequence());
     }
 
     /** Collects messages, newest first. The first message that does not fit sets {@code more}. */
@@ -97,6 +102,17 @@ final class HistoryReader {
 
         private Page(int messagesMax) {
             this.messagesMax = messagesMax;
+        }
+
+        /** Adds the row's messages within the interval. Returns true if older rows may add more. */
+        private boolean addAll(MessageReader.Found row, Interval interval) {
+            Interval part = interval.clip(row.first(), row.lastSequence());
+            for (long sequence = part.last(); sequence >= part.first(); sequence--) {
+                if (!add(row.view(sequence))) {
+                    return false;
+                }
+            }
+            return row.first() > interval.first();
         }
 
         private boolean add(MessagesView message) {

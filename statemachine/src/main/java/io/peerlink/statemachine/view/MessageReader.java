@@ -9,6 +9,7 @@ import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -90,25 +91,39 @@ final class MessageReader {
         if (known != null && known.conversation().equals(conversation) && known.holds(sequence)) {
             return known;
         }
-        byte[] prefix = KeyCodec.prefix(conversation);
-        byte[] key = rows.floorKey(Tables.MESSAGES, prefix, KeyCodec.append(prefix, sequence));
-        if (key == null) {
-            return null;
-        }
-        RunCache.Key cacheKey = new RunCache.Key(
-                conversation, KeyCodec.lastNumber(key), rewrites.computeIfAbsent(conversation, this::readRewrites));
-        StoredRun run = cache.get(cacheKey);
-        if (run == null) {
-            var row = rows.get(Tables.MESSAGES, key);
-            if (row == null) {
-                throw new IllegalStateException("row vanished from a snapshot");
+        // Most rows start at the wanted message. A read by key consults the filters, whereas a seek reads every file of
+        // level 0.
+        // A cached run needs the seek, which shows without decoding it that its row still exists.
+        Found found =
+                cache.get(cacheKey(conversation, sequence)) == null ? read(cacheKey(conversation, sequence)) : null;
+        if (found == null) {
+            byte[] prefix = KeyCodec.prefix(conversation);
+            byte[] key = rows.floorKey(Tables.MESSAGES, prefix, KeyCodec.append(prefix, sequence));
+            if (key == null) {
+                return null;
             }
-            run = new StoredRun(row);
-            cache.put(cacheKey, run);
+            RunCache.Key row = cacheKey(conversation, KeyCodec.lastNumber(key));
+            StoredRun cached = cache.get(row);
+            found = cached != null
+                    ? new Found(conversation, row.first(), cached)
+                    : Objects.requireNonNull(read(row), "row vanished from a snapshot");
         }
-        Found found = new Found(conversation, cacheKey.first(), run);
         last = found;
         return found;
+    }
+
+    private RunCache.Key cacheKey(String conversation, long first) {
+        return new RunCache.Key(conversation, first, rewrites.computeIfAbsent(conversation, this::readRewrites));
+    }
+
+    private @Nullable Found read(RunCache.Key key) {
+        var row = rows.get(Tables.MESSAGES, KeyCodec.numbered(key.conversation(), key.first()));
+        if (row == null) {
+            return null;
+        }
+        StoredRun run = new StoredRun(row);
+        cache.put(key, run);
+        return new Found(key.conversation(), key.first(), run);
     }
 
     private long readRewrites(String conversation) {
