@@ -30,9 +30,14 @@ public interface ChatView {
     /** Returns true if the peer exists, does not hide its presence and does not block the viewer. */
     boolean showsPresence(String peer, String viewer);
 
-    /** The last direct conversation and the last group of a page. Direct conversations and groups are ordered separately. */
-    record ListPosition(long direct, String directId, long groupAtMs, String group) {
-        public static final ListPosition START = new ListPosition(Long.MAX_VALUE, "", Long.MAX_VALUE, "");
+    /**
+     * The last direct conversation and the last group of a page. Direct conversations and groups are ordered separately.
+     *
+     * @param direct the position of the direct conversation's bucket
+     * @param directIndex the log index of its last message; 0 before log format 15
+     */
+    record ListPosition(long direct, long directIndex, String directId, long groupAtMs, String group) {
+        public static final ListPosition START = new ListPosition(Long.MAX_VALUE, 0, "", Long.MAX_VALUE, "");
     }
 
     record ConversationPage(List<Conversation> conversations, Optional<ListPosition> next) {}

@@ -3,9 +3,14 @@ package io.peerlink.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.peerlink.log.v1.Command;
+import io.peerlink.log.v1.Request;
 import io.peerlink.statemachine.store.ColumnFamily;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -92,6 +97,72 @@ final class ConversationListTest {
 
         assertThat(page("alice", 100).conversations()).hasSize(4);
         assertThat(page("alice", 100).next()).isPresent();
+    }
+
+    @Test
+    void pagesKeepTheExactOrderAcrossBucketsAndFormats() {
+        Random random = new Random(1);
+        scenario.format = Formats.APPLICATIONS;
+        scenario.peers("alice");
+        IntStream.range(0, 400).forEach(peer -> scenario.peers("p" + peer));
+        List<String> expected = new ArrayList<>();
+        for (int message = 1; message <= 2_000; message++) {
+            scenario.format = message <= 300 ? Formats.APPLICATIONS : Formats.NEWEST;
+            // Most messages share their millisecond with the previous one.
+            scenario.timeMs += random.nextInt(100) == 0 ? 30_000 : -1;
+            String peer = "p" + random.nextInt(1 + random.nextInt(400));
+            scenario.execute(peer, Commands.send("alice", "hello", TTL_MS));
+            expected.remove("alice~" + peer);
+            expected.add(0, "alice~" + peer);
+            if (message % 155 == 0) {
+                assertThat(idsAfter(ChatView.ListPosition.START, 1 + random.nextInt(60)))
+                        .isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
+    void aCursorFromBeforeTheUpgradeContinuesAfterIt() {
+        scenario.format = Formats.APPLICATIONS;
+        scenario.peers("alice");
+        List.of("p1", "p2", "p3", "p4")
+                .forEach(peer -> scenario.peers(peer).execute(peer, Commands.send("alice", "old", TTL_MS)));
+        ChatView.ListPosition cursor = page("alice", 1).next().orElseThrow();
+
+        scenario.format = Formats.NEWEST;
+        List.of("p4", "p2").forEach(peer -> scenario.execute(peer, Commands.send("alice", "new", TTL_MS)));
+
+        assertThat(idsAfter(cursor, 1)).containsExactly("alice~p3", "alice~p1");
+    }
+
+    @Test
+    void aPageReadsOneBucketOfAPeerThatWritesToThousandsAtOnce() {
+        scenario.peers("alice");
+        List<String> peers =
+                IntStream.range(0, 4_096 + 100).mapToObj(peer -> "p" + peer).toList();
+        scenario.apply(peers.stream()
+                .map(peer -> Commands.register(peer, Commands.key(peer)))
+                .toArray(Command[]::new));
+        scenario.execute(
+                "alice",
+                peers.stream().map(peer -> Commands.send(peer, "news", TTL_MS)).toArray(Request[]::new));
+        scenario.restart();
+
+        assertThat(page("alice", 10).conversations()).hasSize(10);
+        assertThat(scenario.machine.storeOperations().gets()).isLessThan(200);
+    }
+
+    private List<String> idsAfter(ChatView.ListPosition start, int pageSize) {
+        List<String> ids = new ArrayList<>();
+        for (Optional<ChatView.ListPosition> next = Optional.of(start); next.isPresent(); ) {
+            ChatView.ConversationPage page = scenario.view()
+                    .chat()
+                    .conversations("alice", next.get(), pageSize)
+                    .orElseThrow();
+            page.conversations().forEach(conversation -> ids.add(conversation.id()));
+            next = page.next();
+        }
+        return ids;
     }
 
     private ChatView.ConversationPage page(String peer, int size) {

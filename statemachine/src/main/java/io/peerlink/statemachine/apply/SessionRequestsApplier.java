@@ -46,7 +46,7 @@ final class SessionRequestsApplier {
         if (command.hasJwt() && !Callers.isValid(state, command.getPeer(), command.getJwt())) {
             return new Outcome.Refused(Rejection.BAD_TOKEN);
         }
-        ledger.use(state.clockMs(), state.taskQueue());
+        ledger.use(state);
         settle(ledger, command.getLowestUnsettled());
         requests.beginCommand(command.getToken());
         RequestRuns runs = new RequestRuns();

@@ -20,6 +20,7 @@ import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Hold;
 import io.peerlink.statemachine.state.Purges;
 import io.peerlink.statemachine.state.ScheduledTask;
+import io.peerlink.statemachine.state.SessionLedger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -117,7 +118,11 @@ final class TickApplier {
                     due -> budget.charge(migration.listAfter(due.name())));
         }
         long rememberedMs = state.clockMs() - Math.max(0, command.getIncarnationRetentionMs());
-        work(ScheduledTask.Type.INCARNATION, rememberedMs, due -> budget.take(), due -> forget(due, budget));
+        work(
+                ScheduledTask.Type.INCARNATION,
+                rememberedMs,
+                due -> budget.take(),
+                due -> forgetIfUnused(due, rememberedMs, budget));
         if (state.entry().supports(Formats.APPLICATIONS)) {
             work(
                     ScheduledTask.Type.ENDED_SCHEDULE,
@@ -167,8 +172,13 @@ final class TickApplier {
                 due -> erasures.resume(due, budget));
     }
 
-    private void forget(ScheduledTask incarnation, RowBudget budget) {
-        budget.charge(state.sessions().forget(incarnation.name(), incarnation.number()));
+    private void forgetIfUnused(ScheduledTask incarnation, long cutoffMs, RowBudget budget) {
+        SessionLedger ledger = state.sessions().find(incarnation.name(), incarnation.number());
+        if (ledger != null && ledger.usedAtMs() > cutoffMs) {
+            ledger.moveTask(state.taskQueue());
+        } else {
+            budget.charge(state.sessions().forget(incarnation.name(), incarnation.number()));
+        }
     }
 
     private void work(

@@ -2,6 +2,7 @@ package io.peerlink.statemachine.state;
 
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import java.util.List;
 final class ConversationActivity {
     private final String conversation;
     private long activeAtMs;
+    private long activeIndex;
     private String lastSender;
     private long streakAfter;
     private long firstPosition;
@@ -18,6 +20,7 @@ final class ConversationActivity {
     ConversationActivity(String conversation, ConversationRecord stored) {
         this.conversation = conversation;
         this.activeAtMs = stored.getActiveAtMs();
+        this.activeIndex = stored.getActiveIndex();
         this.lastSender = stored.getLastSender();
         this.streakAfter = stored.getStreakAfter();
         this.firstPosition = stored.getFirstListPosition();
@@ -65,17 +68,20 @@ final class ConversationActivity {
     }
 
     /** Moves the conversation to the front of both lists if it has new messages, and sets the record's fields. */
-    void store(Transaction transaction, Inboxes inboxes, ConversationRecord.Builder record) {
+    void store(Transaction transaction, Inboxes inboxes, EntryState.Entry entry, ConversationRecord.Builder record) {
         if (hasNewMessages && Conversations.isDirect(conversation)) {
+            boolean shared = entry.reached(Formats.VERSION_0_4);
+            activeIndex = shared ? entry.position().index() : 0;
             List<String> sides = Conversations.sides(conversation);
             firstPosition = ConversationLists.moveToFront(
-                    transaction, inboxes.of(sides.get(0)), conversation, firstPosition, activeAtMs);
+                    transaction, inboxes.of(sides.get(0)), conversation, firstPosition, activeAtMs, shared);
             secondPosition = sides.get(0).equals(sides.get(1))
                     ? firstPosition
                     : ConversationLists.moveToFront(
-                            transaction, inboxes.of(sides.get(1)), conversation, secondPosition, activeAtMs);
+                            transaction, inboxes.of(sides.get(1)), conversation, secondPosition, activeAtMs, shared);
         }
         record.setActiveAtMs(activeAtMs)
+                .setActiveIndex(activeIndex)
                 .setLastSender(lastSender)
                 .setStreakAfter(streakAfter)
                 .setFirstListPosition(firstPosition)

@@ -8,11 +8,20 @@ import io.peerlink.statemachine.store.Transaction;
  * Keeps each peer's direct conversations in the order of their last messages. Groups have no rows here, because that
  * would take a write per member and message. Stateless.
  *
- * <p>A position is a time in 1/1,024 ms that rises with every move. A conversation that is already first in a list does
- * not move, so a steady stream of messages between two peers writes no rows.
+ * <p>A list is a sequence of buckets. A bucket's position is the time at which it opened, in 1/1,024 ms. A message moves its conversation
+ * to the newest bucket, and writes no row if it is already there. Every conversation of a bucket was thus last active before those of all
+ * newer buckets, and readers get the exact order by sorting each bucket. Before log format 15, every move opens a bucket.
  */
 public final class ConversationLists {
     private static final int POSITION_BITS = 10;
+
+    // The three limits are part of the log format.
+    /** A peer that alternates among at most this many conversations stops moving them, however slow they are. */
+    private static final int BUCKET_SIZE = 128;
+    /** A bucket exceeds its usual size until it has this age, so that the conversations of a busy peer move at most this often. */
+    private static final long BUCKET_MS_MIN = 60_000;
+    /** Bounds the rows that a reader must sort. */
+    private static final int BUCKET_SIZE_MAX = 4_096;
 
     private ConversationLists() {}
 
@@ -21,18 +30,38 @@ public final class ConversationLists {
         return KeyCodec.append(KeyCodec.numbered(peer, Long.MAX_VALUE - position), conversation);
     }
 
-    /** Makes the conversation the first in the inbox owner's list, and returns its position. 0 means not listed. */
+    /**
+     * Puts the conversation into the newest bucket of the inbox owner's list, and returns that bucket's position.
+     *
+     * @param position the conversation's current one; 0 if it is not listed
+     * @param shared false to give the conversation a bucket of its own
+     */
     static long moveToFront(
-            Transaction transaction, OpenInbox owner, String conversation, long position, long clockMs) {
-        if (position != 0 && position == owner.listPosition()) {
+            Transaction transaction,
+            OpenInbox owner,
+            String conversation,
+            long position,
+            long clockMs,
+            boolean shared) {
+        // Readers do not sort a bucket of an older format, so it never becomes a shared one.
+        boolean outdated = shared && owner.listBucketSize() == 0;
+        if (position != 0 && position == owner.listPosition() && !outdated) {
             return position;
         }
         if (position != 0) {
             transaction.delete(Tables.CONVERSATION_LISTS, key(owner.peer(), position, conversation));
         }
-        long front = Math.max(owner.listPosition(), positionAt(clockMs)) + 1;
-        owner.setListPosition(front);
-        return insert(transaction, owner.peer(), conversation, front);
+        if (shared && !outdated && hasRoom(owner, clockMs)) {
+            owner.setListFront(owner.listPosition(), owner.listBucketSize() + 1);
+        } else {
+            owner.setListFront(Math.max(owner.listPosition(), positionAt(clockMs)) + 1, shared ? 1 : 0);
+        }
+        return insert(transaction, owner.peer(), conversation, owner.listPosition());
+    }
+
+    private static boolean hasRoom(OpenInbox owner, long clockMs) {
+        boolean young = clockMs - (owner.listPosition() >> POSITION_BITS) < BUCKET_MS_MIN;
+        return owner.listBucketSize() < (young ? BUCKET_SIZE_MAX : BUCKET_SIZE);
     }
 
     /** Adds a conversation whose last message predates the lists, and returns its position. */

@@ -181,7 +181,7 @@ public final class OpenConversation {
                     .setFirstSequence(firstSequence)
                     .setRewrites(rewrites)
                     .setForgottenBelow(forgottenBelow < firstSequence ? forgottenBelow : 0);
-            activity.store(transaction, inboxes, record);
+            activity.store(transaction, inboxes, entry, record);
             transaction.put(Tables.CONVERSATIONS, KeyCodec.name(conversation), record.build());
         }
     }

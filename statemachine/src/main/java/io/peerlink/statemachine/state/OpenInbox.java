@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * only. Invariants: {@code confirmed <= head}, and inbox sequences have no gaps.
  */
 public final class OpenInbox {
+    /** Behind this many unconfirmed entries, a row would leave the cache before its confirmation. */
+    private static final int BACKLOG_ENTRIES = 128;
+
     private final String peer;
     private final long storedHead;
     private final long storedConfirmed;
@@ -36,6 +39,7 @@ public final class OpenInbox {
     private long waitingGroupMessages;
     private long waitingGroupBytes;
     private long listPosition;
+    private int listBucketSize;
 
     /** No entry at or above this sequence has ended. It is 0 before log format 14. */
     private long endingsBelow;
@@ -58,6 +62,7 @@ public final class OpenInbox {
         this.waitingGroupMessages = stored.getWaitingGroupMessages();
         this.waitingGroupBytes = stored.getWaitingGroupBytes();
         this.listPosition = stored.getListPosition();
+        this.listBucketSize = stored.getListBucketSize();
         this.waitingReceipts = stored.getWaitingReceipts();
         this.expiryScheduled = stored.getReceiptExpiryScheduled();
         this.endingsBelow =
@@ -107,7 +112,12 @@ public final class OpenInbox {
         return listPosition;
     }
 
-    void setListPosition(long position) {
+    int listBucketSize() {
+        return listBucketSize;
+    }
+
+    void setListFront(long position, int bucketSize) {
+        listBucketSize = bucketSize;
         listPosition = position;
         changed = true;
     }
@@ -208,7 +218,12 @@ public final class OpenInbox {
         endSpan();
         InboxRun.Builder sealed = run;
         if (sealed != null) {
-            transaction.insert(Tables.INBOX, KeyCodec.numbered(peer, runFirst), sealed.build());
+            byte[] key = KeyCodec.numbered(peer, runFirst);
+            if (runFirst - confirmed > BACKLOG_ENTRIES) {
+                transaction.insertCold(Tables.INBOX, key, sealed.build());
+            } else {
+                transaction.insert(Tables.INBOX, key, sealed.build());
+            }
             run = null;
         }
     }
@@ -271,6 +286,7 @@ public final class OpenInbox {
                             .setWaitingGroupMessages(waitingGroupMessages)
                             .setWaitingGroupBytes(waitingGroupBytes)
                             .setListPosition(listPosition)
+                            .setListBucketSize(listBucketSize)
                             .setEndingsBelow(endingsBelow)
                             .setClosed(closed)
                             .build());

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.state;
 import io.peerlink.state.v1.IncarnationRecord;
 import io.peerlink.state.v1.OutcomeRecord;
 import io.peerlink.state.v1.OutcomeSpan;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Row;
@@ -17,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionLedger {
     /**
-     * The granularity of the last-use time. It is coarse so that a busy session does not reschedule its task with every entry, but well
-     * below the minimum retention time of one minute.
+     * The granularity of the last-use time. It is part of the log format, and well below the minimum retention time of one minute.
      */
     public static final long USE_STEP_MS = 10_000;
 
@@ -39,6 +39,7 @@ public final class SessionLedger {
     private long lastSequence;
     private long lowestUnsettled;
     private long usedAtMs;
+    private long taskAtMs;
     private int keyChanges;
 
     /** The inline outcomes. They end at {@code lastSequence}, or just before the open outcomes if there are any. */
@@ -60,6 +61,7 @@ public final class SessionLedger {
         this.lastSequence = stored.getLastSequence();
         this.lowestUnsettled = stored.getLowestUnsettled();
         this.usedAtMs = stored.getUsedAtMs();
+        this.taskAtMs = usedAtMs - stored.getTaskLagMs();
         this.keyChanges = stored.getKeyChanges();
     }
 
@@ -91,17 +93,35 @@ public final class SessionLedger {
     /** An outcome recalled for a repeated request, with the checksum of the request that it answers. */
     public record Recalled(RequestResult result, int checksum) {}
 
-    /** Marks the session as used now, which postpones its deletion. */
-    public void reopen(long clockMs, TaskQueue taskQueue) {
+    /** Marks the session as used now, which postpones its deletion. Since log format 15, its task stays in place until it is due. */
+    public void reopen(EntryState state) {
+        usedAtMs = state.clockMs();
+        if (!state.entry().reached(Formats.VERSION_0_4)) {
+            moveTask(state.taskQueue());
+        }
+    }
+
+    /** Makes the next tick delete the incarnation. */
+    public void expire(TaskQueue taskQueue) {
+        usedAtMs = 0;
+        moveTask(taskQueue);
+    }
+
+    public long usedAtMs() {
+        return usedAtMs;
+    }
+
+    /** Moves the task that deletes the incarnation to the time of its last use. */
+    public void moveTask(TaskQueue taskQueue) {
         taskQueue.delete(due());
-        usedAtMs = clockMs;
+        taskAtMs = usedAtMs;
         taskQueue.put(due());
     }
 
     /** Like {@link #reopen}, but does nothing within {@link #USE_STEP_MS} of the last recorded use. */
-    public void use(long clockMs, TaskQueue taskQueue) {
-        if (clockMs - usedAtMs >= USE_STEP_MS) {
-            reopen(clockMs, taskQueue);
+    public void use(EntryState state) {
+        if (state.clockMs() - usedAtMs >= USE_STEP_MS) {
+            reopen(state);
         }
     }
 
@@ -187,6 +207,7 @@ public final class SessionLedger {
                 .setLastSequence(lastSequence)
                 .setLowestUnsettled(lowestUnsettled)
                 .setUsedAtMs(usedAtMs)
+                .setTaskLagMs(usedAtMs - taskAtMs)
                 .setKeyChanges(keyChanges);
         if (newest.getChecksumsCount() > 0) {
             row.setNewest(newest);
@@ -265,6 +286,6 @@ public final class SessionLedger {
     }
 
     private ScheduledTask due() {
-        return new ScheduledTask(ScheduledTask.Type.INCARNATION, usedAtMs, peer, incarnation);
+        return new ScheduledTask(ScheduledTask.Type.INCARNATION, taskAtMs, peer, incarnation);
     }
 }

@@ -10,6 +10,7 @@ final class Change {
     private final RowKey key;
     private final @Nullable MessageLite value;
     private boolean isNew;
+    private boolean isCold;
     /** The buffer that holds the encoded value, starting at offset {@code at}. */
     private byte[] encoded = {};
 
@@ -33,6 +34,15 @@ final class Change {
     /** Records that this change replaces an earlier one of the same entry. */
     void replaces(Change earlier) {
         isNew = earlier.isNew;
+    }
+
+    /** Returns true if apply will not read the row soon. */
+    boolean isCold() {
+        return isCold;
+    }
+
+    void markCold() {
+        isCold = true;
     }
 
     RowKey key() {

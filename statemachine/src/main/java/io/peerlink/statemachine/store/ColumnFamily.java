@@ -67,7 +67,7 @@ public enum ColumnFamily {
     LEASES(28),
     // peer |0| conversation |0| sequence, replier -> ReplyRecord: replies to the peer's message
     REPLIES(29),
-    // peer |0| Long.MAX_VALUE - position, conversation -> empty: direct conversations, newest first
+    // peer |0| Long.MAX_VALUE - position, conversation -> empty: direct conversations, newest bucket first
     CONVERSATION_LISTS(30),
     // peer |0| sender -> ShareRecord
     INBOX_SHARES(31),

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowCache {
     private static final int MIB = 1 << 20;
-    private static final int ROW_BYTES_MAX = 512;
+    private static final int ROW_BYTES_MAX = 4 << 10;
 
     /** An estimate of the heap that a cached row needs in addition to its key and serialized value. */
     private static final int ROW_OVERHEAD_BYTES = 250;
@@ -29,11 +29,12 @@ final class RowCache {
         }
     }
 
-    /** A MiB holds about 3,000 rows. Apply rarely reads the other tables by key. The total is 36 MiB with the default memory. */
+    /** A MiB holds about 3,000 rows. Apply rarely reads the other tables by key. With the default memory, the total is 70 MiB, enough for 20,000 peers. */
     private static int budget(ColumnFamily family) {
         return switch (family) {
-            case CONVERSATIONS -> 10 * MIB;
-            case NAMES, PEERS, INCARNATIONS, CURSORS -> 4 * MIB;
+            case CONVERSATIONS -> 20 * MIB;
+            case INCARNATIONS -> 16 * MIB;
+            case NAMES, PEERS, CURSORS -> 8 * MIB;
             case INBOX, OUTCOMES, GROUPS, MEMBERS, TOKENS, QUEUES, JOBS, LEASES, FLOORS, SWEEP -> MIB;
             default -> 0;
         };

@@ -44,13 +44,20 @@ public final class Transaction extends OverlaidRows {
         change(table, key, value, true);
     }
 
+    /** Like {@link #insert}, for a row that apply will not read soon, and therefore does not cache. */
+    public <V extends MessageLite> void insertCold(Table<V> table, byte[] key, V value) {
+        change(table, key, value, true).markCold();
+    }
+
     public void delete(Table<?> table, byte[] key) {
         change(table, key, null, false);
     }
 
-    private void change(Table<?> table, byte[] key, @Nullable MessageLite value, boolean isNew) {
-        own.put(table.family(), new Change(new RowKey(key), value, isNew));
+    private Change change(Table<?> table, byte[] key, @Nullable MessageLite value, boolean isNew) {
+        Change change = new Change(new RowKey(key), value, isNew);
+        own.put(table.family(), change);
         lastKeys.changed(table.family(), key, value != null);
+        return change;
     }
 
     @Override
@@ -123,7 +130,7 @@ public final class Transaction extends OverlaidRows {
                 MessageLite value = change.value();
                 // A peer's keys can share the array of a whole log entry, which the cache must not keep alive.
                 // No other cached table has bytes from a command.
-                if (value == null || rows.getKey() == ColumnFamily.PEERS) {
+                if (value == null || change.isCold() || rows.getKey() == ColumnFamily.PEERS) {
                     cache.remove(rows.getKey(), change.key());
                 } else {
                     cache.put(rows.getKey(), change.key(), value);

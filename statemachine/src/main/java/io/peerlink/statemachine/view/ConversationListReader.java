@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Reads one page of a peer's conversation list. Direct conversations are stored in order. Groups are sorted on each call, which takes four reads for each of the peer's groups. An instance serves one call.
+ * Reads one page of a peer's conversation list. It sorts the {@linkplain ConversationLists buckets} of direct conversations that the page
+ * touches. Groups are sorted on each call, which takes four reads for each of the peer's groups. An instance serves one call.
  */
 final class ConversationListReader {
     /** The page ends after it has read this many bytes of messages to count the unread ones. */
@@ -33,6 +34,11 @@ final class ConversationListReader {
 
     private static final Comparator<Entry> NEWEST_FIRST =
             Comparator.comparingLong(Entry::activeAtMs).reversed().thenComparing(Entry::id);
+
+    private static final Comparator<Entry> DIRECT_ORDER = Comparator.comparingLong(Entry::position)
+            .thenComparingLong(Entry::activeIndex)
+            .reversed()
+            .thenComparing(Entry::id);
 
     private final Rows rows;
     private final MessageReader messages;
@@ -56,7 +62,11 @@ final class ConversationListReader {
             long position,
             long afterSequence,
             long visibleAfter,
-            ConversationRecord record) {}
+            ConversationRecord record) {
+        long activeIndex() {
+            return record.getActiveIndex();
+        }
+    }
 
     ConversationPage read(ListPosition after, int conversationsMax) {
         Deque<Entry> direct = direct(after, conversationsMax + 1);
@@ -75,8 +85,10 @@ final class ConversationListReader {
                             && direct.element().activeAtMs() >= groups.element().activeAtMs());
             Entry entry = isDirect ? direct.remove() : groups.remove();
             next = isDirect
-                    ? new ListPosition(entry.position(), entry.id(), next.groupAtMs(), next.group())
-                    : new ListPosition(next.direct(), next.directId(), entry.activeAtMs(), entry.id());
+                    ? new ListPosition(
+                            entry.position(), entry.activeIndex(), entry.id(), next.groupAtMs(), next.group())
+                    : new ListPosition(
+                            next.direct(), next.directIndex(), next.directId(), entry.activeAtMs(), entry.id());
             Conversation conversation = summarize(entry);
             page.add(conversation);
             bytes += conversation
@@ -87,26 +99,39 @@ final class ConversationListReader {
         return new ConversationPage(page, Optional.empty());
     }
 
-    private Deque<Entry> direct(ListPosition after, int max) {
-        Deque<Entry> entries = new ArrayDeque<>();
+    /** Returns the next direct conversations in order: all of them, or at least {@code wanted}. */
+    private Deque<Entry> direct(ListPosition after, int wanted) {
+        Entry last = new Entry(
+                after.directId(),
+                0,
+                after.direct(),
+                0,
+                0,
+                ConversationRecord.newBuilder()
+                        .setActiveIndex(after.directIndex())
+                        .build());
+        List<Entry> entries = new ArrayList<>();
         byte[] prefix = KeyCodec.prefix(peer);
-        rows.scan(
-                Tables.CONVERSATION_LISTS,
-                KeyCodec.after(ConversationLists.key(peer, after.direct(), after.directId())),
-                KeyCodec.endOf(prefix),
-                row -> {
-                    String id = KeyCodec.nameAt(row.key(), prefix.length + Long.BYTES);
-                    ConversationRecord record = record(id);
-                    entries.add(new Entry(
-                            id,
-                            record.getActiveAtMs(),
-                            Long.MAX_VALUE - KeyCodec.number(row.key(), prefix.length),
-                            0,
-                            0,
-                            record));
-                    return entries.size() < max;
-                });
-        return entries;
+        // Rows without an index are stored in order, so their bucket need not be read whole.
+        byte[] from = ConversationLists.key(peer, after.direct(), after.directIndex() == 0 ? after.directId() : "");
+        rows.scan(Tables.CONVERSATION_LISTS, from, KeyCodec.endOf(prefix), row -> {
+            long position = Long.MAX_VALUE - KeyCodec.number(row.key(), prefix.length);
+            if (entries.size() >= wanted) {
+                Entry previous = entries.get(entries.size() - 1);
+                if (previous.position() != position || previous.activeIndex() == 0) {
+                    return false;
+                }
+            }
+            String id = KeyCodec.nameAt(row.key(), prefix.length + Long.BYTES);
+            ConversationRecord record = record(id);
+            Entry entry = new Entry(id, record.getActiveAtMs(), position, 0, 0, record);
+            if (DIRECT_ORDER.compare(entry, last) > 0) {
+                entries.add(entry);
+            }
+            return true;
+        });
+        entries.sort(DIRECT_ORDER);
+        return new ArrayDeque<>(entries);
     }
 
     private Deque<Entry> groups(ListPosition after) {

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 public final class ChatHandler {
     private static final int TYPING_MEMBERS_MAX = 1_000;
     private static final Pattern POSITION =
-            Pattern.compile("(\\d{1,19}) ([a-z0-9._~-]{0,129}) (\\d{1,19}) ([a-z0-9._-]{0,64})");
+            Pattern.compile("(\\d{1,19}) ([a-z0-9._~-]{0,129}) (\\d{1,19}) ([a-z0-9._-]{0,64})(?: (\\d{1,19}))?");
 
     private final Signals signals;
     private final UnaryAdmission admission;
@@ -58,9 +58,7 @@ public final class ChatHandler {
                         "the routers are still listing the conversations from before the upgrade",
                         "retry shortly"));
         ListConversationsResponse.Builder response = ListConversationsResponse.newBuilder();
-        page.next()
-                .ifPresent(next -> response.setCursor(PageCursors.encode(ByteString.copyFromUtf8(
-                        next.direct() + " " + next.directId() + " " + next.groupAtMs() + " " + next.group()))));
+        page.next().ifPresent(next -> response.setCursor(cursor(next)));
         for (ChatView.Conversation conversation : page.conversations()) {
             ConversationSummary.Builder summary = response.addConversationsBuilder()
                     .setConversation(conversation.id())
@@ -75,6 +73,12 @@ public final class ChatHandler {
         return response.build();
     }
 
+    /** Omits an index of 0, so that the routers of release 0.3.0 can read the cursor during an upgrade. */
+    private static String cursor(ChatView.ListPosition next) {
+        return PageCursors.encode(ByteString.copyFromUtf8(next.direct() + " " + next.directId() + " " + next.groupAtMs()
+                + " " + next.group() + (next.directIndex() == 0 ? "" : " " + next.directIndex())));
+    }
+
     private static ChatView.ListPosition position(String cursor) {
         if (cursor.isEmpty()) {
             return ChatView.ListPosition.START;
@@ -83,7 +87,11 @@ public final class ChatHandler {
         try {
             if (parts.matches()) {
                 return new ChatView.ListPosition(
-                        Long.parseLong(parts.group(1)), parts.group(2), Long.parseLong(parts.group(3)), parts.group(4));
+                        Long.parseLong(parts.group(1)),
+                        parts.group(5) == null ? 0 : Long.parseLong(parts.group(5)),
+                        parts.group(2),
+                        Long.parseLong(parts.group(3)),
+                        parts.group(4));
             }
         } catch (NumberFormatException e) {
             throw PageCursors.malformed();

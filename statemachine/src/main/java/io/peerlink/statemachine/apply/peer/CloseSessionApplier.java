@@ -18,7 +18,7 @@ public final class CloseSessionApplier {
         if (ledger != null && state.scanBudgetLeft() == 0) {
             // The scan budget is exhausted and the session may have many outcome rows. Mark it as idle so that the next
             // tick deletes it.
-            ledger.reopen(0, state.taskQueue());
+            ledger.expire(state.taskQueue());
         } else {
             state.chargeScan(state.sessions().forget(command.getPeer(), command.getIncarnation()));
         }

@@ -51,7 +51,7 @@ public final class OpenSessionApplier {
             if (ledger == null) {
                 return new Outcome.Refused(Rejection.UNKNOWN_INCARNATION);
             }
-            ledger.reopen(state.clockMs(), state.taskQueue());
+            ledger.reopen(state);
         }
         ledger.openedWith(peer.getKeyChanges());
         OpenInbox inbox = state.inboxes().of(name);

@@ -68,7 +68,7 @@ final class MessageErasure {
         var listed = state.transaction()
                 .ceiling(
                         Tables.CONVERSATION_LISTS,
-                        KeyCodec.append(prefix, erasure.getListFrom()),
+                        KeyCodec.append(KeyCodec.append(prefix, erasure.getListFrom()), erasure.getConversation()),
                         KeyCodec.endOf(prefix));
         if (listed == null) {
             return true;
