@@ -323,7 +323,7 @@ final class ErasureTest {
                 send("team", "secret group" + padding, TTL_MS));
         scenario.execute(
                 "alice",
-                send("bob", "secret small", TTL_MS),
+                send("bob", "secret small, ".repeat(30), TTL_MS),
                 OutboxCommands.delayed(send("bob", "secret later", TTL_MS), TTL_MS));
         scenario.execute("bob", send("team", "kept" + padding, TTL_MS));
         // The first purge deletes nothing. It moves the large rows to a blob file.
@@ -332,7 +332,8 @@ final class ErasureTest {
                 .singleElement()
                 .asString()
                 .endsWith(".blob");
-        assertThat(FileSearch.namesWith(scenario.liveDirectory(), "secret small"))
+        // It also compresses the table files, whose bytes then lack a repetitive body.
+        assertThat(FileSearch.namesWith(scenario.liveDirectory(), "secret small, ".repeat(30)))
                 .singleElement()
                 .asString()
                 .endsWith(".sst");

@@ -8,8 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+import org.rocksdb.SstFileReaderIterator;
 
-/** Searches the bytes of a database's files, which are not compressed. */
+/** Searches a database's files. */
 public final class FileSearch {
     private FileSearch() {}
 
@@ -18,7 +24,7 @@ public final class FileSearch {
         List<String> names = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
-                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                if (contains(file, text)) {
                     names.add(file.getFileName().toString());
                 }
             }
@@ -26,5 +32,32 @@ public final class FileSearch {
             throw new UncheckedIOException(e);
         }
         return names;
+    }
+
+    /** Searches the bytes, and also the rows of a table file, which may be compressed. */
+    private static boolean contains(Path file, String text) throws IOException {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+            return true;
+        }
+        if (!file.toString().endsWith(".sst")) {
+            return false;
+        }
+        RocksDB.loadLibrary();
+        try (Options options = new Options();
+                ReadOptions reading = new ReadOptions();
+                SstFileReader table = new SstFileReader(options)) {
+            table.open(file.toString());
+            try (SstFileReaderIterator rows = table.newIterator(reading)) {
+                for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+                    if (new String(rows.value(), StandardCharsets.ISO_8859_1).contains(text)) {
+                        return true;
+                    }
+                }
+                rows.status();
+            }
+            return false;
+        } catch (RocksDBException e) {
+            throw new IOException(e);
+        }
     }
 }

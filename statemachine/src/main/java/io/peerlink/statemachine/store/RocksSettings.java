@@ -26,13 +26,19 @@ final class RocksSettings implements AutoCloseable {
     /** The share of the cache in which data blocks cannot evict index and filter blocks. */
     private static final double INDEX_SHARE = 0.5;
 
+    private static final long MEMTABLE_BYTES = 16 * MIB;
+    private static final int LEVEL0_FILES = 8;
+    /** Every flush of a growing table overlaps its whole base level, so that each compaction of level 0 rewrites that level. */
+    private static final int LEVEL0_FILES_OF_GROWING_TABLES = 20;
+
     private final ArrayDeque<AbstractNativeReference> handles = new ArrayDeque<>();
     private final DBOptions database;
     private final ColumnFamilyOptions family;
     private final ColumnFamilyOptions rewritten;
+    private final ColumnFamilyOptions growing;
 
     RocksSettings() {
-        LRUCache cache = new LRUCache(MemoryBudget.scale(32 * MIB), CACHE_SHARD_BITS, false, INDEX_SHARE);
+        LRUCache cache = new LRUCache(MemoryBudget.scale(48 * MIB), CACHE_SHARD_BITS, false, INDEX_SHARE);
         handles.push(cache);
         BloomFilter filter = new BloomFilter(10);
         handles.push(filter);
@@ -66,10 +72,17 @@ final class RocksSettings implements AutoCloseable {
                 .setPartitionFilters(true)
                 .setPinTopLevelIndexAndFilter(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
-        family = tune(new ColumnFamilyOptions(), tables);
+        family = tune(compressed(), tables, LEVEL0_FILES);
         handles.push(family);
-        rewritten = tune(withInsertHints(), tables);
+        rewritten = tune(withInsertHints(), tables, LEVEL0_FILES);
         handles.push(rewritten);
+        growing = tune(compressed(), tables, LEVEL0_FILES_OF_GROWING_TABLES);
+        handles.push(growing);
+    }
+
+    /** Compresses only the lowest level, which holds most of the bytes. */
+    private static ColumnFamilyOptions compressed() {
+        return new ColumnFamilyOptions().setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
     }
 
     /**
@@ -82,17 +95,16 @@ final class RocksSettings implements AutoCloseable {
         return Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints), "insert hints");
     }
 
-    private static ColumnFamilyOptions tune(ColumnFamilyOptions options, BlockBasedTableConfig tables) {
-        return options
-                // Compression and eager compaction reduced apply throughput by a sixth.
-                .setCompressionType(CompressionType.NO_COMPRESSION)
-                .setWriteBufferSize(16 * MIB)
+    private static ColumnFamilyOptions tune(
+            ColumnFamilyOptions options, BlockBasedTableConfig tables, int level0Files) {
+        return options.setCompressionType(CompressionType.NO_COMPRESSION)
+                .setWriteBufferSize(MEMTABLE_BYTES)
                 .setMaxWriteBufferNumber(4)
-                .setLevel0FileNumCompactionTrigger(8)
-                .setLevel0SlowdownWritesTrigger(40)
-                .setLevel0StopWritesTrigger(64)
+                .setLevel0FileNumCompactionTrigger(level0Files)
+                .setLevel0SlowdownWritesTrigger(level0Files + 32)
+                .setLevel0StopWritesTrigger(level0Files + 56)
                 .setTargetFileSizeBase(64 * MIB)
-                .setMaxBytesForLevelBase(512 * MIB)
+                .setMaxBytesForLevelBase(StoreUsage.COMPACTION_BYTES_MAX - level0Files * MEMTABLE_BYTES)
                 // The router reserves this much disk space. The default is 25 table files, 1,600 MiB.
                 .setMaxCompactionBytes(StoreUsage.COMPACTION_BYTES_MAX)
                 .setTableFormatConfig(tables);
@@ -110,6 +122,7 @@ final class RocksSettings implements AutoCloseable {
     ColumnFamilyOptions of(ColumnFamily table) {
         return switch (table) {
             case APPLIED, INCARNATIONS, CONVERSATIONS, CURSORS -> rewritten;
+            case MESSAGES, INBOX, DELIVERED_MARKS -> growing;
             default -> family;
         };
     }

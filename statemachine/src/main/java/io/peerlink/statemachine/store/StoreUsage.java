@@ -17,6 +17,6 @@ public record StoreUsage(
         long rows,
         long pendingCompactionBytes,
         long runningCompactions) {
-    /** The input of one compaction: eight full files of level 0 and a full base level. RocksDB treats it as a target. */
+    /** The input of one compaction: a full level 0 and a full base level. RocksDB treats it as a target. */
     public static final long COMPACTION_BYTES_MAX = 640L << 20;
 }

@@ -10,6 +10,12 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+import org.rocksdb.SstFileReaderIterator;
 
 /** Finds text in files. */
 public final class FileSearch {
@@ -22,9 +28,7 @@ public final class FileSearch {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 try {
-                    if (attributes.isRegularFile()
-                            && Files.readString(file, StandardCharsets.ISO_8859_1)
-                                    .contains(text)) {
+                    if (attributes.isRegularFile() && contains(file, text)) {
                         found.add(directory.relativize(file).toString());
                     }
                     return FileVisitResult.CONTINUE;
@@ -42,5 +46,37 @@ public final class FileSearch {
             }
         });
         return found;
+    }
+
+    /** Searches the bytes, and also the rows of a table file, which may be compressed. */
+    private static boolean contains(Path file, String text) throws IOException {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+            return true;
+        }
+        if (!file.toString().endsWith(".sst")) {
+            return false;
+        }
+        RocksDB.loadLibrary();
+        try (Options options = new Options();
+                ReadOptions reading = new ReadOptions();
+                SstFileReader table = new SstFileReader(options)) {
+            try {
+                table.open(file.toString());
+            } catch (RocksDBException e) {
+                // A router is writing or deleting the file.
+                return false;
+            }
+            try (SstFileReaderIterator rows = table.newIterator(reading)) {
+                for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+                    if (new String(rows.value(), StandardCharsets.ISO_8859_1).contains(text)) {
+                        return true;
+                    }
+                }
+                rows.status();
+            }
+            return false;
+        } catch (RocksDBException e) {
+            throw new IOException(e);
+        }
     }
 }
