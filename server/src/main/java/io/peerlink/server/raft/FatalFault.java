@@ -22,7 +22,9 @@ public enum FatalFault {
      */
     LOG_NOT_WRITTEN(72),
     /** This router's state differs from the majority's. A restart does not fix it. */
-    DIVERGED(StartRefusedException.DIVERGED);
+    DIVERGED(StartRefusedException.DIVERGED),
+    /** A file of the checkpoint is damaged. The next start fails with the same status. */
+    DAMAGED(74);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(FatalFault.class);
 

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +131,7 @@ public final class StateMachine implements AutoCloseable {
         List<Effect> effects = state.commit();
         // Writing on every tick exposes a disk fault promptly.
         if (ticked) {
-            store.flush();
+            store.startFlush();
         }
         view.advance(new SnapshotStateView.Applied(position, clockMs, epoch, clusterFormat));
         if (tokensChanged) {
@@ -147,6 +148,11 @@ public final class StateMachine implements AutoCloseable {
     /** Returns the calls that have reached RocksDB. Thread-safe. */
     public StoreOperations storeOperations() {
         return store.operations();
+    }
+
+    /** See {@link RocksStore#writeOn}. */
+    public void writeOn(Executor writer) {
+        store.writeOn(writer);
     }
 
     /** See {@link RocksStore#writes}. */

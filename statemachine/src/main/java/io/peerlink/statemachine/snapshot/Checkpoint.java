@@ -87,43 +87,73 @@ public record Checkpoint(Path directory, LogPosition position) {
      * @throws io.peerlink.statemachine.snapshot.CheckpointException naming the file that is missing or damaged
      */
     public void verify() {
+        verifyUpTo(Long.MAX_VALUE);
+    }
+
+    /**
+     * Like {@link #verify}, but reads at most this many bytes of table files. It checks only the sizes of the others.
+     *
+     * @return the files that it did not read
+     */
+    public List<Content> verifyUpTo(long tableBytesMax) {
         CheckpointManifest manifest = manifest();
         if (manifest.getTerm() != position.term() || manifest.getIndex() != position.index()) {
             throw new CheckpointException(directory.resolve(Manifest.FILE_NAME) + " is of another checkpoint: "
                     + manifest.getTerm() + "_" + manifest.getIndex());
         }
-        for (CheckpointFile file : manifest.getFilesList()) {
-            Path path = directory.resolve(file.getName());
-            if (!Files.isRegularFile(path)) {
-                throw new CheckpointException(path + " is missing");
+        List<Content> unread = new ArrayList<>();
+        long bytesLeft = tableBytesMax;
+        for (CheckpointFile listed : manifest.getFilesList()) {
+            Content file = Content.of(listed);
+            long tableBytes = CheckpointFiles.isTable(Path.of(file.name())) ? file.sizeBytes() : 0;
+            if (tableBytes <= bytesLeft) {
+                verifyFile(file);
+                bytesLeft -= tableBytes;
+            } else {
+                verifySize(file);
+                unread.add(file);
             }
-            CheckpointFile found = CheckpointFiles.describe(path);
-            if (found.getSizeBytes() != file.getSizeBytes()) {
-                throw new CheckpointException(
-                        path + " is damaged: " + found.getSizeBytes() + " bytes instead of " + file.getSizeBytes());
-            }
-            if (found.getCrc32C() != file.getCrc32C()) {
-                throw new CheckpointException(path + " is damaged: wrong checksum");
-            }
+        }
+        return unread;
+    }
+
+    /** Like {@link #verify}, for one file. */
+    public void verifyFile(Content file) {
+        verifySize(file);
+        Path path = directory.resolve(file.name());
+        if (CheckpointFiles.describe(path).getCrc32C() != file.crc32c()) {
+            throw new CheckpointException(path + " is damaged: wrong checksum");
+        }
+    }
+
+    private void verifySize(Content file) {
+        Path path = directory.resolve(file.name());
+        if (!Files.isRegularFile(path)) {
+            throw new CheckpointException(path + " is missing");
+        }
+        long bytes = path.toFile().length();
+        if (bytes != file.sizeBytes()) {
+            throw new CheckpointException(path + " is damaged: " + bytes + " bytes instead of " + file.sizeBytes());
         }
     }
 
     /** The expected name, size and checksum of a checkpoint file. */
-    public record Content(String name, long sizeBytes, int crc32c) {}
+    public record Content(String name, long sizeBytes, int crc32c) {
+        private static Content of(CheckpointFile file) {
+            return new Content(file.getName(), file.getSizeBytes(), file.getCrc32C());
+        }
+    }
 
     /** Returns all files of the checkpoint, the manifest included, in the order of {@link #files}. */
     public List<Content> contents() {
-        return files().stream()
-                .map(CheckpointFiles::describe)
-                .map(file -> new Content(file.getName(), file.getSizeBytes(), file.getCrc32C()))
-                .toList();
+        return files().stream().map(CheckpointFiles::describe).map(Content::of).toList();
     }
 
     /** Returns the table files as the manifest describes them. Unlike {@link #contents}, this does not read them. */
     public List<Content> tables() {
         return manifest().getFilesList().stream()
                 .filter(file -> CheckpointFiles.isTable(Path.of(file.getName())))
-                .map(file -> new Content(file.getName(), file.getSizeBytes(), file.getCrc32C()))
+                .map(Content::of)
                 .toList();
     }
 

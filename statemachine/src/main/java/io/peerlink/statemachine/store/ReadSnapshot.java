@@ -10,17 +10,16 @@ import org.rocksdb.ReadOptions;
  */
 public final class ReadSnapshot extends OverlaidRows implements AutoCloseable {
     private final RocksStore store;
-    private final WriteBuffer buffer;
+    private final SharedSnapshot base;
     private final boolean fillsCache;
     private final ReadOptions options;
 
-    /** @param buffer must be retained, and is released by {@link #close} */
-    ReadSnapshot(RocksStore store, WriteBuffer buffer, boolean fillsCache) {
-        super(buffer.committed());
+    ReadSnapshot(RocksStore store, WriteBehind.Pinned state, boolean fillsCache) {
+        super(state.unwritten());
         this.store = store;
-        this.buffer = buffer;
+        this.base = state.base();
         this.fillsCache = fillsCache;
-        this.options = new ReadOptions().setSnapshot(buffer.base()).setFillCache(fillsCache);
+        this.options = new ReadOptions().setSnapshot(base.get()).setFillCache(fillsCache);
     }
 
     @Override
@@ -31,7 +30,7 @@ public final class ReadSnapshot extends OverlaidRows implements AutoCloseable {
 
     @Override
     StoredRange.Source stored(ColumnFamily family) {
-        return new StoredRange.Source(store, family, buffer.base(), fillsCache);
+        return new StoredRange.Source(store, family, base.get(), fillsCache);
     }
 
     /** Visits the encoded rows of a table from a key on until the visitor returns false. */
@@ -47,7 +46,7 @@ public final class ReadSnapshot extends OverlaidRows implements AutoCloseable {
     @Override
     public void close() {
         options.close();
-        store.release(buffer);
+        store.release(base);
     }
 
     /** Called for each row with its encoded value. Returns false to stop the scan. */

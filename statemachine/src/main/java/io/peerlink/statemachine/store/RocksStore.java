@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -130,24 +131,29 @@ public final class RocksStore implements AutoCloseable {
 
     /** Writes the buffered rows to RocksDB. Thread-safe. Blocks during a RocksDB write stall. */
     public void flush() {
-        lockOpen();
-        try {
-            writeBehind.flush();
-        } finally {
-            open.readLock().unlock();
-        }
+        runLocked("flush", writeBehind::flush);
+    }
+
+    /** Like {@link #flush}, but leaves the write to the writer thread if there is one. */
+    public void startFlush() {
+        runLocked("flush", writeBehind::startFlush);
+    }
+
+    /** Moves the writes from the apply thread to an executor that outlives the database. No read depends on their timing. */
+    public void writeOn(Executor writer) {
+        writeBehind.writeOn(writer);
     }
 
     /** Returns a snapshot of all committed entries. It neither writes nor waits for a write. Close it on the same thread. */
     public ReadSnapshot snapshot() {
         lockOpen();
-        return new ReadSnapshot(this, writeBehind.retain(), true);
+        return new ReadSnapshot(this, writeBehind.pin(), true);
     }
 
     /** Like {@link #snapshot}, for scans that must not evict other blocks from the cache. */
     public ReadSnapshot backgroundSnapshot() {
         lockOpen();
-        return new ReadSnapshot(this, writeBehind.retain(), false);
+        return new ReadSnapshot(this, writeBehind.pin(), false);
     }
 
     /**
@@ -352,8 +358,8 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /** Ends a {@link ReadSnapshot}. */
-    void release(WriteBuffer buffer) {
-        writeBehind.release(buffer);
+    void release(SharedSnapshot base) {
+        base.release();
         open.readLock().unlock();
     }
 

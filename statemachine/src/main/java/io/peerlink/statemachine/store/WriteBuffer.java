@@ -2,22 +2,15 @@ package io.peerlink.statemachine.store;
 
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Snapshot;
 
 /**
- * The changes of consecutive entries, over a snapshot of the database from before the first of them. It keeps every version of a row, so a
+ * The changes of consecutive entries. It keeps every version of a row, so a
  * reader sees the state as of one entry while later entries are added or written. One thread at a time changes it, and any thread may read.
  */
 final class WriteBuffer {
     private static final int TABLES_MAX = 128;
-
-    private final Snapshot base;
-
-    /** The readers of the base, plus one until the buffer is written. */
-    private final AtomicInteger references = new AtomicInteger(1);
 
     /** Indexed by table number. */
     private final AtomicReferenceArray<@Nullable BufferedTable> tables = new AtomicReferenceArray<>(TABLES_MAX);
@@ -25,24 +18,6 @@ final class WriteBuffer {
     private volatile int entries;
     private long bytes;
     private long supersededBytes;
-
-    WriteBuffer(Snapshot base) {
-        this.base = base;
-    }
-
-    Snapshot base() {
-        return base;
-    }
-
-    /** Keeps the base open. Returns false if it is already released. */
-    boolean retain() {
-        return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
-    }
-
-    /** Returns true if this was the last reference, so that the caller must release the base. */
-    boolean release() {
-        return references.decrementAndGet() == 0;
-    }
 
     /** Adds the changes of one entry. They become visible together. */
     void add(Map<ColumnFamily, Change[]> changes, int encodedBytes) {

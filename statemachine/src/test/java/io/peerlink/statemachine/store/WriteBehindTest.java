@@ -11,10 +11,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.Snapshot;
 
 final class WriteBehindTest {
@@ -26,6 +31,13 @@ final class WriteBehindTest {
 
     @TempDir
     Path directory;
+
+    private final ExecutorService writer = Executors.newSingleThreadExecutor();
+
+    @AfterEach
+    void stopWriter() {
+        writer.shutdown();
+    }
 
     @Test
     void rowChangedByEveryEntryIsWrittenOncePerFlush() {
@@ -130,14 +142,55 @@ final class WriteBehindTest {
     void failedFlushKeepsTheBufferedRows() {
         RecordingDatabase database = new RecordingDatabase();
         WriteBehind writeBehind = new WriteBehind(database);
-        Change[] entry = {new Change(new RowKey(KEY), Int64Value.of(1), false)};
-        writeBehind.add(Map.of(TABLE.family(), entry), 1);
+        add(writeBehind, 1);
         database.failing = true;
         assertThatThrownBy(writeBehind::flush).isInstanceOf(StoreException.class);
         database.failing = false;
         writeBehind.flush();
 
         assertThat(database.written).containsExactly(Int64Value.of(1));
+    }
+
+    @Test
+    void rowsStayReadableDuringABackgroundWriteAndAFlushWaitsForIt() {
+        RecordingDatabase database = new RecordingDatabase();
+        WriteBehind writeBehind = new WriteBehind(database);
+
+        CompletableFuture<Void> stall = new CompletableFuture<>();
+        writer.execute(stall::join);
+        writeBehind.writeOn(writer);
+        add(writeBehind, 1);
+        writeBehind.startFlush();
+        Overlay pinned = writeBehind.pin().unwritten();
+        add(writeBehind, 2);
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(writeBehind::close);
+        Change seen = pinned.get(TABLE.family(), new RowKey(KEY));
+        stall.complete(null);
+        closed.join();
+
+        assertThat(seen).extracting(Change::value).isEqualTo(Int64Value.of(1));
+        assertThat(database.written).containsExactly(Int64Value.of(1), Int64Value.of(2));
+    }
+
+    @Test
+    void failedBackgroundWriteFailsEveryLaterFlush() {
+        RecordingDatabase database = new RecordingDatabase();
+        WriteBehind writeBehind = new WriteBehind(database);
+        writeBehind.writeOn(writer);
+        database.failing = true;
+        add(writeBehind, 1);
+        writeBehind.startFlush();
+
+        assertThatThrownBy(writeBehind::startFlush)
+                .isInstanceOf(StoreException.class)
+                .hasRootCauseMessage("write failed");
+        database.failing = false;
+        assertThatThrownBy(writeBehind::close).isInstanceOf(StoreException.class);
+    }
+
+    private static void add(WriteBehind writeBehind, long value) {
+        writeBehind.add(
+                Map.of(TABLE.family(), new Change[] {new Change(new RowKey(KEY), Int64Value.of(value), false)}), 1);
     }
 
     private static final class RecordingDatabase implements WriteBehind.Database {
@@ -173,16 +226,20 @@ final class WriteBehindTest {
         }
     }
 
-    @Test
-    void concurrentReaderSeesAllCommittedEntriesAtomically() {
-        int entries = 20_000;
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void concurrentReaderSeesAllCommittedEntriesAtomically(boolean writerThread) {
+        int entries = 10_000;
         try (RocksStore store = RocksStore.open(directory)) {
+            if (writerThread) {
+                store.writeOn(writer);
+            }
             AtomicLong committed = new AtomicLong();
             CompletableFuture<Void> applying = CompletableFuture.runAsync(() -> {
                 for (int i = 0; i < entries; i++) {
                     committed.set(count(store));
                     if (i % 7 == 0) {
-                        store.flush();
+                        store.startFlush();
                     }
                 }
             });

@@ -104,6 +104,8 @@ final class Run implements AutoCloseable {
         List<RouterPlacement> places = new ArrayList<>();
         for (int i = 0; i < plan.routers(); i++) {
             List<String> options = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"));
+            // Only a router with four cores has a writer thread.
+            options.add("-XX:ActiveProcessorCount=" + (i % 2 == 0 ? 4 : 2));
             List<Path> rules = new ArrayList<>(ground.routerRules());
             rules.addAll(planted(plan, Plant.Place.ROUTER));
             rules.addAll(i == 0 ? planted(plan, Plant.Place.ONE_ROUTER) : List.of());

@@ -13,6 +13,7 @@ import io.peerlink.server.raft.RaftListener;
 import io.peerlink.server.raft.node.InFlightBatches.InFlight;
 import io.peerlink.server.raft.replication.ExpeditedRouters;
 import io.peerlink.server.raft.replication.PendingTruncations;
+import io.peerlink.server.raft.snapshot.CheckpointVerifier;
 import io.peerlink.server.raft.snapshot.PreparedCheckpoint;
 import io.peerlink.server.raft.snapshot.SnapshotStorage;
 import io.peerlink.server.raft.storage.LogEntries;
@@ -25,7 +26,9 @@ import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.UnsupportedFormatException;
 import io.peerlink.statemachine.engine.StateMachine;
 import io.peerlink.statemachine.snapshot.Checkpoint;
+import io.peerlink.statemachine.snapshot.CheckpointException;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
+import io.peerlink.statemachine.store.StoreException;
 import io.peerlink.statemachine.store.StoreUsage;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -35,10 +38,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -68,6 +74,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplicatedStateMachine.class);
 
     private static final long SLOW_CHECKPOINT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** With fewer cores, a writer thread would compete with apply, replication and the clients. */
+    private static final int WRITER_THREAD_CORES_MIN = 4;
 
     private final Path liveDirectory;
     private final Path nextDirectory;
@@ -75,6 +83,12 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     private final InFlightBatches inFlight;
     private final RaftListener listener;
     private final Halt halt;
+    private final CheckpointVerifier verifier;
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
+        Thread thread = new Thread(task, "table-writer");
+        thread.setDaemon(true);
+        return thread;
+    });
     private final SnapshotStorage snapshots = new SnapshotStorage(System::nanoTime);
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private @Nullable Path configuration;
@@ -96,6 +110,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         this.inFlight = inFlight;
         this.listener = listener;
         this.halt = halt;
+        this.verifier = new CheckpointVerifier(dataDirectory, halt);
     }
 
     @Override
@@ -106,12 +121,12 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
         CheckpointFiles.delete(nextDirectory);
         CheckpointFiles.delete(nextDirectory.resolveSibling(nextDirectory.getFileName() + ".tmp"));
         configuration = new StoredLog(storage.getStorageDir().getCurrentDir().toPath()).configuration();
-        getLifeCycle().startAndTransition(this::openNewest);
+        getLifeCycle().startAndTransition(() -> openNewest(verifier::verifyAtStart));
     }
 
-    private void openNewest() {
+    private void openNewest(Consumer<Checkpoint> verification) {
         Optional<Checkpoint> newest = snapshots.refresh();
-        newest.ifPresent(Checkpoint::verify);
+        newest.ifPresent(verification);
         // Ratis does not sync a received checkpoint, and later checkpoints rely on its table files being durable.
         newest.ifPresent(Checkpoint::sync);
         lock.writeLock().lock();
@@ -119,6 +134,9 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             closeState();
             openings.incrementAndGet();
             state = StateMachine.open(liveDirectory, newest.orElse(null));
+            if (Runtime.getRuntime().availableProcessors() >= WRITER_THREAD_CORES_MIN) {
+                state.writeOn(writer);
+            }
         } finally {
             lock.writeLock().unlock();
         }
@@ -185,6 +203,9 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
 
     /** Halts the router. If the halt returns, the exception stops Ratis from applying later entries. */
     private IllegalStateException cannotApply(String reason, Throwable cause) {
+        if (cause instanceof StoreException || cause instanceof CheckpointException) {
+            verifier.suspectDamage();
+        }
         halt.halt(FatalFault.CANNOT_APPLY, reason, cause);
         return new IllegalStateException(reason, cause);
     }
@@ -265,7 +286,7 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
     public void reinitialize() throws IOException {
         try {
             applyListener.onInstalling();
-            getLifeCycle().startAndTransition(this::openNewest);
+            getLifeCycle().startAndTransition(() -> openNewest(Checkpoint::verify));
             truncations.checkpointInstalled(newestIndex());
         } catch (RuntimeException e) {
             throw cannotApply("cannot use the installed snapshot", e);
@@ -459,11 +480,13 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
 
     @Override
     public void close() {
+        verifier.close();
         getLifeCycle().checkStateAndClose(() -> {
             lock.writeLock().lock();
             try {
                 closeState();
             } finally {
+                writer.shutdown();
                 lock.writeLock().unlock();
             }
         });
