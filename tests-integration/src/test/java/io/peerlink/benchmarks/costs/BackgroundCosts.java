@@ -5,14 +5,26 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 
 /**
  * What this process has spent outside the measured thread, according to Linux. Elsewhere, every figure is 0.
  *
  * @param bytesWritten passed to write calls
  */
-record BackgroundCosts(long collectorNanos, long flushNanos, long compactionNanos, long bytesWritten) {
+record BackgroundCosts(
+        long writerNanos, long collectorNanos, long flushNanos, long compactionNanos, long bytesWritten) {
     private static final Path PROCESS = Path.of("/proc/self");
+
+    /** Returns a thread whose time counts as {@link #writerNanos}. */
+    static Executor writerThread() {
+        return Executors.newSingleThreadExecutor(task -> {
+            Thread thread = new Thread(task, "table-writer");
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
 
     static boolean isAvailable() {
         return Files.exists(PROCESS.resolve("schedstat")) && Files.exists(PROCESS.resolve("io"));
@@ -20,13 +32,14 @@ record BackgroundCosts(long collectorNanos, long flushNanos, long compactionNano
 
     static BackgroundCosts now() throws IOException {
         if (!isAvailable()) {
-            return new BackgroundCosts(0, 0, 0, 0);
+            return new BackgroundCosts(0, 0, 0, 0, 0);
         }
         long written = Files.readAllLines(PROCESS.resolve("io")).stream()
                 .filter(line -> line.startsWith("wchar: "))
                 .mapToLong(line -> Long.parseLong(line.substring("wchar: ".length())))
                 .sum();
         return new BackgroundCosts(
+                cpuNanos("table-writer"),
                 cpuNanos("VM Thread|GC Thread.*|G1 .*"),
                 cpuNanos("rocksdb:high.*"),
                 cpuNanos("rocksdb:low.*"),
@@ -52,6 +65,7 @@ record BackgroundCosts(long collectorNanos, long flushNanos, long compactionNano
 
     BackgroundCosts minus(BackgroundCosts earlier) {
         return new BackgroundCosts(
+                writerNanos - earlier.writerNanos,
                 collectorNanos - earlier.collectorNanos,
                 flushNanos - earlier.flushNanos,
                 compactionNanos - earlier.compactionNanos,
@@ -59,6 +73,6 @@ record BackgroundCosts(long collectorNanos, long flushNanos, long compactionNano
     }
 
     long nanos() {
-        return collectorNanos + flushNanos + compactionNanos;
+        return writerNanos + collectorNanos + flushNanos + compactionNanos;
     }
 }

@@ -73,6 +73,14 @@ public final class MessageCosts implements Callable<Integer> {
             description = "log format; before 14, ticks trim the history")
     private int format;
 
+    @Option(
+            names = "--writer-thread",
+            description = "write the rows on a second thread, as a router with four cores does")
+    private boolean writerThread;
+
+    @Option(names = "--readers", description = "read 20 pages of history per simulated second")
+    private boolean readers;
+
     @Option(names = "--tables", description = "also print the rows written to each table")
     private boolean tables;
 
@@ -92,6 +100,9 @@ public final class MessageCosts implements Callable<Integer> {
         }
         Path directory = Files.createTempDirectory("peerlink-costs-");
         try (StateMachine machine = StateMachine.open(directory.resolve("live"), null)) {
+            if (writerThread) {
+                machine.writeOn(BackgroundCosts.writerThread());
+            }
             Traffic traffic = new Traffic(
                     peers,
                     contacts == 0 ? peers - 1 : contacts,
@@ -131,6 +142,7 @@ public final class MessageCosts implements Callable<Integer> {
         System.out.println(CostMeter.HEADER);
         leader.meters().forEach(meter -> System.out.println(meter.row(messages)));
         if (BackgroundCosts.isAvailable()) {
+            printTime("Writer thread", background.writerNanos() / messages);
             printTime("Garbage collection", background.collectorNanos() / messages);
             printTime("Flushes", background.flushNanos() / messages);
             printTime("Compactions", background.compactionNanos() / messages);
@@ -163,6 +175,9 @@ public final class MessageCosts implements Callable<Integer> {
         for (int second = 0; second < simulatedSeconds; second++) {
             for (int entry = 0; entry < entries; entry++) {
                 traffic.delivered(leader.apply(traffic.next(perEntry), 1_000L * entry / entries));
+            }
+            for (int page = 0; readers && page < 20; page++) {
+                leader.readHistory(traffic.anyConversation());
             }
             leader.endSecond();
         }

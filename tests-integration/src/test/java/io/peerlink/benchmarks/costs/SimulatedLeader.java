@@ -5,6 +5,7 @@ import io.peerlink.log.v1.Batch;
 import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.Tick;
 import io.peerlink.statemachine.ApplyResult;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.Outcome;
@@ -33,6 +34,7 @@ final class SimulatedLeader {
     private final CostMeter deletions;
     private final CostMeter reads;
     private final CostMeter plans;
+    private final CostMeter pages;
     private final Map<String, Long> pushedUpTo = new HashMap<>();
     private ByteString expiryPosition = ByteString.EMPTY;
     private long index;
@@ -44,10 +46,12 @@ final class SimulatedLeader {
         this.format = format;
         this.retention = retention;
         this.pushes = pushes;
+        this.index = Math.max(0, machine.view().applied().index());
         this.commands = new CostMeter("Apply thread: sends and confirmations", machine);
         this.deletions = new CostMeter("Apply thread: ticks and trims", machine);
         this.reads = new CostMeter("Leader: inbox reads", machine);
         this.plans = new CostMeter("Leader: trim plans", machine);
+        this.pages = new CostMeter("Leader: history pages", machine);
     }
 
     long applyNanos() {
@@ -55,7 +59,7 @@ final class SimulatedLeader {
     }
 
     List<CostMeter> meters() {
-        return List.of(commands, deletions, reads, plans);
+        return List.of(commands, deletions, reads, plans, pages);
     }
 
     /** Applies an entry at this offset in the current second, and returns the inboxes that grew. */
@@ -74,6 +78,11 @@ final class SimulatedLeader {
         long after = pushedUpTo.getOrDefault(append.peer(), 0L);
         pushedUpTo.put(append.peer(), append.head());
         return machine.view().continueInbox(append.peer(), after, StateView.InboxFilter.ALL, 500, 256 * 1_024);
+    }
+
+    void readHistory(String conversation) {
+        pages.measure(
+                () -> machine.view().history(Conversations.sides(conversation).get(0), conversation, 0, 20));
     }
 
     /** Ticks, and runs the sweeps that are due. */
@@ -116,7 +125,8 @@ final class SimulatedLeader {
     }
 
     private ApplyResult apply(CostMeter meter, List<Command> entry, long offsetMs) {
-        LogPosition position = new LogPosition(1, ++index);
+        LogPosition position =
+                new LogPosition(Math.max(1, machine.view().applied().term()), ++index);
         Batch batch = Batch.newBuilder()
                 .setFormat(format)
                 .setTimeMs(1_000 * second + offsetMs)

@@ -8,6 +8,7 @@ import io.peerlink.log.v1.RegisterPeer;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SessionRequests;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.Effect;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -78,9 +79,18 @@ final class Traffic {
         int peers = lastSequences.length;
         for (int i = 0; i < messages; i++) {
             int from = random.nextInt(peers);
-            commands.add(send(from, 1, sequence -> (from + 1 + random.nextInt(contacts)) % peers));
+            commands.add(send(from, 1, sequence -> anyContactOf(from)));
         }
         return commands;
+    }
+
+    String anyConversation() {
+        int from = offline ? 0 : random.nextInt(lastSequences.length);
+        return Conversations.direct(name(from), name(anyContactOf(from)));
+    }
+
+    private int anyContactOf(int peer) {
+        return (peer + 1 + random.nextInt(contacts)) % lastSequences.length;
     }
 
     /** Queues the confirmations of an entry's deliveries. */
