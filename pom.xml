@@ -35,6 +35,8 @@
     <release.skip>false</release.skip>
     <!-- JVM options of test processes, which end before the optimising compiler pays for itself. -->
     <short.life>-XX:TieredStopAtLevel=1</short.life>
+    <!-- The cores that a test's routers see. With four, a router has several web event loops and a writer thread. -->
+    <router.cores>4</router.cores>
     <!-- Whether unit tests of two classes may run at the same time. -->
     <classes.beside>false</classes.beside>
     <!-- Whether fuzz tests make up input, for which classes are instrumented; else they run what was kept. -->

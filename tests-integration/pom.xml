@@ -55,7 +55,7 @@
       <plugin><artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Routers of a test live for seconds, too short for the optimising compiler to pay off. -->
-          <environmentVariables><PEERLINK_JAVA_OPTS>${short.life}</PEERLINK_JAVA_OPTS></environmentVariables>
+          <environmentVariables><PEERLINK_JAVA_OPTS>${short.life} -XX:ActiveProcessorCount=${router.cores}</PEERLINK_JAVA_OPTS></environmentVariables>
           <systemPropertyVariables><peerlink.version>${project.version}</peerlink.version></systemPropertyVariables>
         </configuration>
         <executions>
@@ -108,6 +108,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Releases 0.2.0 and 0.3.0 cannot open a web port with four cores. -->
+    <profile>
+      <id>earlier-release</id>
+      <activation><property><name>peerlink.release</name></property></activation>
+      <properties><router.cores>2</router.cores></properties>
     </profile>
   </profiles>
 </project>

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** The web port. It speaks HTTP/1.1 on the address and with the certificate of the gRPC port. */
 public final class WebServer implements AutoCloseable {
@@ -66,7 +67,8 @@ public final class WebServer implements AutoCloseable {
                 observer);
         List<Route> routes = Routes.all();
         WebServer server = new WebServer(vertx(context));
-        Deployable listener = loop -> {
+        // Vert.x refuses to deploy one instance on several event loops.
+        Supplier<Deployable> listeners = () -> loop -> {
             RequestRouter router = new RequestRouter(server.vertx, services, routes);
             return server.vertx
                     .createHttpServer(options)
@@ -79,7 +81,7 @@ public final class WebServer implements AutoCloseable {
         };
         try {
             await(
-                    server.vertx.deployVerticle(() -> listener, new DeploymentOptions().setInstances(EVENT_LOOPS)),
+                    server.vertx.deployVerticle(listeners, new DeploymentOptions().setInstances(EVENT_LOOPS)),
                     START_SECONDS);
         } catch (IOException e) {
             server.vertx.close();
