@@ -76,7 +76,9 @@ final class CheckpointVerifierTest {
     @Test
     void damageIsFoundAfterItsCheckpointWasRetired() throws IOException {
         verifier.verifyAtStart(checkpoint);
-        Checkpoint newer = checkpointAt(2);
+        // A real checkpoint might lack the file, because RocksDB compacts in the background.
+        Path copy = checkpoint.linkTo(checkpoints.resolveSibling("staging")).directory();
+        Checkpoint newer = new Checkpoint(copy, new LogPosition(1, 2)).moveTo(checkpoints);
         flipABit();
         CheckpointFiles.delete(checkpoint.directory());
         finishBackground();
