@@ -87,6 +87,8 @@ final class RelayIT {
 
     @BeforeEach
     void startTwoRouters() {
+        // Neither can elect without the other, so both start before the first wait.
+        CLUSTER.routers().subList(0, 2).forEach(LocalRouter::start);
         CLUSTER.routers().subList(0, 2).forEach(CLUSTER::start);
     }
 
