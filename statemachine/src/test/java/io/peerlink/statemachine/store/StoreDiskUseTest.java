@@ -7,6 +7,7 @@ import com.google.protobuf.BytesValue;
 import io.peerlink.statemachine.snapshot.CheckpointFiles;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoreDiskUseTest {
     private static final Table<BytesValue> TABLE = new Table<>(ColumnFamily.MESSAGES, BytesValue.parser());
     private static final Table<BytesValue> SEAL = new Table<>(ColumnFamily.APPLIED, BytesValue.parser());
-    private static final BytesValue ROW = BytesValue.of(ByteString.copyFrom(new byte[100_000]));
+    private static final BytesValue ROW = BytesValue.of(incompressible(100_000));
     private static final int ROWS = 100;
 
     @TempDir
@@ -112,5 +113,11 @@ final class StoreDiskUseTest {
     private void checkpoint(RocksStore store) {
         store.copyTo(directory.resolve("checkpoint"));
         CheckpointFiles.delete(directory.resolve("checkpoint"));
+    }
+
+    private static ByteString incompressible(int size) {
+        byte[] bytes = new byte[size];
+        new Random(1).nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
     }
 }

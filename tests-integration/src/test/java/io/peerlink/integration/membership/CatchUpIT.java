@@ -7,6 +7,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.client.admin.RouterInfo.RouterAddress;
+import io.peerlink.integration.support.Incompressible;
 import io.peerlink.integration.support.SteadyLoad;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -101,6 +102,6 @@ final class CatchUpIT {
     }
 
     private static OutgoingMessage message(int bytes) {
-        return OutgoingMessage.bytes("absent", new byte[bytes], "application/octet-stream");
+        return OutgoingMessage.bytes("absent", Incompressible.bytes(bytes), "application/octet-stream");
     }
 }

@@ -6,6 +6,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.admin.ClusterAdmin;
 import io.peerlink.integration.storage.CheckpointIT;
+import io.peerlink.integration.support.Incompressible;
 import io.peerlink.integration.support.Scrape;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
@@ -78,7 +79,9 @@ final class SlowCheckpointIT {
                 TestPeer absent = CLUSTER.peer("absent")) {
             absent.leave();
             for (int i = 0; i < BODIES; i++) {
-                writer.client().send(OutgoingMessage.bytes("absent", new byte[BODY_BYTES], "application/octet-stream"));
+                writer.client()
+                        .send(OutgoingMessage.bytes(
+                                "absent", Incompressible.bytes(BODY_BYTES), "application/octet-stream"));
             }
         }
         ClusterAdmin admin = new ClusterAdmin(CLUSTER.servers(), TestCluster.PATIENCE);

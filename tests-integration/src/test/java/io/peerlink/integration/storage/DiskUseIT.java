@@ -7,6 +7,7 @@ import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.OutgoingMessage;
 import io.peerlink.client.PeerLinkClient;
 import io.peerlink.client.identity.Identity;
+import io.peerlink.integration.support.Incompressible;
 import io.peerlink.integration.support.TestCluster;
 import io.peerlink.integration.support.TestPeer;
 import java.io.IOException;
@@ -40,7 +41,8 @@ final class DiskUseIT {
                 PeerLinkClient bob = connect("bob")) {
             alice.subscribe(message -> {});
             for (int i = 0; i < BODIES; i++) {
-                alice.sendAsync(OutgoingMessage.bytes("bob", new byte[BODY_BYTES], "application/octet-stream"))
+                alice.sendAsync(OutgoingMessage.bytes(
+                                "bob", Incompressible.bytes(BODY_BYTES), "application/octet-stream"))
                         .join();
             }
             await("the log and the tables hold the bodies")
