@@ -8,7 +8,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is down"
-          description: The cluster stays available while a majority runs. Check the log and the supervisor of this router.
+          description: The cluster stays available while a majority of the voters runs. Purges wait for every router. Check the log and the supervisor of this router.
 
       - alert: PeerLinkNobodyLeads
         expr: sum by (job) (peerlink_raft_led or up{job=~"peerlink.*"} * 0) == 0
@@ -16,7 +16,24 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }}: no leader has a majority"
-          description: Sends and reads wait. Check that a majority of routers are up and can reach each other.
+          description: Sends and reads wait. Check that a majority of the voters are up and can reach each other.
+
+      # Listeners do not vote, so the number of routers that are up says little.
+      - alert: PeerLinkNoSpareVoter
+        expr: 2 * (sum by (job) (peerlink_raft_role{role=~"leader|follower|candidate"}) - 1) <= (max by (job) (peerlink_raft_members - peerlink_raft_listeners) > 2)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }}: one more failed voter stops the cluster"
+          description: Start or replace the missing voter before any other maintenance.
+
+      - alert: PeerLinkNoListenerServes
+        expr: max by (job) (peerlink_raft_listeners) > 0 unless on (job) (peerlink_serving == 1 and on (job, instance) peerlink_raft_role{role="listener"} == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }}: no listener serves clients"
+          description: Clients that can reach only listeners are offline, and the voters carry all others. Check /readyz on each listener.
 
       # The leader writes an entry every second, even when idle. Heartbeats need no disk, so a leader stays although nothing commits.
       - alert: PeerLinkStandsStill

@@ -6,8 +6,19 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# The number of routers: 1, 3, 5 or 7. Changing it later also needs "peerlink cluster add" or "remove".
+# The number of voters: 1, 3, 5 or 7. Changing it later also needs "peerlink cluster add" or "remove".
 replicas: 3
+
+# Further routers that serve clients but never vote, up to nine routers in all. Changing it later also needs
+# "peerlink cluster add --listener" or "remove".
+listeners: 0
+
+# Sends clients only to the listeners. On a running cluster, set it after the listeners are ready.
+preferListeners: false
+
+# Default: the values of memory and resources.
+listenerMemory: ""
+listenerResources: {}
 
 # Default: the name of the StatefulSet. Never change it once the cluster has data.
 clusterId: ""

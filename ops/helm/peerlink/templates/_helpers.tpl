@@ -1,7 +1,8 @@
-{{/* The StatefulSet controller appends 11 characters to this name in a label of at most 63. */}}
+{{/* The StatefulSet controller appends 11 characters to this name in a label of at most 63. The listeners' set adds 9. */}}
 {{- define "peerlink.name" -}}
 {{- $name := ternary .Release.Name (printf "%s-peerlink" .Release.Name) (contains "peerlink" .Release.Name) -}}
-{{- if gt (len $name) 52 }}{{ fail (printf "the name %s has more than 52 characters; use a shorter release name" $name) }}{{ end -}}
+{{- $max := ternary 43 52 (gt (int .Values.listeners) 0) -}}
+{{- if gt (len $name) $max }}{{ fail (printf "the name %s has more than %d characters; use a shorter release name" $name $max) }}{{ end -}}
 {{- $name -}}
 {{- end }}
 
@@ -10,13 +11,21 @@
 {{ include "peerlink.name" . }}-routers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{/* Selects the voters, or the listeners if the context has the suffix -listener. */}}
 {{- define "peerlink.selector" -}}
-app.kubernetes.io/name: peerlink
+app.kubernetes.io/name: peerlink{{ .suffix | default "" }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{/* Selects the voters and the listeners. */}}
+{{- define "peerlink.allRouters" -}}
+app.kubernetes.io/part-of: peerlink
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "peerlink.labels" -}}
 {{ include "peerlink.selector" . }}
+app.kubernetes.io/part-of: peerlink
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
@@ -37,7 +46,14 @@ peerlink {
     {{- $pod := printf "%s-%d" $name . }}
     { id = "{{ $pod }}", client = "{{ $pod }}.{{ $domain }}:7401", raft = "{{ $pod }}.{{ $domain }}:7411" }
     {{- end }}
+    {{- range until (int .Values.listeners) }}
+    {{- $pod := printf "%s-listener-%d" $name . }}
+    { id = "{{ $pod }}", client = "{{ $pod }}.{{ $domain }}:7401", raft = "{{ $pod }}.{{ $domain }}:7411", role = listener }
+    {{- end }}
   ]
+  {{- if .Values.preferListeners }}
+  prefer-listeners = true
+  {{- end }}
   access.operators-file = "/etc/peerlink/operators/operators.conf"
   tls {
     certificate = "/etc/peerlink/tls/router.pem"
@@ -54,4 +70,17 @@ peerlink {
   {{- . | trim | nindent 2 }}
   {{- end }}
 }
+{{- end }}
+
+{{/* Renders the named template for the voters, and again for any listeners. Its context gains suffix, replicas, memory and resources. */}}
+{{- define "peerlink.perRole" -}}
+{{- $values := .root.Values -}}
+{{- $voters := dict "suffix" "" "replicas" $values.replicas "memory" $values.memory "resources" $values.resources -}}
+{{- include .template (merge $voters (pick .root "Values" "Release" "Chart")) }}
+{{- if gt (add $values.replicas $values.listeners) 9 }}{{ fail "replicas and listeners must not exceed 9 together" }}{{ end }}
+{{- if $values.listeners }}
+{{- $listeners := dict "suffix" "-listener" "replicas" $values.listeners "memory" ($values.listenerMemory | default $values.memory) "resources" ($values.listenerResources | default $values.resources) }}
+---
+{{ include .template (merge $listeners (pick .root "Values" "Release" "Chart")) }}
+{{- end }}
 {{- end }}

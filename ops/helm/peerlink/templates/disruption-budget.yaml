@@ -1,7 +1,8 @@
+{{- define "peerlink.disruptionBudget" -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ include "peerlink.name" . }}
+  name: {{ include "peerlink.name" . }}{{ .suffix }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "peerlink.labels" . | nindent 4 }}
@@ -10,3 +11,5 @@ spec:
   selector:
     matchLabels:
       {{- include "peerlink.selector" . | nindent 6 }}
+{{- end -}}
+{{ include "peerlink.perRole" (dict "root" . "template" "peerlink.disruptionBudget") }}

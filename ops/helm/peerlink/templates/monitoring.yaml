@@ -12,7 +12,7 @@ metadata:
 spec:
   selector:
     matchLabels:
-      {{- include "peerlink.selector" . | nindent 6 }}
+      {{- include (ternary "peerlink.selector" "peerlink.allRouters" (empty .Values.listeners)) . | nindent 6 }}
   podMetricsEndpoints:
     - port: monitoring
       # The rules and the dashboard expect one job per cluster, with a name that starts with peerlink.

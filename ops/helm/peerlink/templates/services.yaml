@@ -10,12 +10,17 @@ spec:
   clusterIP: None
   publishNotReadyAddresses: true
   selector:
+    {{- if .Values.listeners }}
+    # The one label that all pods have in every version of the chart. A pod that it missed would lose its DNS name.
+    app.kubernetes.io/instance: {{ .Release.Name | quote }}
+    {{- else }}
     {{- include "peerlink.selector" . | nindent 4 }}
+    {{- end }}
   ports:
     - {name: client, port: 7401, targetPort: client}
     - {name: raft, port: 7411, targetPort: raft}
 ---
-# For clients. Any ready router serves them.
+# For clients. Any ready router serves them, or with preferListeners any ready listener.
 apiVersion: v1
 kind: Service
 metadata:
@@ -34,7 +39,13 @@ spec:
   externalTrafficPolicy: Local
   {{- end }}
   selector:
+    {{- if not .Values.listeners }}
     {{- include "peerlink.selector" . | nindent 4 }}
+    {{- else if .Values.preferListeners }}
+    {{- include "peerlink.selector" (dict "Release" .Release "suffix" "-listener") | nindent 4 }}
+    {{- else }}
+    {{- include "peerlink.allRouters" . | nindent 4 }}
+    {{- end }}
   ports:
     - {name: client, port: 7401, targetPort: client}
     - {name: web, port: 7421, targetPort: web}

@@ -1,13 +1,14 @@
+{{- define "peerlink.statefulSet" -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ include "peerlink.name" . }}
+  name: {{ include "peerlink.name" . }}{{ .suffix }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "peerlink.labels" . | nindent 4 }}
 spec:
   serviceName: {{ include "peerlink.name" . }}-routers
-  replicas: {{ .Values.replicas }}
+  replicas: {{ .replicas }}
   # No router becomes ready without a majority, so they must start together.
   podManagementPolicy: Parallel
   # Lets clients reattach before a rolling update stops the next router.
@@ -77,7 +78,7 @@ spec:
             # A restarted pod has a new address. The JVM and gRPC would each cache the old one for 30 s.
             - name: PEERLINK_JAVA_OPTS
               value: {{ print "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 -Dnetworkaddress.cache.ttl=2 " .Values.javaOptions | trim | quote }}
-            {{- with .Values.memory }}
+            {{- with .memory }}
             - name: PEERLINK_MEMORY
               value: {{ quote . }}
             {{- end }}
@@ -103,7 +104,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 3
           resources:
-            {{- toYaml .Values.resources | nindent 12 }}
+            {{- toYaml .resources | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -147,3 +148,5 @@ spec:
         {{- end }}
         resources:
           requests: {storage: {{ .Values.persistence.size | quote }}}
+{{- end -}}
+{{ include "peerlink.perRole" (dict "root" . "template" "peerlink.statefulSet") }}

@@ -43,7 +43,7 @@ export function Diagram({ routers, leader, operator }) {
  */
 function card(router, leader, operator) {
   const id = router.router;
-  const tone = router === leader ? "accent" : !router.reachable ? "bad" : router.role === "follower" ? "good" : "warn";
+  const tone = router === leader ? "accent" : !router.reachable ? "bad" : ["follower", "listener"].includes(router.role) ? "good" : "warn";
   const transfer = async () => `${(await operator.change("POST", "/v1/cluster/transfer", { router: id })).leader} is the leader.`;
   const checkpoint = async () => {
     const { checkpoint: index } = await operator.change("POST", "/v1/cluster/checkpoint", { router: id });
@@ -63,7 +63,7 @@ function card(router, leader, operator) {
               ${leader && router.role === "follower" && html`<${ActionButton} action=${transfer}>Make leader<//>`}
             </div>
           `
-        : html`<p class="unreachable" title=${router.error}><${Icon} name="alert" />${id} does not respond</p>`}
+        : html`<p class="unreachable" title=${router.error}><${Icon} name="alert" />${router.listener ? `Listener ${id}` : id} does not respond</p>`}
     </article>
   `;
 }

@@ -2,7 +2,7 @@ import { Store } from "../lib/store.js";
 
 /**
  * An entry of `GET /v1/cluster/routers`. Only a reachable router has the fields after `error`.
- * @typedef {{router: string, client: string, reachable: boolean, error?: string, role: string, term: number, committed: number,
+ * @typedef {{router: string, client: string, listener: boolean, reachable: boolean, error?: string, role: string, term: number, committed: number,
  *     applied: number, checkpoint: number, sessions: number, uptime_ms: number, disk_free_mb: number, disk_total_mb: number,
  *     version: string, requests: number, deliveries: number, backlog: number, commit_p99_us: number, memory_mb: number}} Router
  */

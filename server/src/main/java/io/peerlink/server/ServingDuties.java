@@ -1,6 +1,7 @@
 package io.peerlink.server;
 
 import io.peerlink.relay.v1.LinkStatus;
+import io.peerlink.server.config.ServerConfig;
 import io.peerlink.server.edge.api.LocalApi;
 import io.peerlink.server.edge.api.RemoteActivity;
 import io.peerlink.server.edge.session.EdgeContext;
@@ -118,23 +119,20 @@ public final class ServingDuties implements ApplyListener {
         boolean served = gate.isServing();
         gate.setReplica(log.freshness().isCurrent() && clockTrusted.getAsBoolean(), log.responsiveLeader());
         RouterStatuses statuses = log.statuses();
+        ServerConfig.RouterAddress self = edge.config().self();
         statuses.publish(LinkStatus.newBuilder()
                 .setLeadingTerm(gate.term())
                 .setSessions(edge.sessions().size())
                 .setAcceptsSessions(gate.isServing() && !gate.isStopping())
                 .setHasClients(edge.sessions().clients() > 0 || log.wasUsedRecently())
+                .setListenerAddress(self.listener() ? self.client().toString() : "")
+                .setPrefersListeners(!self.listener() && edge.config().preferListeners())
                 .setDiskLow(edge.freeSpace().isLow())
                 .build());
         statuses.leader()
                 .ifPresent(leader ->
                         edge.freeSpace().setLeaderLow(statuses.of(leader.id()).getDiskLow()));
-        edge.placement()
-                .update(
-                        statuses.of(edge.config().routerId()).getSessions(),
-                        statuses.others().stream()
-                                .filter(LinkStatus::getAcceptsSessions)
-                                .map(LinkStatus::getSessions)
-                                .toList());
+        edge.placement().update(statuses.of(self.id()), statuses.others());
         if (!served && gate.isServing()) {
             CompletableFuture.completedFuture(gate).thenAcceptAsync(LeaderGate::check, edge.work());
         }

@@ -143,8 +143,8 @@ public final class LocalCluster implements AutoCloseable {
                         host + ":" + ports.get(PORTS * i + 2),
                         host + ":" + ports.get(PORTS * i + 3));
                 addresses.append(String.format(
-                        "    { id = \"%s\", client = \"%s\", raft = \"%s\" }%n",
-                        ids.get(i), here.client(), here.raft()));
+                        "    { id = \"%s\", client = \"%s\", raft = \"%s\"%s }%n",
+                        ids.get(i), here.client(), here.raft(), places.get(i).listener() ? ", role = listener" : ""));
                 listening.add(here);
             }
             for (int i = 0; i < ids.size(); i++) {

@@ -53,6 +53,10 @@ public final class LocalRouter {
         return place;
     }
 
+    public boolean isListener() {
+        return place.listener();
+    }
+
     /** Returns the client address, as host:port. */
     public String clientAddress() {
         return addresses.client();

@@ -203,8 +203,8 @@ public final class ClusterAdmin {
         return onLeader(leader -> mutate(leader, callTimeout, router -> router.changeMembers(request)))
                 .getRoutersList()
                 .stream()
-                .map(router ->
-                        new RouterAddress(router.getRouterId(), router.getClientAddress(), router.getRaftAddress()))
+                .map(router -> new RouterAddress(
+                        router.getRouterId(), router.getClientAddress(), router.getRaftAddress(), router.getListener()))
                 .toList();
     }
 
@@ -606,6 +606,7 @@ public final class ClusterAdmin {
                 .setRouterId(router.routerId())
                 .setClientAddress(router.clientAddress())
                 .setRaftAddress(router.raftAddress())
+                .setListener(router.listener())
                 .build();
     }
 

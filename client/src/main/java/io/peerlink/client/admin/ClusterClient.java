@@ -219,7 +219,10 @@ public final class ClusterClient implements AutoCloseable {
                 Instant.ofEpochMilli(response.getClockMs()),
                 response.getRoutersList().stream()
                         .map(router -> new RouterInfo.RouterAddress(
-                                router.getRouterId(), router.getClientAddress(), router.getRaftAddress()))
+                                router.getRouterId(),
+                                router.getClientAddress(),
+                                router.getRaftAddress(),
+                                router.getListener()))
                         .toList(),
                 response.getDigest().isEmpty() ? Optional.empty() : Optional.of(digest(response)),
                 response.hasLoad() ? Optional.of(load(response.getLoad())) : Optional.empty());
@@ -247,6 +250,7 @@ public final class ClusterClient implements AutoCloseable {
             case LEADER -> RouterInfo.Role.LEADER;
             case FOLLOWER -> RouterInfo.Role.FOLLOWER;
             case CANDIDATE -> RouterInfo.Role.CANDIDATE;
+            case LISTENER -> RouterInfo.Role.LISTENER;
             case STARTING -> RouterInfo.Role.STARTING;
             case ROUTER_ROLE_UNSPECIFIED, UNRECOGNIZED -> RouterInfo.Role.UNKNOWN;
         };

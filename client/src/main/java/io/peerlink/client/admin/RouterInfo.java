@@ -47,7 +47,7 @@ public record RouterInfo(
 
     /** A Raft role. */
     public enum Role {
-        /** The router serves clients. */
+        /** The router orders all changes. */
         LEADER,
         /** The router replicates the leader's log. */
         FOLLOWER,
@@ -56,7 +56,9 @@ public record RouterInfo(
         /** The router is still starting. */
         STARTING,
         /** The router reported a role that this version of the SDK does not know. */
-        UNKNOWN
+        UNKNOWN,
+        /** The router stores the log and serves clients, but never votes or leads. */
+        LISTENER
     }
 
     /**
@@ -94,8 +96,20 @@ public record RouterInfo(
      * @param routerId the router's id
      * @param clientAddress the address (host:port) for clients
      * @param raftAddress the address (host:port) for other routers
+     * @param listener true if the router never votes or leads
      */
-    public record RouterAddress(String routerId, String clientAddress, String raftAddress) {}
+    public record RouterAddress(String routerId, String clientAddress, String raftAddress, boolean listener) {
+        /**
+         * Creates the address of a voter.
+         *
+         * @param routerId the router's id
+         * @param clientAddress the address (host:port) for clients
+         * @param raftAddress the address (host:port) for other routers
+         */
+        public RouterAddress(String routerId, String clientAddress, String raftAddress) {
+            this(routerId, clientAddress, raftAddress, false);
+        }
+    }
 
     /**
      * SHA-256 digests of a router's state, in hex.

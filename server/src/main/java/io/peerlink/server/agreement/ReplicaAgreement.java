@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Every few seconds the leader appends its running hash at some entry to the log. Each router compares that with its own hash at the
  * same entry. A router that finds a mismatch fetches the other routers' hashes. The leader always fetches them, because it may be the one
- * that diverged. A router halts with an error if no majority can share its state, so a diverged leader does not stop healthy followers.
+ * that diverged. A router halts with an error if no majority of voters can share its state, so a diverged leader does not stop healthy followers.
  *
  * <p>Everything except {@link #onCompared} and {@link #setLeading} runs on a dedicated thread.
  */
@@ -134,7 +134,7 @@ public final class ReplicaAgreement implements AutoCloseable {
         if (own == null) {
             return;
         }
-        List<Member> members = sources.status.get().members();
+        List<Member> members = sources.status.get().voters();
         List<CompletableFuture<Optional<ByteString>>> requests = members.stream()
                 .filter(member -> !member.id().equals(sources.routerId))
                 .map(member -> others.stateHash(member, compared.index())
@@ -143,7 +143,7 @@ public final class ReplicaAgreement implements AutoCloseable {
                 .toList();
         List<ByteString> answers = new ArrayList<>();
         requests.forEach(request -> request.join().ifPresent(answers::add));
-        Verdict verdict = Verdict.of(own, answers, members.size());
+        Verdict verdict = Verdict.of(own, answers, members.size(), requests.size() < members.size());
         switch (verdict) {
             case AGREED -> LOGGER.debug("entry {}: {} routers agree", compared.index(), 1 + answers.size());
             case OTHER_DIVERGED ->

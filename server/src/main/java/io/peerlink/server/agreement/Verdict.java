@@ -18,18 +18,20 @@ enum Verdict {
 
     /**
      * @param own this router's hash
-     * @param others the hashes that other routers reported
-     * @param members the number of routers in the cluster
+     * @param others the hashes that other voters reported
+     * @param members the number of voters in the cluster
+     * @param votes whether this router is one of them
      */
-    static Verdict of(ByteString own, Collection<ByteString> others, int members) {
+    static Verdict of(ByteString own, Collection<ByteString> others, int members, boolean votes) {
         if (others.stream().allMatch(own::equals)) {
             return AGREED;
         }
-        int same = 1 + Collections.frequency(List.copyOf(others), own);
+        int ownVotes = votes ? 1 : 0;
+        int same = ownVotes + Collections.frequency(List.copyOf(others), own);
         if (isMajority(same, members)) {
             return OTHER_DIVERGED;
         }
-        int unknown = members - 1 - others.size();
+        int unknown = members - ownVotes - others.size();
         return isMajority(same + unknown, members) ? UNDECIDED : SELF_DIVERGED;
     }
 

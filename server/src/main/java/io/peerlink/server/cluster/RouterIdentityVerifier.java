@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * routers may start at the same time.
  *
  * <p>An empty disk has nothing to lose, so one rejection stops the router at first. Once this router and those it knows
- * form a majority, they may have acknowledged entries. From then on, only a majority of the others or the current
+ * form a majority, they may have acknowledged entries. From then on, only a majority of the other voters or the current
  * leader can stop it. Routers of another cluster are ignored.
  */
 public final class RouterIdentityVerifier {
@@ -103,12 +103,11 @@ public final class RouterIdentityVerifier {
             return true;
         }
         long unknownAt = introduceToConfigured().stream()
-                .filter(answer -> answer.thenApply(response ->
-                                isOfThisCluster(response) && response.getHasEntries() && !response.getMember())
+                .filter(answer -> answer.thenApply(response -> isOfThisCluster(response) && votesNotMember(response))
                         .exceptionally(unreachable -> false)
                         .join())
                 .count();
-        return IdentityRejectionQuorum.isMajority(unknownAt, config.routers().size() - 1);
+        return IdentityRejectionQuorum.isMajority(unknownAt, otherVoters().size());
     }
 
     /**
@@ -128,12 +127,14 @@ public final class RouterIdentityVerifier {
                             + " peerlink cluster add"));
             return;
         }
-        Set<String> others = others(now);
-        for (String address : others) {
-            if (!isVerified(address, now)) {
+        int voters = addresses(config.voters(), now.voters()).size();
+        // A removed voter finds out when it campaigns. A listener has to ask.
+        boolean mayBeRemoved = config.self().listener() && !now.hasLeader();
+        for (String address : addresses(config.routers(), now.members())) {
+            if (mayBeRemoved || !isVerified(address, now)) {
                 client.introduce(address, self(config, data.owner())).whenComplete((response, unreachable) -> {
                     if (response != null) {
-                        onResponse(address, response, now, others.size()).ifPresent(refused);
+                        onResponse(address, response, now, voters).ifPresent(refused);
                     } else if (isNameUnknown(unreachable)) {
                         logOnce(address, "cannot resolve the host name");
                     }
@@ -142,14 +143,14 @@ public final class RouterIdentityVerifier {
         }
     }
 
-    /** Requests the other members' clocks, in epoch ms. A future fails if its member does not report one. Does not block. */
+    /** Requests the other voters' clocks, in epoch ms. A future fails if its member does not report one. Does not block. */
     public List<CompletableFuture<Long>> clocks(RouterStatus now) {
         if (!isMember(now)) {
             // This router is waiting to be added. An empty list would mean a single-router cluster, which trusts its
             // own clock.
             return List.of(CompletableFuture.failedFuture(new IllegalStateException("not a member yet")));
         }
-        return now.members().stream()
+        return now.voters().stream()
                 .filter(member -> !member.id().equals(config.routerId()))
                 .map(member -> introduceTo(member).thenApply(response -> clock(member, response)))
                 .toList();
@@ -200,11 +201,11 @@ public final class RouterIdentityVerifier {
                 .anyMatch(member -> member.raftId().equals(data.owner().raftId()));
     }
 
-    /** Returns the client addresses of the other routers. */
-    private Set<String> others(RouterStatus now) {
+    /** Returns the client addresses of these routers, without this router's own. */
+    private Set<String> addresses(List<RouterAddress> configured, List<Member> members) {
         Set<String> others = new HashSet<>();
-        config.routers().stream().map(router -> router.client().toString()).forEach(others::add);
-        now.members().forEach(member -> others.add(member.clientAddress()));
+        configured.stream().map(router -> router.client().toString()).forEach(others::add);
+        members.forEach(member -> others.add(member.clientAddress()));
         others.remove(config.self().client().toString());
         others.removeIf(String::isEmpty);
         return others;
@@ -226,7 +227,7 @@ public final class RouterIdentityVerifier {
      * Evaluates another router's response.
      *
      * @param now this router's status when it sent the request
-     * @param others the number of other routers
+     * @param others the number of other voters
      * @return the reason to stop this router, if enough routers reject it
      */
     Optional<StartRefusedException> onResponse(
@@ -235,7 +236,7 @@ public final class RouterIdentityVerifier {
             votes.withdraw(address);
             return Optional.empty();
         }
-        if (response.getHasEntries() && !response.getMember()) {
+        if (votesNotMember(response)) {
             notMemberAt.add(address);
         } else {
             notMemberAt.remove(address);
@@ -250,6 +251,9 @@ public final class RouterIdentityVerifier {
                     address,
                     other.getRouterId() + " rejects this router: "
                             + refusal.get().getMessage());
+            if (other.getListener()) {
+                return refusal.filter(any -> !knowsMajority());
+            }
             return votes.refused(address, refusal.get(), others, leader || !knowsMajority());
         }
         votes.withdraw(address);
@@ -275,24 +279,32 @@ public final class RouterIdentityVerifier {
     }
 
     /**
-     * Returns true if a majority of the other routers last reported that this router is not a member. This also holds while it waits to be
+     * Returns true if a majority of the other voters last reported that this router is not a member. This also holds while it waits to be
      * added, so it is not sufficient to stop the router.
      */
     public boolean isUnknownToOthers() {
         return IdentityRejectionQuorum.isMajority(
-                notMemberAt.size(), config.routers().size() - 1);
+                notMemberAt.size(), otherVoters().size());
     }
 
     /** Returns true if this router and the routers that it has met, in this or an earlier run, form a majority. */
     private boolean knowsMajority() {
-        List<RouterAddress> others = config.routers().stream()
-                .filter(router -> !router.id().equals(config.routerId()))
-                .toList();
-        long known = others.stream()
+        long known = otherVoters().stream()
                 .filter(router ->
                         data.knownRaftIds().stream().map(RaftIds::routerId).anyMatch(router.id()::equals))
                 .count();
-        return IdentityRejectionQuorum.isMajority(known + 1, others.size() + 1);
+        return IdentityRejectionQuorum.isMajority(
+                known + (config.self().listener() ? 0 : 1), config.voters().size());
+    }
+
+    private List<RouterAddress> otherVoters() {
+        return config.voters().stream()
+                .filter(router -> !router.id().equals(config.routerId()))
+                .toList();
+    }
+
+    private static boolean votesNotMember(IntroduceResponse response) {
+        return !response.getSelf().getListener() && response.getHasEntries() && !response.getMember();
     }
 
     private boolean isOfThisCluster(IntroduceResponse response) {
@@ -362,6 +374,7 @@ public final class RouterIdentityVerifier {
                 .setIncarnation(owner.incarnation())
                 .setOrigin(owner.origin())
                 .setRaftId(owner.raftId())
+                .setListener(address.listener())
                 .setClientAddress(address.client().toString())
                 .setRaftAddress(address.raft().toString())
                 .build();

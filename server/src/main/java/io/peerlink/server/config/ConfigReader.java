@@ -44,7 +44,7 @@ final class ConfigReader {
     private static final Pattern BASE_URL = Pattern.compile("https?://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?/?");
     private static final Pattern WEBHOOK_ORIGIN = Pattern.compile("https://\\*|" + BASE_URL.pattern());
     private static final Pattern NUMBER = Pattern.compile("[0-9.\\s]+");
-    private static final List<String> ROUTER_KEYS = List.of("id", "client", "raft");
+    private static final List<String> ROUTER_KEYS = List.of("id", "client", "raft", "role");
     private static final List<String> TLS_FILES =
             List.of("tls.certificate", "tls.key", "tls.ca", "tls.raft.certificate", "tls.raft.key", "tls.raft.ca");
     private static final int KIB = 1024;
@@ -98,6 +98,7 @@ final class ConfigReader {
                 webhooks(),
                 backups(dataDir),
                 value("join-when-empty", key -> StrictValues.flag(config, key), false, "true or false"),
+                value("prefer-listeners", key -> StrictValues.flag(config, key), false, "true or false"),
                 duration("tick", Duration.ofMillis(100), Duration.ofMinutes(1)),
                 duration("shutdown.drain", Duration.ofMillis(100), Duration.ofMinutes(10)),
                 tls(),
@@ -308,8 +309,15 @@ final class ConfigReader {
                 if (!ID.matcher(id).matches()) {
                     problems.add(where + "id \"" + id + "\" must match " + ID.pattern());
                 }
+                String role = router.hasPath("role") ? router.getString("role") : "voter";
+                if (!role.equals("voter") && !role.equals("listener")) {
+                    problems.add(where + "the role of " + id + " must be voter or listener, not \"" + role + "\"");
+                }
                 RouterAddress address = new RouterAddress(
-                        id, hostPort(where, router.getString("client")), hostPort(where, router.getString("raft")));
+                        id,
+                        hostPort(where, router.getString("client")),
+                        hostPort(where, router.getString("raft")),
+                        role.equals("listener"));
                 for (String key : router.root().keySet()) {
                     if (!ROUTER_KEYS.contains(key)) {
                         problems.add(where + "unknown key " + key + "; the valid keys of a router are " + ROUTER_KEYS);
@@ -328,6 +336,15 @@ final class ConfigReader {
         }
         if (routers.isEmpty() && problems.isEmpty()) {
             problem("routers", "needs at least one router");
+        }
+        long listeners = routers.stream().filter(RouterAddress::listener).count();
+        if (listeners > 0 && listeners == routers.size()) {
+            problem("routers", "needs at least one voter, but every router has role = listener");
+        } else if (listeners > 0 && routers.size() > ServerConfig.ROUTERS_MAX) {
+            problem(
+                    "routers",
+                    "has " + routers.size() + " entries, but a cluster with listeners has at most "
+                            + ServerConfig.ROUTERS_MAX);
         }
         return routers;
     }

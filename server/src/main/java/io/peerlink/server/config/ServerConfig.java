@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param routers all routers, including this one, in configured order
  * @param bindHost the address to listen on; if empty, the host in this router's entry
  * @param joinWhenEmpty whether a router without data asks all others before it starts, and joins a running cluster
+ * @param preferListeners whether a voter redirects sessions while a listener accepts them
  * @param drain the longest time over which the router spreads the ends of its sessions
  * @param tls empty if TLS is disabled
  * @param insecure whether the router may listen beyond loopback without TLS
@@ -39,6 +40,7 @@ public record ServerConfig(
         Webhooks webhooks,
         Backups backups,
         boolean joinWhenEmpty,
+        boolean preferListeners,
         Duration tick,
         Duration drain,
         Optional<Tls> tls,
@@ -52,6 +54,9 @@ public record ServerConfig(
 
     /** The audit log's name for a caller that failed authentication. */
     public static final String UNAUTHENTICATED = "stranger";
+
+    /** The largest cluster with listeners. Each pair of routers keeps a link, and the leader sends the log to each. */
+    public static final int ROUTERS_MAX = 9;
 
     /** Reserved names that an operator cannot have. */
     static final List<String> NOT_OPERATORS = List.of(NO_OPERATOR, ROUTER_ITSELF, UNAUTHENTICATED);
@@ -121,8 +126,18 @@ public record ServerConfig(
         }
     }
 
-    /** One router of the cluster. */
-    public record RouterAddress(String id, HostPort client, HostPort raft) {}
+    /** Returns the configured routers that vote. */
+    public List<RouterAddress> voters() {
+        return routers.stream().filter(router -> !router.listener()).toList();
+    }
+
+    /** One router of the cluster. A listener stores the log and serves clients, but never votes or leads. */
+    public record RouterAddress(String id, HostPort client, HostPort raft, boolean listener) {
+        /** Creates a voter. */
+        public RouterAddress(String id, HostPort client, HostPort raft) {
+            this(id, client, raft, false);
+        }
+    }
 
     /** Returns true if the text is a valid router or cluster id. */
     public static boolean isRouterId(String text) {

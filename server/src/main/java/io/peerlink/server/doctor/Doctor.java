@@ -84,16 +84,18 @@ public final class Doctor {
     }
 
     private void cluster() {
-        int routers = config.routers().size();
-        String detail = routers + " routers, this one is " + config.routerId();
+        int routers = config.voters().size();
+        int listeners = config.routers().size() - routers;
+        String detail = routers + (listeners == 0 ? " routers" : " voters and " + listeners + " listeners")
+                + ", this one is " + config.routerId();
         if (routers % 2 == 0) {
             add(
                     Level.WARN,
                     "cluster",
                     detail,
-                    "use an odd number of routers; one fewer tolerates the same number of failures");
+                    "use an odd number of voters; one fewer tolerates the same number of failures");
         } else if (routers == 1) {
-            add(Level.WARN, "cluster", detail, "a single router tolerates no failures; three routers tolerate one");
+            add(Level.WARN, "cluster", detail, "a single voter tolerates no failures; three voters tolerate one");
         } else {
             findings.add(Finding.ok("cluster", detail));
         }

@@ -48,7 +48,10 @@ public final class ClusterEventLog implements Runnable {
         if (!now.members().equals(members)) {
             members = now.members();
             LOGGER.info(
-                    "the members are {}", members.stream().map(Member::raftId).collect(Collectors.joining(", ")));
+                    "the members are {}",
+                    members.stream()
+                            .map(member -> member.raftId() + (member.listener() ? " (listener)" : ""))
+                            .collect(Collectors.joining(", ")));
         }
         logLeader(now);
         logReachability(now);
@@ -59,7 +62,7 @@ public final class ClusterEventLog implements Runnable {
             if (++leaderlessPolls == LEADERLESS_POLLS) {
                 leaderTerm = -1;
                 LOGGER.warn(
-                        "no leader for {} s; check that a majority of the routers run and can reach each other",
+                        "no leader for {} s; check that a majority of the voters run and can reach each other",
                         LEADERLESS_POLLS * PERIOD_MS / 1_000);
             }
             return;

@@ -50,6 +50,10 @@ final class RaftMeters {
                 "Number of routers in the cluster",
                 now -> now.members().size());
         gauge(
+                "peerlink.raft.listeners",
+                "Number of routers in the cluster that never vote",
+                now -> now.members().size() - now.voters().size());
+        gauge(
                 "peerlink.raft.led",
                 "1 if this router knows a leader that appears to have a majority",
                 now -> now.hasLeader() ? 1 : 0);

@@ -31,6 +31,14 @@ public sealed interface MembershipOutcome {
         /** Another change is in progress, or the membership changed concurrently. */
         BUSY,
         /** The new router or the new leader is unreachable or does not catch up. */
-        NO_PROGRESS
+        NO_PROGRESS,
+        /** The target of a transfer is a listener. */
+        CANNOT_LEAD,
+        /** A voter would become a listener, or the reverse. */
+        ROLE_CHANGE,
+        /** No voter would remain. */
+        LAST_VOTER,
+        /** The cluster has as many routers as it may have. */
+        FULL
     }
 }

@@ -35,11 +35,17 @@ public record RouterStatus(
         return Math.max(0, knownCommitIndex - appliedIndex);
     }
 
+    /** Returns the members that count towards a majority. */
+    public List<Member> voters() {
+        return members.stream().filter(member -> !member.listener()).toList();
+    }
+
     public enum Role {
         LEADER,
         FOLLOWER,
         CANDIDATE,
-        STARTING
+        STARTING,
+        LISTENER
     }
 
     /**
@@ -47,10 +53,10 @@ public record RouterStatus(
      *
      * @param raftId see {@link io.peerlink.server.identity.RaftIds}
      */
-    public record Member(String id, String clientAddress, String raftAddress, String raftId) {
-        /** Creates a member whose Raft id is its router id. */
+    public record Member(String id, String clientAddress, String raftAddress, String raftId, boolean listener) {
+        /** Creates a voter whose Raft id is its router id. */
         public Member(String id, String clientAddress, String raftAddress) {
-            this(id, clientAddress, raftAddress, id);
+            this(id, clientAddress, raftAddress, id, false);
         }
     }
 }

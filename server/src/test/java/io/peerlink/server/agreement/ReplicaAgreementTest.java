@@ -25,8 +25,10 @@ final class ReplicaAgreementTest {
     private static final ByteString THEIRS = ByteString.copyFromUtf8("theirs");
 
     private static RouterStatus follower() {
-        List<Member> members =
-                Stream.of("n1", "n2", "n3").map(id -> new Member(id, id, id)).toList();
+        // The listeners share the wrong state, and must not outvote the two healthy voters.
+        List<Member> members = Stream.of("n1", "n2", "n3", "l1", "l2")
+                .map(id -> new Member(id, id, id, id, id.startsWith("l")))
+                .toList();
         return new RouterStatus(Role.FOLLOWER, 1, Optional.of("n2"), Optional.of("n2"), 9, 9, 0, 9, 0, members);
     }
 
@@ -42,7 +44,8 @@ final class ReplicaAgreementTest {
                 ReplicaAgreement agreement = new ReplicaAgreement(
                         sources,
                         batcher,
-                        (router, index) -> CompletableFuture.completedFuture(Optional.of(THEIRS)),
+                        (router, index) ->
+                                CompletableFuture.completedFuture(Optional.of(router.listener() ? OWN : THEIRS)),
                         (why, cause) -> reasons.add(why))) {
             agreement.onCompared(new StateCompared(7, THEIRS, Optional.of(OWN)));
             agreement.onCompared(new StateCompared(8, THEIRS, Optional.of(OWN)));

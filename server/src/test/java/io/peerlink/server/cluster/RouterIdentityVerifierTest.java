@@ -65,6 +65,19 @@ final class RouterIdentityVerifierTest {
     }
 
     @Test
+    void listenersDoNotOutvoteAHealthyRouter() {
+        verifyBothOthers();
+        assertThat(onResponse("l4", "acme", "another")).isEmpty();
+        assertThat(onResponse("l5", "acme", "another")).isEmpty();
+        assertThat(onResponse("n2", "acme", "another")).isEmpty();
+    }
+
+    @Test
+    void aListenerThatKnewItsOldDiskStopsAWipedRouter() {
+        assertThat(onResponse("l4", "acme", "another")).isPresent();
+    }
+
+    @Test
     void withdrawnRejectionDoesNotCount() {
         verifyBothOthers();
         assertThat(onResponse("n2", "acme", "another")).isEmpty();
@@ -138,6 +151,7 @@ final class RouterIdentityVerifierTest {
                         .setRouterId(id)
                         .setIncarnation("of-" + id)
                         .setOrigin("new")
+                        .setListener(id.startsWith("l"))
                         .setClientAddress("127.0.0.1:" + id.substring(1)))
                 .setKnownIncarnation(known)
                 .setMember(true)

@@ -13,9 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 @Isolated("reads what a logger writes that others use")
@@ -112,6 +116,23 @@ final class ConfigLoaderTest {
                 .anyMatch(problem -> problem.contains("n1 is given twice"))
                 .anyMatch(problem -> problem.contains("a:1 is given twice"))
                 .anyMatch(problem -> problem.contains("\"n9\" is not listed in routers"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0 | 2 | listener | needs at least one voter",
+                "3 | 7 | listener | has 10 entries",
+                "1 | 1 | learner | the role of n2 must be voter or listener"
+            })
+    void rejectsInvalidRoles(int voters, int others, String role, String problem) throws IOException {
+        Path file = write(IntStream.rangeClosed(1, voters + others)
+                .mapToObj(i -> "{ id = n%d, client = \"a:%d\", raft = \"b:%d\", role = %s }"
+                        .formatted(i, i, i, i > voters ? role : "voter"))
+                .collect(Collectors.joining(",", "peerlink.routers = [", "]")));
+
+        assertThat(problems(file, Map.of())).singleElement().asString().contains(problem);
     }
 
     @Test

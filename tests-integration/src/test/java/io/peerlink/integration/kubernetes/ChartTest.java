@@ -43,14 +43,16 @@ final class ChartTest {
                         "--show-only",
                         "templates/configmap.yaml",
                         "--set",
-                        "replicas=5,backups.existingClaim=nfs,backups.keep=3,config=retention.history = 30d")
+                        "replicas=5,listeners=2,preferListeners=true,backups.existingClaim=nfs,backups.keep=3,config=retention.history = 30d")
                 .assertStatus(0)
                 .output();
         Path file = Files.writeString(directory.resolve("router.conf"), yaml.substring(yaml.indexOf("peerlink {")));
 
         ServerConfig config = ConfigLoader.load(Optional.of(file), Map.of("PEERLINK_ROUTER_ID", "chat-peerlink-4"));
 
-        assertThat(config.routers()).hasSize(5);
+        assertThat(config.routers()).hasSize(7);
+        assertThat(config.voters()).hasSize(5);
+        assertThat(config.preferListeners()).isTrue();
         assertThat(config.self().raft())
                 .hasToString("chat-peerlink-4.chat-peerlink-routers.apps.svc.cluster.local:7411");
         assertThat(config.joinWhenEmpty()).isTrue();
@@ -61,6 +63,7 @@ final class ChartTest {
     @ParameterizedTest
     @CsvSource({
         "replicas=2,replicas",
+        "listeners=7,must not exceed 9",
         "tls.secretName=,set tls.secretName",
         "persistance.size=1Gi,persistance",
         "clusterId=Chat,clusterId"

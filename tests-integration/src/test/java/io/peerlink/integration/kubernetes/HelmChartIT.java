@@ -66,6 +66,8 @@ final class HelmChartIT {
         String dashboard = "monitoring.dashboard=" + Distribution.checkout().resolve("ops/grafana/peerlink.json");
         for (String values : List.of(
                 "replicas=3",
+                "listeners=2",
+                "listeners=2,preferListeners=true,listenerMemory=4Gi",
                 "replicas=5,antiAffinity.mode=preferred,service.type=LoadBalancer,backups.existingClaim=nfs")) {
             String yaml = Chart.run(directory, "template", "--set", values, "--set-file", dashboard)
                     .assertStatus(0)

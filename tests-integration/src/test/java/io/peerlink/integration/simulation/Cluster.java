@@ -101,6 +101,7 @@ final class Cluster {
                     ConfigLoader.load(Optional.empty(), Map.of()).webhooks(),
                     ConfigLoader.load(Optional.empty(), Map.of()).backups(),
                     false,
+                    false,
                     tick,
                     Duration.ofSeconds(30),
                     Optional.empty(),

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +66,7 @@ public final class TestCluster
     private @Nullable Thread onExit;
     private Map<String, String> environment = Map.of();
     private Optional<Identity> operator = Optional.empty();
+    private int listeners;
     private boolean failed;
     private boolean manuallyStarted;
     private boolean tls;
@@ -97,6 +97,12 @@ public final class TestCluster
     /** Sets the routers' environment variables. */
     public TestCluster in(Map<String, String> variables) {
         environment = Map.copyOf(variables);
+        return this;
+    }
+
+    /** Adds founding listeners after the voters. */
+    public TestCluster withListeners(int count) {
+        listeners = count;
         return this;
     }
 
@@ -139,7 +145,7 @@ public final class TestCluster
             certificates = made;
         }
         RouterPlacement place = new RouterPlacement(RouterPlacement.LOOPBACK.host(), List.of(), environment);
-        prepared = LocalCluster.prepare(Distribution.home(), directory, Collections.nCopies(size, place), whole)
+        prepared = LocalCluster.prepare(Distribution.home(), directory, place.times(size, listeners), whole)
                 .trusting(trust());
         operator.ifPresent(prepared::operatedBy);
         if (web) {
@@ -255,7 +261,7 @@ public final class TestCluster
     public LocalRouter follower() {
         LocalRouter leader = leader();
         return routers().stream()
-                .filter(router -> !router.id().equals(leader.id()) && router.isRunning())
+                .filter(router -> !router.id().equals(leader.id()) && router.isRunning() && !router.isListener())
                 .findFirst()
                 .orElseThrow();
     }
@@ -286,6 +292,11 @@ public final class TestCluster
     /** Configures an additional router without starting it. */
     public LocalRouter prepareRouter(String id) {
         return cluster().prepareRouter(id);
+    }
+
+    /** Configures an additional listener without starting it. */
+    public LocalRouter prepareListener(String id) {
+        return cluster().prepareRouter(id, RouterPlacement.LOOPBACK.asListener(true));
     }
 
     /** Configures a replacement at the addresses of a stopped router, without starting it. */

@@ -110,7 +110,8 @@ final class Run implements AutoCloseable {
             rules.addAll(planted(plan, Plant.Place.ROUTER));
             rules.addAll(i == 0 ? planted(plan, Plant.Place.ONE_ROUTER) : List.of());
             options.addAll(Rules.jvmOption(rules));
-            places.add(ground.place(i, Map.of("PEERLINK_JAVA_OPTS", String.join(" ", options))));
+            places.add(ground.place(i, Map.of("PEERLINK_JAVA_OPTS", String.join(" ", options)))
+                    .asListener(i >= plan.routers() - plan.listeners()));
         }
         return places;
     }

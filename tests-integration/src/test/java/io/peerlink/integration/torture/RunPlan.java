@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param directory the run's output directory
  * @param time how long faults are injected
  * @param seed determines the actions and faults
- * @param routers the number of routers
+ * @param routers the number of routers, including the listeners
+ * @param listeners how many of them never vote
  * @param cast the numbers of clients, peers and groups
  * @param paceMs a peer's pause between two requests
  * @param history the routers' {@code retention.history}, if the run should trim messages
@@ -28,6 +29,7 @@ record RunPlan(
         Duration time,
         long seed,
         int routers,
+        int listeners,
         ClientSettings.Cast cast,
         int paceMs,
         Optional<Duration> history,
@@ -45,6 +47,7 @@ record RunPlan(
                 Duration.ofMinutes(1),
                 seed,
                 3,
+                0,
                 new ClientSettings.Cast(3, 4, 3, true),
                 20,
                 Optional.empty(),
@@ -60,6 +63,7 @@ record RunPlan(
                 time,
                 seed,
                 bug.routers(),
+                0,
                 new ClientSettings.Cast(bug.needsQueue() ? 2 : 1, 4, 3, bug.needsQueue()),
                 10,
                 bug.history(),
@@ -88,7 +92,8 @@ record RunPlan(
 
     /** Returns the command that repeats this run. */
     String replayCommand() {
-        return "tests-integration/torture --seconds " + time.toSeconds() + " --seed " + seed + " --nodes " + routers
+        return "tests-integration/torture --seconds " + time.toSeconds() + " --seed " + seed + " --nodes "
+                + (routers - listeners) + (listeners > 0 ? " --listeners " + listeners : "")
                 + " --clients " + cast.clients() + " --peers " + cast.peersPerClient() + " --groups " + cast.groups()
                 + " --pace-ms " + paceMs
                 + history.map(kept -> " --history-seconds " + kept.toSeconds()).orElse("")

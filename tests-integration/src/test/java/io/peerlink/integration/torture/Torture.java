@@ -33,8 +33,11 @@ public final class Torture implements Callable<Integer> {
     @Option(names = "--seed", description = "decides what happens; chosen and printed if not given")
     private long seed = System.nanoTime() & 0xffffff;
 
-    @Option(names = "--nodes", description = "routers: 1, 3 or 5 (default 3, or what the plant needs)")
+    @Option(names = "--nodes", description = "voters: 1, 3 or 5 (default 3, or what the plant needs)")
     private @Nullable Integer nodes;
+
+    @Option(names = "--listeners", description = "further routers that never vote (default 0)")
+    private int listeners;
 
     @Option(names = "--clients", description = "client processes (default 3; 1 or 2 with a plant)")
     private @Nullable Integer clients;
@@ -135,7 +138,8 @@ public final class Torture implements Callable<Integer> {
                         ? Duration.ofSeconds(seconds)
                         : minutes != null ? Duration.ofMinutes(minutes) : usual.time(),
                 seed,
-                nodes != null ? nodes : usual.routers(),
+                (nodes != null ? nodes : usual.routers()) + listeners,
+                listeners,
                 new ClientSettings.Cast(
                         clients != null ? clients : cast.clients(),
                         peers != null ? peers : cast.peersPerClient(),

@@ -94,6 +94,7 @@ final class TortureIT {
                 time,
                 seed,
                 minute.routers(),
+                0,
                 minute.cast(),
                 PACE_MS,
                 history,

@@ -9,6 +9,8 @@ import io.peerlink.client.admin.RouterInfo.RouterAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +34,8 @@ final class ClusterMembersCommand implements Callable<Integer> {
     }
 
     private static Table table(List<RouterAddress> members, String leaderId) {
-        return new Table(
+        return withRoles(
+                members,
                 List.of("router", "client", "raft", "leads"),
                 members.stream()
                         .map(member -> List.<Object>of(
@@ -46,11 +49,28 @@ final class ClusterMembersCommand implements Callable<Integer> {
     /** Prints the members after a membership change. */
     static void print(CommonOptions options, List<RouterAddress> members) {
         options.printer()
-                .print(new Table(
+                .print(withRoles(
+                        members,
                         List.of("router", "client", "raft"),
                         members.stream()
                                 .map(member -> List.<Object>of(
                                         member.routerId(), member.clientAddress(), member.raftAddress()))
                                 .toList()));
+    }
+
+    /** Adds a last column only if the cluster has listeners, so that scripts for other clusters read the same lines. */
+    private static Table withRoles(List<RouterAddress> members, List<String> columns, List<List<Object>> rows) {
+        if (members.stream().noneMatch(RouterAddress::listener)) {
+            return new Table(columns, rows);
+        }
+        return new Table(
+                append(columns, "role"),
+                IntStream.range(0, rows.size())
+                        .mapToObj(i -> append(rows.get(i), members.get(i).listener() ? "listener" : "voter"))
+                        .toList());
+    }
+
+    private static <T> List<T> append(List<T> list, T last) {
+        return Stream.concat(list.stream(), Stream.of(last)).toList();
     }
 }

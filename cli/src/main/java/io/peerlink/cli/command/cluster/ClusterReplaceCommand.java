@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
             "  peerlink cluster replace n2%n",
             "To use another id or other addresses, start the new router with --join, and name it:%n",
             "  peerlink cluster replace n2 n4 --client HOST:PORT --raft HOST:PORT%n",
-            "The command returns when the new router has caught up and become a voter, and prints the members."
+            "A voter replaces a voter, and a listener a listener.",
+            "The command returns when the new router has caught up and become a member, and prints the members."
         })
 final class ClusterReplaceCommand implements Callable<Integer> {
     @Spec

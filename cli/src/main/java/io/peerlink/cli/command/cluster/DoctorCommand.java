@@ -108,7 +108,7 @@ public final class DoctorCommand implements Callable<Integer> {
                         "leader",
                         Table.NOT_KNOWN,
                         "no router is the leader",
-                        "a majority of routers must be running and connected; see their logs"));
+                        "a majority of the voters must be running and connected; see their logs"));
         Set<String> clusters = new HashSet<>();
         Set<String> versions = new HashSet<>();
         for (ScanResult result : results) {
@@ -132,8 +132,29 @@ public final class DoctorCommand implements Callable<Integer> {
             disk(router);
             clock(cluster, result.route(), router.routerId());
         }
+        leader.ifPresent(leading -> voters(leading.routers(), results));
         same("cluster", clusters, FAIL, "--servers must name routers of one cluster");
         same("version", versions, WARN, "expected during an upgrade; upgrade the remaining routers");
+    }
+
+    /** Listeners make a cluster look more redundant than it is, so this check counts the voters. */
+    private void voters(List<RouterInfo.RouterAddress> members, List<ScanResult> results) {
+        List<String> voters = members.stream()
+                .filter(member -> !member.listener())
+                .map(RouterInfo.RouterAddress::routerId)
+                .toList();
+        if (voters.size() < members.size()) {
+            long up = results.stream()
+                    .filter(result -> result.info().isPresent() && voters.contains(result.routerId()))
+                    .count();
+            boolean redundant = 2 * (up - 1) > voters.size();
+            add(
+                    redundant ? OK : WARN,
+                    "voters",
+                    "all",
+                    up + " of " + voters.size() + " voters answer",
+                    redundant ? "" : "one more failed voter stops the cluster, because listeners do not vote");
+        }
     }
 
     private void same(String check, Set<String> values, String level, String advice) {

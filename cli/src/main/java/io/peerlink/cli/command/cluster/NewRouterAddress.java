@@ -15,7 +15,7 @@ final class NewRouterAddress {
     @Option(names = "--raft", required = true, paramLabel = "HOST:PORT", description = "the new router's Raft address")
     private String raft = "";
 
-    RouterAddress of(String routerId) {
-        return new RouterAddress(routerId, client, raft);
+    RouterAddress of(String routerId, boolean listener) {
+        return new RouterAddress(routerId, client, raft, listener);
     }
 }

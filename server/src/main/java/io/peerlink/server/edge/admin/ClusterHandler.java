@@ -152,6 +152,7 @@ public final class ClusterHandler {
                 .setRouterId(member.id())
                 .setClientAddress(member.clientAddress())
                 .setRaftAddress(member.raftAddress())
+                .setListener(member.listener())
                 .build();
     }
 
@@ -181,6 +182,7 @@ public final class ClusterHandler {
             case LEADER -> RouterRole.LEADER;
             case FOLLOWER -> RouterRole.FOLLOWER;
             case CANDIDATE -> RouterRole.CANDIDATE;
+            case LISTENER -> RouterRole.LISTENER;
             case STARTING -> RouterRole.STARTING;
         };
     }

@@ -46,7 +46,7 @@ final class MembershipAdministration {
     CompletableFuture<ChangeMembersResponse> change(ChangeMembersRequest request) {
         LOGGER.info("membership change requested: {}", request.getChangeCase());
         CompletableFuture<MembershipOutcome> change = switch (request.getChangeCase()) {
-            case ADD -> admit(request.getAdd(), MembershipChange.Add::new);
+            case ADD -> admit(request.getAdd(), router -> addition(request.getAdd(), router));
             case REPLACE ->
                 admit(
                         replacement(request.getReplace()),
@@ -63,6 +63,17 @@ final class MembershipAdministration {
             cluster.status().get().members().forEach(member -> members.addRouters(ClusterHandler.address(member)));
             return members.build();
         });
+    }
+
+    /** The request must name the role, so that a line missing from a listener's file cannot enlarge the quorum. */
+    private static MembershipChange addition(RouterAddress requested, Member router) {
+        if (requested.getListener() != router.listener()) {
+            throw new RouterException(
+                    ErrorCode.BAD_ROUTER,
+                    router.id() + " is configured as a " + (router.listener() ? "listener" : "voter"),
+                    "a listener needs both role = listener in its entry of routers and: peerlink cluster add --listener");
+        }
+        return new MembershipChange.Add(router);
     }
 
     private RouterAddress replacement(Replacement request) {
@@ -98,7 +109,8 @@ final class MembershipAdministration {
                                             router.getRouterId(),
                                             router.getClientAddress(),
                                             router.getRaftAddress(),
-                                            RouterIdentityVerifier.raftId(answer.getSelf()))));
+                                            RouterIdentityVerifier.raftId(answer.getSelf()),
+                                            answer.getSelf().getListener())));
                         },
                         work);
     }
@@ -152,6 +164,10 @@ final class MembershipAdministration {
     }
 
     private void checkFormat(RouterAddress router, IntroduceResponse answer) {
+        if (answer.getSelf().getListener()) {
+            // An older leader would purge and raise the format without the listener.
+            UnaryAdmission.requireFormat(format, Formats.VERSION_0_4);
+        }
         int supported = RouterIdentityVerifier.supportedFormat(answer);
         int required = format.requiredToJoin();
         if (supported < required) {

@@ -305,6 +305,14 @@ public final class ErrorMapper {
                 error(ErrorCode.UNKNOWN_ROUTER, detail, "list the routers with: peerlink cluster members");
             case ROUTER_EXISTS -> error(ErrorCode.ROUTER_EXISTS, detail, "choose another id and other addresses");
             case NO_MAJORITY -> error(ErrorCode.CHANGE_REFUSED, detail, "start or replace an unavailable router first");
+            case CANNOT_LEAD -> error(ErrorCode.CHANGE_REFUSED, detail, "name a voter, or no router");
+            case ROLE_CHANGE ->
+                error(
+                        ErrorCode.CHANGE_REFUSED,
+                        detail,
+                        "to change a role, remove the router and add it again with an empty data directory");
+            case FULL -> error(ErrorCode.CHANGE_REFUSED, detail, "remove a router first");
+            case LAST_VOTER -> error(ErrorCode.CHANGE_REFUSED, detail, "add another voter first");
             case BUSY -> error(ErrorCode.CHANGE_REFUSED, detail, "try again in a moment");
             case NO_PROGRESS ->
                 error(

@@ -117,6 +117,15 @@ public final class PeerStream implements SessionListener {
             return;
         }
 
+        Optional<String> listener = context.placement().nextListener();
+        if (listener.isPresent()) {
+            // Every released client follows this code to another router.
+            end(ErrorMapper.notLeader(listener).toBuilder()
+                    .setMessage("this router is a voter, and leaves sessions to the listeners (prefer-listeners)")
+                    .setHint("connect to a listener")
+                    .build());
+            return;
+        }
         lostLeader = hello.getLostLeader();
         agent = AgentLog.sanitize(hello.getAgent());
         LeaderGate gate = context.leadership();

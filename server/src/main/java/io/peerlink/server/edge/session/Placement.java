@@ -1,12 +1,17 @@
 package io.peerlink.server.edge.session;
 
 import io.peerlink.protocol.v1.Hello;
+import io.peerlink.relay.v1.LinkStatus;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Steers the clients that greet several routers and attach to the first that challenges them. A router that is not preferred delays its
  * challenge. A small cluster prefers the leader, which saves its clients a round trip. A large one prefers routers with few sessions.
- * Thread-safe.
+ * A voter with {@code prefer-listeners} redirects sessions while a listener accepts them. Thread-safe.
  */
 public final class Placement {
     /** It exceeds the 250 ms for which the Java SDK tries only some of its addresses. */
@@ -19,12 +24,42 @@ public final class Placement {
     private volatile boolean overloaded;
     private volatile boolean alone = true;
 
-    /** @param others the sessions on each other router that accepts more */
-    public void update(int own, List<Integer> others) {
-        long total = own + others.stream().mapToLong(Integer::longValue).sum();
-        alone = others.isEmpty();
+    private volatile boolean leaderRedirects;
+    private volatile List<String> redirectTargets = List.of();
+    private final AtomicInteger redirects = new AtomicInteger();
+
+    public void update(LinkStatus own, List<LinkStatus> others) {
+        List<LinkStatus> accepting =
+                others.stream().filter(LinkStatus::getAcceptsSessions).toList();
+        List<String> listeners = Stream.concat(
+                        Stream.of(own).filter(LinkStatus::getAcceptsSessions), accepting.stream())
+                .map(LinkStatus::getListenerAddress)
+                .filter(address -> !address.isEmpty())
+                .sorted()
+                .toList();
+        Predicate<LinkStatus> redirecting = router -> router.getPrefersListeners() && !listeners.isEmpty();
+        List<LinkStatus> sharing =
+                accepting.stream().filter(redirecting.negate()).toList();
+        long total = own.getSessions()
+                + sharing.stream().mapToLong(LinkStatus::getSessions).sum();
+        alone = accepting.isEmpty();
         crowded = total >= CROWD_SESSIONS;
-        overloaded = crowded && own > SHARE_MAX * total / (others.size() + 1);
+        overloaded = crowded && own.getSessions() > SHARE_MAX * total / (sharing.size() + 1);
+        leaderRedirects = accepting.stream().filter(redirecting).anyMatch(router -> router.getLeadingTerm() > 0);
+        redirectTargets = redirecting.test(own) ? listeners : List.of();
+    }
+
+    /** Returns true if this router leaves all sessions to the listeners. */
+    boolean redirects() {
+        return !redirectTargets.isEmpty();
+    }
+
+    /** Returns the client address of each listener in turn, or empty if this router takes sessions itself. */
+    Optional<String> nextListener() {
+        List<String> targets = redirectTargets;
+        return targets.isEmpty()
+                ? Optional.empty()
+                : Optional.of(targets.get(Math.floorMod(redirects.getAndIncrement(), targets.size())));
     }
 
     /** Returns true if sessions should spread over all routers. */
@@ -44,6 +79,6 @@ public final class Placement {
         // A client that lost another router is waiting with its messages.
         boolean displaced =
                 !hello.getLostLeader().isEmpty() && !hello.getLostLeader().equals(ownAddress);
-        return !displaced && (crowded ? overloaded : !leading);
+        return !displaced && (crowded ? overloaded : !leading && !leaderRedirects);
     }
 }

@@ -58,7 +58,7 @@ public final class SessionDrain {
         return accepted;
     }
 
-    /** Ends the next portion if this router stops, is stale or sheds sessions. */
+    /** Ends the next portion if this router stops, is stale, sheds sessions or leaves them to the listeners. */
     public void step(boolean stale) {
         if (leadership.isStopping()) {
             if (sendAway("the router is shutting down") < perStep || placement.isAlone()) {
@@ -68,6 +68,10 @@ public final class SessionDrain {
             requested.set(0);
             toShed = 0;
             sendAway("this router cannot confirm that its state is current");
+        } else if (placement.redirects() && sessions.size() > 0) {
+            perStep = Math.max(perStep, portionOf(sessions.size()));
+            sessions.goAway(
+                    Math.min(perStep, sessions.size()), "a listener accepts sessions again", placement.nextListener());
         } else {
             perStep = 0;
             shedPortion();

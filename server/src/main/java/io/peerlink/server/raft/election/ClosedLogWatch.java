@@ -3,6 +3,7 @@ package io.peerlink.server.raft.election;
 import io.peerlink.server.raft.FatalFault;
 import io.peerlink.server.raft.Halt;
 import io.peerlink.server.raft.LogUnavailableException;
+import io.peerlink.server.raft.transport.RaftMembers;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -58,7 +59,7 @@ public final class ClosedLogWatch implements Runnable {
      * A router that was down during the change receives none, and Ratis shuts it down only when it requests votes.
      */
     private boolean isRemoved(RaftServer.Division closed) {
-        return closed.getRaftConf().getCurrentPeers().stream()
+        return RaftMembers.current(closed.getRaftConf()).stream()
                         .noneMatch(peer -> peer.getId().equals(self))
                 || unknownToOthers.getAsBoolean();
     }

@@ -1,5 +1,6 @@
 package io.peerlink.server.raft.election;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -18,6 +19,10 @@ public final class LeaderContactTracker {
     /** Returns the {@link System#nanoTime} of the last reply to a leader. */
     long lastContactNanos() {
         return lastContactNanos.get();
+    }
+
+    public boolean isSilentFor(Duration time) {
+        return System.nanoTime() - lastContactNanos() > time.toNanos();
     }
 
     /** Records a reply to another router, and returns it unchanged. */

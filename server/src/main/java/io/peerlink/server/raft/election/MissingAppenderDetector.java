@@ -45,7 +45,7 @@ public final class MissingAppenderDetector implements Runnable {
     private static Set<RaftPeerId> withoutAppender(RaftServer.Division leader) {
         Set<RaftPeerId> served = RaftMembers.responsive(leader, Long.MAX_VALUE);
         served.add(leader.getId());
-        return leader.getRaftConf().getCurrentPeers().stream()
+        return RaftMembers.current(leader.getRaftConf()).stream()
                 .map(RaftPeer::getId)
                 .filter(id -> !served.contains(id))
                 .collect(Collectors.toSet());

@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the connections between voters usable for the next election.
+ * Keeps a voter's connections usable: to the other voters for the next election, and to the listeners in case it wins.
  *
  * <p>After a long outage, gRPC backs off for up to two minutes before it reconnects, and TCP may take as long to notice
- * a connection that broke silently. This class sends a cheap read index request to each voter that is not otherwise in
+ * a connection that broke silently. This class sends a cheap read index request to each router that is not otherwise in
  * contact, and replaces the connection of one that does not reply. It runs on the caller's thread, which may block for
  * some seconds while an old connection closes.
  */
@@ -38,7 +38,7 @@ final class VoterConnectionKeepalive {
     private final RaftServer server;
     private final LongSupplier nanos;
     private final ClientId clientId = ClientId.randomId();
-    /** The voters that did not answer the last probe. */
+    /** The routers that did not answer the last probe. */
     private final Set<RaftPeerId> unreachable = ConcurrentHashMap.newKeySet();
 
     private long lastNanos;
@@ -50,7 +50,7 @@ final class VoterConnectionKeepalive {
     }
 
     /**
-     * Probes the other voters, unless the last probe was recent.
+     * Probes the other routers, unless the last probe was recent.
      *
      * @param leader the leader that this router follows, which needs no probe; null if there is none or this router is the leader
      */
@@ -63,7 +63,7 @@ final class VoterConnectionKeepalive {
         lastNanos = now;
         Set<RaftPeerId> responsive = RaftMembers.responsive(division, SILENT_MS);
         unreachable.removeAll(responsive);
-        for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
+        for (RaftPeer peer : RaftMembers.current(division.getRaftConf())) {
             if (!peer.getId().equals(leader)
                     && !peer.getId().equals(server.getId())
                     && !responsive.contains(peer.getId())) {
@@ -72,14 +72,14 @@ final class VoterConnectionKeepalive {
         }
     }
 
-    private void probe(RaftServer.Division division, RaftPeer voter) {
-        if (unreachable.remove(voter.getId())) {
+    private void probe(RaftServer.Division division, RaftPeer router) {
+        if (unreachable.remove(router.getId())) {
             // Replace the channel. A failed channel backs off exponentially, whereas a new one connects immediately.
-            server.getServerRpc().handleException(voter.getId(), new IOException("not reached"), true);
+            server.getServerRpc().handleException(router.getId(), new IOException("not reached"), true);
         }
         RaftRpcRequestProto envelope = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(server.getId().toByteString())
-                .setReplyId(voter.getId().toByteString())
+                .setReplyId(router.getId().toByteString())
                 .setRaftGroupId(
                         ProtoUtils.toRaftGroupIdProtoBuilder(division.getGroup().getGroupId()))
                 .build();
@@ -89,24 +89,24 @@ final class VoterConnectionKeepalive {
                     .readIndexAsync(ReadIndexRequestProto.newBuilder()
                             .setServerRequest(envelope)
                             .setClientRequest(
-                                    ClientProtoUtils.toRaftClientRequestProto(probeRequest(division, voter), false))
+                                    ClientProtoUtils.toRaftClientRequestProto(probeRequest(division, router), false))
                             .build())
                     .whenComplete((reply, failure) -> {
-                        // A running voter always replies. An error may come from whatever has its old address.
+                        // A running router always replies. An error may come from whatever has its old address.
                         if (failure != null) {
-                            unreachable.add(voter.getId());
+                            unreachable.add(router.getId());
                         }
                     });
         } catch (IOException e) {
-            LOGGER.debug("failed to probe {}", voter.getId(), e);
+            LOGGER.debug("failed to probe {}", router.getId(), e);
         }
     }
 
-    /** Builds a valid read request, because the voter parses it if it is the leader. */
-    private RaftClientRequest probeRequest(RaftServer.Division division, RaftPeer voter) {
+    /** Builds a valid read request, because the router parses it if it is the leader. */
+    private RaftClientRequest probeRequest(RaftServer.Division division, RaftPeer router) {
         return RaftClientRequest.newBuilder()
                 .setClientId(clientId)
-                .setServerId(voter.getId())
+                .setServerId(router.getId())
                 .setGroupId(division.getGroup().getGroupId())
                 .setMessage(Message.EMPTY)
                 .setType(RaftClientRequest.readRequestType())

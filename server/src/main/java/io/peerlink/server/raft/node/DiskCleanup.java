@@ -9,6 +9,7 @@ import io.peerlink.server.raft.storage.LogRetention.Segment;
 import io.peerlink.server.raft.storage.PurgedSegments;
 import io.peerlink.server.raft.storage.StoredData;
 import io.peerlink.server.raft.storage.StoredLog;
+import io.peerlink.server.raft.transport.RaftMembers;
 import io.peerlink.statemachine.snapshot.Checkpoint;
 import java.io.File;
 import java.nio.file.Path;
@@ -181,7 +182,7 @@ final class DiskCleanup {
                         info -> RaftPeerId.valueOf(info.getServer().getId()),
                         CommitInfoProto::getCommitIndex,
                         Math::max));
-        return member.getRaftConf().getAllPeers().stream()
+        return RaftMembers.all(member.getRaftConf()).stream()
                 .mapToLong(peer -> commits.getOrDefault(peer.getId(), 0L))
                 .min()
                 .orElse(0);

@@ -12,7 +12,6 @@ import io.peerlink.server.raft.transport.RaftMembers;
 import io.peerlink.server.raft.transport.RouterAddresses;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +37,7 @@ import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.JoiningListener;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +102,11 @@ public final class Membership {
         if (!division().getInfo().isLeader()) {
             return done(notLeader());
         }
-        List<RaftPeer> current = List.copyOf(division().getRaftConf().getCurrentPeers());
+        List<RaftPeer> current = RaftMembers.current(division().getRaftConf());
+        Optional<MembershipOutcome> forbidden = ListenerRules.check(current, change);
+        if (forbidden.isPresent()) {
+            return done(forbidden.get());
+        }
         if (change instanceof MembershipChange.Add add) {
             Member router = add.router();
             if (current.stream().anyMatch(peer -> addresses.isSame(peer, router))) {
@@ -146,34 +150,38 @@ public final class Membership {
         }
         List<RaftPeer> next =
                 joining.isPresent() && !alreadyJoined ? RaftMembers.with(staying, joining.get()) : staying;
+        List<RaftPeer> voters = RaftMembers.voters(next);
         // The new router needs no check, because Ratis starts the change only after it has caught up.
-        return awaitMajority(staying, next.size(), System.nanoTime()).thenCompose(majority -> {
-            if (!majority) {
-                return done(new MembershipOutcome.Refused(
-                        Reason.NO_MAJORITY, "no majority of " + RaftMembers.names(next) + " is reachable"));
-            }
-            if (leaving.equals(ownId())) {
-                // A leader that removes itself would stop during its clients' sends. Transfer leadership and let the
-                // successor remove it.
-                return transfer(Optional.empty())
-                        .thenApply(outcome -> outcome instanceof MembershipOutcome.Done ? notLeader() : outcome);
-            }
-            // In Ratis 3.3.0, a leader elected during a change uses only the new members (StartupLogEntry). That is
-            // safe only if one router
-            // changes at a time or the leaving router is dead.
-            return joining.isPresent()
-                            && !alreadyJoined
-                            && reachable(missedBeatsMs).contains(leavingId)
-                    ? inTwoSteps(current, RaftMembers.with(current, joining.get()), next)
-                    : set(current, next);
-        });
+        return awaitMajority(RaftMembers.voters(staying), voters.size(), System.nanoTime())
+                .thenCompose(majority -> {
+                    if (!majority) {
+                        return done(new MembershipOutcome.Refused(
+                                Reason.NO_MAJORITY, "no majority of " + RaftMembers.names(voters) + " is reachable"));
+                    }
+                    if (leaving.equals(ownId())) {
+                        // A leader that removes itself would stop during its clients' sends. Transfer leadership and
+                        // let the
+                        // successor remove it.
+                        return transfer(Optional.empty())
+                                .thenApply(
+                                        outcome -> outcome instanceof MembershipOutcome.Done ? notLeader() : outcome);
+                    }
+                    // In Ratis 3.3.0, a leader elected during a change uses only the new members (StartupLogEntry).
+                    // That is
+                    // safe only if one router
+                    // changes at a time or the leaving router is dead.
+                    return joining.isPresent()
+                                    && !alreadyJoined
+                                    && reachable(missedBeatsMs).contains(leavingId)
+                            ? inTwoSteps(current, RaftMembers.with(current, joining.get()), next)
+                            : set(current, next);
+                });
     }
 
     private CompletableFuture<MembershipOutcome> inTwoSteps(
             List<RaftPeer> current, List<RaftPeer> between, List<RaftPeer> next) {
         return set(current, between)
-                // Continue on another thread, because Ratis' thread would deadlock.
-                .thenComposeAsync(first -> first instanceof MembershipOutcome.Done ? set(between, next) : done(first));
+                .thenCompose(first -> first instanceof MembershipOutcome.Done ? set(between, next) : done(first));
     }
 
     /**
@@ -211,15 +219,19 @@ public final class Membership {
                                 + " and " + addresses.raft(peer)));
     }
 
+    /** Completes on another thread than Ratis', on which a second change would deadlock. */
     private CompletableFuture<MembershipOutcome> set(List<RaftPeer> current, List<RaftPeer> next) {
         SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
-                .setServersInCurrentConf(current)
-                .setServersInNewConf(next)
+                .setServersInCurrentConf(RaftMembers.voters(current))
+                .setListenersInCurrentConf(RaftMembers.listeners(current))
+                .setServersInNewConf(RaftMembers.voters(next))
+                .setListenersInNewConf(RaftMembers.listeners(next))
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                 .build();
         SetConfigurationRequest request =
                 new SetConfigurationRequest(clientId, server.getId(), groupId, callIds.incrementAndGet(), arguments);
-        return invoke(() -> server.setConfigurationAsync(request), ownId());
+        return invoke(() -> server.setConfigurationAsync(request), ownId())
+                .whenCompleteAsync((outcome, failure) -> JoiningListener.finishJoin(division()));
     }
 
     /**
@@ -236,7 +248,11 @@ public final class Membership {
         if (!division().getInfo().isLeader()) {
             return done(notLeader());
         }
-        Collection<RaftPeer> current = division().getRaftConf().getCurrentPeers();
+        List<RaftPeer> current = RaftMembers.current(division().getRaftConf());
+        if (to.isPresent() && RaftMembers.listeners(current).stream().anyMatch(RaftMembers.hasId(to.get()))) {
+            return done(new MembershipOutcome.Refused(
+                    Reason.CANNOT_LEAD, to.get() + " is a listener, and only a voter can lead"));
+        }
         Optional<RaftPeerId> target = to.isPresent()
                 ? current.stream()
                         .filter(RaftMembers.hasId(to.get()))

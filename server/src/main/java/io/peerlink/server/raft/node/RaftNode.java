@@ -52,7 +52,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -64,6 +63,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ApplyThread;
 import org.apache.ratis.server.impl.EarlyElection;
+import org.apache.ratis.server.impl.JoiningListener;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ProtoUtils;
@@ -97,6 +97,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     private final TunnelService tunnelService = new TunnelService();
     private final TunnelClient tunnelClient;
     private final Duration electionTimeoutMax;
+    private final boolean isListener;
     private final LeaderContactTracker leaderContact = new LeaderContactTracker();
     private final LeadershipProof proof = new LeadershipProof(this::isMajority, System::nanoTime);
     private final CatchUpTracker catchUp;
@@ -136,6 +137,7 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
         // A joining router gets its configuration from the leader that adds it. With its own configuration, it would
         // vote.
         this.group = data.owner().joined() ? RaftGroup.valueOf(configured.getGroupId()) : configured;
+        this.isListener = config.self().listener();
         this.catchUp = new CatchUpTracker(group.getGroupId());
         this.addresses = new RouterAddresses(config.routers());
         this.stored = StoredData.of(config);
@@ -201,6 +203,12 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
             throw e;
         }
         RaftServer.Division division = server.getDivision(group.getGroupId());
+        RoleCheck role = new RoleCheck(division, isListener, halt);
+        role.verify();
+        if (isListener) {
+            JoiningListener.assumeRole(division);
+        }
+        everySecond(role);
         submitter = new RaftSubmitter(
                 (RaftClientAsynchronousProtocol) division,
                 server.getId(),
@@ -219,8 +227,10 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
                 () -> ApplyThread.wakeIfBehind(division), FAST_CHECK_MS, FAST_CHECK_MS, TimeUnit.MILLISECONDS);
         watch.execute(RaftNode::warmUp);
         checkpoints.start();
-        leaderWatch = new LeaderWatch(
-                this::division, addresses, leaderContact, electionTimeoutMax, stateMachine::flushApplyBatch);
+        if (!isListener) {
+            leaderWatch = new LeaderWatch(
+                    this::division, addresses, leaderContact, electionTimeoutMax, stateMachine::flushApplyBatch);
+        }
     }
 
     private void everySecond(Runnable periodic) {
@@ -403,16 +413,12 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
                 RaftMembers.routerId(peer.getId()),
                 addresses.client(peer),
                 addresses.raft(peer),
-                peer.getId().toString());
+                peer.getId().toString(),
+                RaftMembers.isListener(peer));
     }
 
-    /** Returns one peer for each router id. During a replacement under the same id, that is the successor. */
     private static List<RaftPeer> peers(RaftServer.Division division) {
-        RaftConfiguration routers = division.getRaftConf();
-        Collection<RaftPeer> current = routers.getCurrentPeers();
-        Stream<RaftPeer> leaving = routers.getPreviousPeers().stream()
-                .filter(peer -> current.stream().noneMatch(RaftMembers.hasId(RaftMembers.routerId(peer.getId()))));
-        return Stream.concat(current.stream(), leaving).toList();
+        return RaftMembers.all(division.getRaftConf());
     }
 
     /** Returns the ids of the members that do not respond to this router. The list is empty unless it is the leader. */
@@ -462,12 +468,15 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     }
 
     private Role role(RaftServer.Division division) {
-        if (division.getRaftConf().getPeer(server.getId()) == null) {
+        if (RaftMembers.find(division.getRaftConf(), server.getId()).isEmpty()) {
             // This router is waiting to be added.
             return Role.STARTING;
         }
         if (division.getInfo().isLeader()) {
             return Role.LEADER;
+        }
+        if (division.getInfo().isListener()) {
+            return Role.LISTENER;
         }
         if (division.getInfo().isCandidate()) {
             return Role.CANDIDATE;
@@ -476,6 +485,10 @@ public final class RaftNode implements LocalReplica, Routers, AutoCloseable {
     }
 
     private Optional<RaftPeer> leader() {
+        if (isListener && leaderContact.isSilentFor(electionTimeoutMax)) {
+            // A listener never campaigns, so Ratis would keep naming a dead leader.
+            return Optional.empty();
+        }
         return Optional.ofNullable(division().getInfo().getLeaderId()).flatMap(this::peer);
     }
 

@@ -167,7 +167,7 @@ public final class RaftSettings {
         // There is no leader to wait for at startup. Stagger the first election by id, because routers that start
         // together would often
         // split the vote and then wait for a full timeout.
-        long before = config.routers().stream()
+        long before = config.voters().stream()
                 .filter(router -> router.id().compareTo(config.routerId()) < 0)
                 .count();
         long turn = FIRST_TURN_MS + NEXT_TURN_MS * before;

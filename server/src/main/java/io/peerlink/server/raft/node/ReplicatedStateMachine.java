@@ -215,7 +215,8 @@ public final class ReplicatedStateMachine extends BaseStateMachine implements Ch
             RaftServer.Division division = getServer().join().getDivision(getGroupId());
             applyBatcher.await(
                     index,
-                    () -> division.getInfo().isFollower() && !expedited.contains(RaftMembers.routerId(getId())),
+                    () -> (division.getInfo().isFollower() || division.getInfo().isListener())
+                            && !expedited.contains(RaftMembers.routerId(getId())),
                     division.getRaftLog()::getLastCommittedIndex);
         } catch (IOException e) {
             // The division is closing, so apply the remaining entries immediately.

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Replicates the log to one follower. It extends Ratis' gRPC appender with two optimisations and several fixes.
  *
- * <p><b>Deferred appends.</b> A follower outside the {@link ThriftyQuorum} receives entries in batches ({@link
+ * <p><b>Deferred appends.</b> A listener or a follower outside the {@link ThriftyQuorum} receives entries in batches ({@link
  * DeferredAppendPolicy}). New entries do not wake its appender, which checks every {@value #POLL_MS} ms whether the
  * quorum needs it.
  *
@@ -79,6 +79,7 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
     private final CheckpointSender sender;
     private final ExpeditedRouters expedited;
     private final String routerId;
+    private final boolean listener;
     private final DeferredAppendPolicy deferral = new DeferredAppendPolicy();
     private final StickySignal signal = new StickySignal();
     /** True while the appender defers entries. The appender thread sets it before its last check of the log. */
@@ -124,8 +125,11 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
         this.expedited = shared.expedited();
         this.routerId = RaftMembers.routerId(follower.getId());
         expedited.onAdded(routerId, signal::signal);
-        quorum.add(follower.getId().toString(), this::keepsUp);
-        proof.add(follower.getId().toString(), this);
+        this.listener = RaftMembers.isListener(follower.getPeer());
+        if (!listener) {
+            quorum.add(follower.getId().toString(), this::keepsUp);
+            proof.add(follower.getId().toString(), this);
+        }
     }
 
     @Override
@@ -368,6 +372,9 @@ public final class FollowerAppender extends GrpcLogAppender implements Leadershi
                 || !deferral.mayWait(System.nanoTime(), unsent)
                 || expedited.contains(routerId)) {
             return false;
+        }
+        if (listener) {
+            return true;
         }
         RaftConfiguration routers = getServer().getRaftConf();
         List<String> voters = routers.getCurrentPeers().stream()

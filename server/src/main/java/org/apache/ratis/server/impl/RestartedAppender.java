@@ -1,5 +1,6 @@
 package org.apache.ratis.server.impl;
 
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 
@@ -14,7 +15,7 @@ public final class RestartedAppender {
 
     /** Marks the follower as caught up if it is a member. A router that is still joining is not in the configuration. */
     public static void keepCaughtUp(RaftServer.Division division, FollowerInfo follower) {
-        if (division.getRaftConf().getPeer(follower.getId()) != null) {
+        if (division.getRaftConf().getPeer(follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null) {
             ((FollowerInfoImpl) follower).catchUp();
         }
     }

@@ -35,6 +35,7 @@ import io.peerlink.server.edge.session.EdgeContext;
 import io.peerlink.server.edge.session.LeaderGate;
 import io.peerlink.server.edge.session.Placement;
 import io.peerlink.server.edge.session.SessionRegistry;
+import io.peerlink.server.edge.session.Statuses;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.server.edge.web.WebhookClient;
 import io.peerlink.server.edge.webhook.HostResolver;
@@ -196,7 +197,7 @@ final class AdministrationServiceTest {
         leadership.lost();
         LocalApi api = administration("");
         assertThat(failure(drain(api, 7))).hasMessageContaining("no other router accepts sessions");
-        placement.update(0, List.of(0));
+        placement.update(Statuses.voter(0), List.of(Statuses.voter(0)));
         assertThat(failure(drain(api, 0))).hasMessageContaining("at least 1");
         assertThat(failure(drain(api, -1))).hasMessageContaining("at least 1");
 

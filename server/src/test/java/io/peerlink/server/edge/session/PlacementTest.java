@@ -3,7 +3,11 @@ package io.peerlink.server.edge.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.peerlink.protocol.v1.Hello;
+import io.peerlink.relay.v1.LinkStatus;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,12 +25,38 @@ final class PlacementTest {
     void delaysTheChallenge(
             String rule, int own, int others, boolean leading, String lost, boolean onlyAddress, boolean delayed) {
         Placement placement = new Placement();
-        placement.update(own, List.of(others, others));
+        placement.update(Statuses.voter(own), List.of(Statuses.voter(others), Statuses.voter(others)));
         Hello hello = Hello.newBuilder()
                 .setLostLeader(lost)
                 .setRelayAtOnce(onlyAddress)
                 .build();
 
         assertThat(placement.delays(hello, leading, "self")).as(rule).isEqualTo(delayed);
+    }
+
+    @Test
+    void aVoterRedirectsToEachAcceptingListenerInTurn() {
+        Placement placement = new Placement();
+        LinkStatus stopping =
+                Statuses.listener("c", 0).toBuilder().clearAcceptsSessions().build();
+        List<LinkStatus> others = List.of(Statuses.listener("a", 0), Statuses.listener("b", 0), stopping);
+        placement.update(Statuses.leaderPreferringListeners(), others);
+        assertThat(Stream.generate(placement::nextListener).limit(3).flatMap(Optional::stream))
+                .containsExactly("a", "b", "a");
+
+        placement.update(Statuses.leaderPreferringListeners(), List.of(stopping));
+        assertThat(placement.nextListener()).isEmpty();
+        placement.update(Statuses.voter(0), others);
+        assertThat(placement.nextListener()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, false", "1000, 1000, false", "1300, 1000, true"})
+    void aListenerComparesItselfOnlyWithRoutersThatTakeSessions(int own, int other, boolean delayed) {
+        Placement placement = new Placement();
+        placement.update(
+                Statuses.listener("self", own),
+                List.of(Statuses.leaderPreferringListeners(), Statuses.listener("b", other)));
+        assertThat(placement.delays(Hello.getDefaultInstance(), false, "self")).isEqualTo(delayed);
     }
 }

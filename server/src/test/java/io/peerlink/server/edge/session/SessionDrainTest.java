@@ -35,7 +35,7 @@ final class SessionDrainTest extends EdgeFixture {
                 ended.add(transport.sent.get(0).getGoingAway());
             });
         }
-        placement.update(sessions.size(), List.of(0));
+        placement.update(Statuses.voter(sessions.size()), List.of(Statuses.voter(0)));
         otherLeader.set(Optional.of("n2:7401"));
     }
 
@@ -72,7 +72,7 @@ final class SessionDrainTest extends EdgeFixture {
     @Test
     void lastRouterStopsWithoutWaiting() {
         attach(100);
-        placement.update(100, List.of());
+        placement.update(Statuses.voter(100), List.of());
         leadership.stop();
         drain.step(false);
         assertThat(drain.drained()).isDone();
@@ -119,8 +119,16 @@ final class SessionDrainTest extends EdgeFixture {
     void shedsNothingWithoutAnotherRouter() {
         attach(100);
         drain.shed(80);
-        placement.update(100, List.of());
+        placement.update(Statuses.voter(100), List.of());
         assertThat(steps(1, false)).containsExactly(0);
         assertThatThrownBy(() -> drain.shed(1)).hasMessageContaining("no other router");
+    }
+
+    @Test
+    void aVoterReturnsItsSessionsToAListenerGradually() {
+        attach(200);
+        placement.update(Statuses.leaderPreferringListeners(), List.of(Statuses.listener("n4:7401", 0)));
+        assertThat(steps(5, false)).containsExactly(50, 50, 50, 50, 0);
+        assertThat(ended).extracting(GoingAway::getLeaderAddress).containsOnly("n4:7401");
     }
 }

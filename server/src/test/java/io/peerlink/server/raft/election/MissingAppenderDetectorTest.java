@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 final class MissingAppenderDetectorTest {
     private List<String> members = List.of("n1", "n2", "n3");
+    private List<String> listeners = List.of();
     private List<String> served = List.of("n2", "n3");
     private RaftPeerRole role = RaftPeerRole.LEADER;
     private final AtomicInteger steppedDown = new AtomicInteger();
@@ -41,9 +42,10 @@ final class MissingAppenderDetectorTest {
             RaftConfiguration.class,
             Map.of(
                     "getCurrentPeers",
-                    none -> members.stream()
-                            .map(id -> RaftPeer.newBuilder().setId(id).build())
-                            .toList()));
+                    asked -> (asked == null ? members : listeners)
+                            .stream()
+                                    .map(id -> RaftPeer.newBuilder().setId(id).build())
+                                    .toList()));
     private final RaftServer.Division division = Stubs.of(
             RaftServer.Division.class,
             Map.of(
@@ -90,5 +92,11 @@ final class MissingAppenderDetectorTest {
         role = RaftPeerRole.FOLLOWER;
         served = List.of();
         assertThat(stepDownsAfterTwoChecks()).isZero();
+    }
+
+    @Test
+    void aListenerNeedsAnAppenderToo() {
+        listeners = List.of("n4");
+        assertThat(stepDownsAfterTwoChecks()).isOne();
     }
 }

@@ -78,7 +78,8 @@ final class VoterConnectionKeepaliveTest {
                         none -> role,
                         "getCurrentRole",
                         none -> role.hasLeaderInfo() ? RaftPeerRole.LEADER : RaftPeerRole.FOLLOWER));
-        RaftConfiguration configuration = Stubs.of(RaftConfiguration.class, Map.of("getCurrentPeers", none -> PEERS));
+        RaftConfiguration configuration = Stubs.of(
+                RaftConfiguration.class, Map.of("getCurrentPeers", asked -> asked == null ? PEERS : List.of()));
         RaftGroup group = RaftGroup.valueOf(RaftGroupId.randomId(), PEERS);
         if (keepalive == null) {
             keepalive = new VoterConnectionKeepalive(server, () -> nanos);

@@ -68,7 +68,7 @@ final class MembershipTest {
 
     private static RaftServer leader(
             long silentMs, Function<RaftClientRequest, CompletableFuture<RaftClientReply>> onRequest) {
-        RoleInfoProto role = RoleInfoProto.newBuilder()
+        RoleInfoProto leading = RoleInfoProto.newBuilder()
                 .setLeaderInfo(LeaderInfoProto.newBuilder()
                         .addFollowerInfo(ServerRpcProto.newBuilder()
                                 .setId(RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8("n2")))
@@ -76,8 +76,9 @@ final class MembershipTest {
                 .build();
         DivisionInfo info = Stubs.of(
                 DivisionInfo.class,
-                Map.of("getCurrentRole", none -> RaftPeerRole.LEADER, "getRoleInfoProto", none -> role));
-        RaftConfiguration configuration = Stubs.of(RaftConfiguration.class, Map.of("getCurrentPeers", none -> PEERS));
+                Map.of("getCurrentRole", none -> RaftPeerRole.LEADER, "getRoleInfoProto", none -> leading));
+        RaftConfiguration configuration =
+                Stubs.of(RaftConfiguration.class, Map.of("getCurrentPeers", role -> role == null ? PEERS : List.of()));
         RaftServer.Division division = Stubs.of(
                 RaftServer.Division.class,
                 Map.of(
@@ -208,7 +209,8 @@ final class MembershipTest {
 
     @Test
     void aSuccessorReplacesTheRouterWithItsIdInOneStep() {
-        MembershipChange replace = new MembershipChange.Replace("n2", new Member("n2", "n2:1", "n2:11", "n2~0a1b2c3d"));
+        MembershipChange replace =
+                new MembershipChange.Replace("n2", new Member("n2", "n2:1", "n2:11", "n2~0a1b2c3d", false));
         MembershipChange same = new MembershipChange.Replace("n2", new Member("n2", "n2:1", "n2:11"));
 
         assertThat(membersAfterEachStep(60_000, replace)).containsExactly("n1, n2");

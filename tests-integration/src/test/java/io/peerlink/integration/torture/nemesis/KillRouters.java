@@ -70,6 +70,7 @@ final class KillRouters implements Fault {
             @Override
             List<LocalRouter> pick(Stage stage, Random random) {
                 List<LocalRouter> routers = new ArrayList<>(stage.cluster().routers());
+                routers.removeIf(LocalRouter::isListener);
                 Collections.shuffle(routers, random);
                 return routers.subList(0, routers.size() / 2 + 1);
             }

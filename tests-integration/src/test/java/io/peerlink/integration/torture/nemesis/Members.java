@@ -31,7 +31,7 @@ public final class Members {
     }
 
     static RouterAddress address(LocalRouter router) {
-        return new RouterAddress(router.id(), router.clientAddress(), router.raftAddress());
+        return new RouterAddress(router.id(), router.clientAddress(), router.raftAddress(), router.isListener());
     }
 
     /** Starts a router with {@code --join}, and waits until it responds. */

@@ -31,10 +31,13 @@ final class MembershipUnderKill implements Fault {
     public void inject(Stage stage, Random random) {
         this.random = random;
         List<LocalRouter> before = stage.cluster().routers();
+        boolean listener = before.stream().anyMatch(LocalRouter::isListener) && random.nextBoolean();
         LocalRouter added = stage.cluster()
                 .prepareRouter(
                         Members.freshId(stage),
-                        stage.ground().sparePlace(before.get(before.size() - 1).place()));
+                        stage.ground()
+                                .sparePlace(before.get(before.size() - 1).place())
+                                .asListener(listener));
         newcomer = added;
         Members.join(stage, added);
         changeUnderKill(stage, before, admin -> admin.add(Members.address(added)));

@@ -52,7 +52,7 @@ final class OperatorRoutes {
                         Route.of("POST /v1/cluster/checkpoint", OperatorRoutes::checkpoint)
                                 .withFields("router"),
                         Route.of("POST /v1/cluster/members", OperatorRoutes::addMember)
-                                .withFields("router", "client", "raft", "replaces"),
+                                .withFields("router", "client", "raft", "listener", "replaces"),
                         Route.of(
                                 "DELETE /v1/cluster/members/{router}",
                                 exchange -> changeMembers(
@@ -121,7 +121,9 @@ final class OperatorRoutes {
                         "client",
                         member.getClientAddress(),
                         "raft",
-                        member.getRaftAddress()));
+                        member.getRaftAddress(),
+                        "listener",
+                        member.getListener()));
     }
 
     private static CompletableFuture<Reply> transfer(Exchange exchange) {
@@ -144,7 +146,8 @@ final class OperatorRoutes {
         RouterAddress.Builder added = RouterAddress.newBuilder()
                 .setRouterId(exchange.fields().text("router"))
                 .setClientAddress(exchange.fields().text("client"))
-                .setRaftAddress(exchange.fields().text("raft"));
+                .setRaftAddress(exchange.fields().text("raft"))
+                .setListener(exchange.fields().flag("listener"));
         ChangeMembersRequest.Builder change = ChangeMembersRequest.newBuilder();
         exchange.fields()
                 .optionalText("replaces")

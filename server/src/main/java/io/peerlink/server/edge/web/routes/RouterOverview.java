@@ -54,7 +54,14 @@ final class RouterOverview {
                                 .build(),
                         TIMEOUT);
         JsonObject addresses = Json.object(
-                "router", member.getRouterId(), "client", member.getClientAddress(), "raft", member.getRaftAddress());
+                "router",
+                member.getRouterId(),
+                "client",
+                member.getClientAddress(),
+                "raft",
+                member.getRaftAddress(),
+                "listener",
+                member.getListener());
         return status.thenApply(RouterOverview::reachable)
                 .exceptionally(RouterOverview::unreachable)
                 .thenApply(state -> Json.merge(addresses, state));
