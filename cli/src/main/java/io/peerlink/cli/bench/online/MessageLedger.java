@@ -1,11 +1,13 @@
 package io.peerlink.cli.bench.online;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /** Records the fate of every message. Times are {@link System#nanoTime} values. Not thread-safe. */
@@ -36,7 +38,13 @@ final class MessageLedger {
     private record Pair(int from, int to) {}
 
     private static final class Entry {
-        final Pair pair;
+        final int from;
+        final int firstRecipient;
+        final int recipients;
+
+        /** The recipients that still wait, relative to the first. */
+        final BitSet waiting = new BitSet(0);
+
         final long dueNanos;
         final boolean measured;
         boolean acknowledged;
@@ -44,8 +52,13 @@ final class MessageLedger {
         boolean duringFault;
         long delayNanos;
 
-        Entry(Pair pair, long dueNanos, boolean measured) {
-            this.pair = pair;
+        Entry(int from, int firstRecipient, int recipients, long dueNanos, boolean measured) {
+            this.from = from;
+            this.firstRecipient = firstRecipient;
+            this.recipients = recipients;
+            IntStream.range(0, recipients)
+                    .filter(i -> firstRecipient + i != from)
+                    .forEach(waiting::set);
             this.dueNanos = dueNanos;
             this.measured = measured;
         }
@@ -63,7 +76,12 @@ final class MessageLedger {
 
     /** Returns the number of the new message. One that is not measured counts, but has no delay. */
     int scheduled(int from, int to, long dueNanos, boolean measured) {
-        entries.add(new Entry(new Pair(from, to), dueNanos, measured));
+        return scheduled(from, to, 1, dueNanos, measured);
+    }
+
+    /** Adds a message to a group of consecutive users. It counts as delivered when every member but the sender has it. */
+    int scheduled(int from, int firstMember, int members, long dueNanos, boolean measured) {
+        entries.add(new Entry(from, firstMember, members, dueNanos, measured));
         return entries.size() - 1;
     }
 
@@ -87,8 +105,16 @@ final class MessageLedger {
 
     void received(int user, int message, long nowNanos) {
         Entry entry = entries.get(message);
-        if (entry.delivered || entry.pair.to() != user) {
+        int recipient = user - entry.firstRecipient;
+        if (recipient < 0 || !entry.waiting.get(recipient)) {
             doubled++;
+            return;
+        }
+        if (newestReceived.merge(new Pair(entry.from, user), message, Math::max) > message) {
+            outOfOrder++;
+        }
+        entry.waiting.clear(recipient);
+        if (!entry.waiting.isEmpty()) {
             return;
         }
         entry.delivered = true;
@@ -98,9 +124,10 @@ final class MessageLedger {
         if (entry.acknowledged) {
             awaited--;
         }
-        if (newestReceived.merge(entry.pair, message, Math::max) > message) {
-            outOfOrder++;
-        }
+    }
+
+    boolean isDelivered(int message) {
+        return entries.get(message).delivered;
     }
 
     /** Returns true if every send has an outcome, and every acknowledged message has arrived. */
@@ -112,7 +139,7 @@ final class MessageLedger {
         return new Counts(entries.size(), acknowledged, delivered, awaited, doubled, outOfOrder);
     }
 
-    /** A message counts as displaced if its sender or its recipient is. */
+    /** A message counts as displaced if its sender or a recipient is. */
     Delays delays(IntPredicate isDisplaced) {
         Delays delays =
                 new Delays(new Histogram(DIGITS), new Histogram(DIGITS), new Histogram(DIGITS), new Histogram(DIGITS));
@@ -122,7 +149,9 @@ final class MessageLedger {
             }
             long micros = TimeUnit.NANOSECONDS.toMicros(entry.delayNanos);
             if (entry.duringFault) {
-                boolean displaced = isDisplaced.test(entry.pair.from()) || isDisplaced.test(entry.pair.to());
+                boolean displaced = isDisplaced.test(entry.from)
+                        || IntStream.range(entry.firstRecipient, entry.firstRecipient + entry.recipients)
+                                .anyMatch(isDisplaced);
                 (displaced ? delays.displaced() : delays.surviving()).recordValue(micros);
                 delays.fault().recordValue(micros);
             } else {

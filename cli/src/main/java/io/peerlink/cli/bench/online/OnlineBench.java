@@ -49,15 +49,19 @@ final class OnlineBench implements AutoCloseable {
         this.firstLeader = leaderOf(cluster);
         List<String> addresses = serving.stream()
                 .filter(router -> !plan.followersOnly() || !router.id().equals(firstLeader.routerId()))
+                .filter(router -> plan.listeners() == 0 || router.isListener())
                 .map(plan::addressOf)
                 .toList();
-        this.loop = new UserLoop(plan.via(), bench.trust());
-        this.population = new Population(loop, plan.users(), addresses, issuer);
+        this.loop = new UserLoop(plan.via(), bench.trust(), plan.sessionsPerConnection());
+        this.population = new Population(loop, plan, addresses, issuer);
         this.meter = new PhaseMeter(cluster.routers());
     }
 
     OnlineResult run() throws InterruptedException, IOException {
         attach();
+        if (plan.groupSize() > 0 || plan.announce() > 0) {
+            createGroups();
+        }
         if (!plan.warmUp().isZero()) {
             warmUp();
         }
@@ -67,7 +71,7 @@ final class OnlineBench implements AutoCloseable {
         }
         RouterInfo leader;
         try (Pacer load = chat(true)) {
-            Thread.sleep(plan.loadTime().toMillis());
+            queryFor(plan.loadTime());
             leader = leaderOf(cluster);
             end(Phase.LOAD);
             if (plan.fault() != Fault.NONE) {
@@ -79,8 +83,11 @@ final class OnlineBench implements AutoCloseable {
             }
         }
         settle();
-        loop.execute(population::stop);
         end(Phase.SETTLE);
+        if (plan.announce() > 0) {
+            announce();
+        }
+        loop.execute(population::stop);
         return result(leader);
     }
 
@@ -90,21 +97,59 @@ final class OnlineBench implements AutoCloseable {
             int before = joined;
             boolean progressed = await(ATTACH_LIMIT, () -> population.joined() > before || population.gaveUp() > 0);
             if (!progressed || loop.call(population::gaveUp) > 0) {
-                String cause =
-                        loop.call(() -> population.problem(servingAddresses())).orElse("timed out");
-                throw new CliException(
-                        ExitCode.FAILED,
-                        "STUCK",
-                        "only " + joined + " of " + plan.users() + " users attached: " + cause,
-                        "see the logs in " + cluster.directory());
+                throw stuck("only " + joined + " of " + plan.users() + " users attached");
             }
         }
         end(Phase.ATTACH);
     }
 
+    private void createGroups() throws InterruptedException {
+        loop.execute(population::createGroups);
+        for (int missing = loop.call(population::missingMemberships);
+                missing > 0;
+                missing = loop.call(population::missingMemberships)) {
+            int before = missing;
+            if (!await(ATTACH_LIMIT, () -> population.missingMemberships() < before)) {
+                throw stuck(missing + " users could not join their groups");
+            }
+        }
+        end(Phase.GROUPS);
+    }
+
+    private CliException stuck(String what) {
+        String cause = loop.call(() -> population.problem(servingAddresses())).orElse("timed out");
+        return new CliException(
+                ExitCode.FAILED, "STUCK", what + ": " + cause, "see the logs in " + cluster.directory());
+    }
+
+    private void queryFor(Duration time) throws InterruptedException {
+        if (plan.queries() == 0) {
+            Thread.sleep(time.toMillis());
+            return;
+        }
+        try (Pacer queries = new Pacer(plan.queries(), due -> loop.execute(population::query))) {
+            Thread.sleep(time.toMillis());
+            queries.stop();
+        }
+        if (!await(SETTLE_LIMIT, () -> population.openQueries() == 0)) {
+            problems.add("queries were still unanswered after " + SETTLE_LIMIT.toSeconds() + " s");
+        }
+    }
+
+    private void announce() throws InterruptedException {
+        int message = loop.call(population::announce);
+        if (!await(SETTLE_LIMIT, () -> population.messages().isDelivered(message))) {
+            problems.add("the announcement did not reach every member within " + SETTLE_LIMIT.toSeconds() + " s");
+        }
+        end(Phase.ANNOUNCE);
+        loop.execute(() -> population.chat(System.nanoTime(), false));
+        settle();
+        end(Phase.CONFIRM);
+    }
+
     private void warmUp() throws InterruptedException {
         try (Pacer load = chat(false)) {
-            Thread.sleep(plan.warmUp().toMillis());
+            queryFor(plan.warmUp());
             load.stop();
         }
         settle();
@@ -137,7 +182,7 @@ final class OnlineBench implements AutoCloseable {
         List<OnlineResult.Router> routers = new ArrayList<>();
         for (LocalRouter router : cluster.routers()) {
             SessionLedger.Share share = loop.call(() -> sessions.shareOf(plan.addressOf(router)));
-            routers.add(new OnlineResult.Router(router.id(), share, GcPauses.read(router.log())));
+            routers.add(new OnlineResult.Router(router.id(), router.isListener(), share, GcPauses.read(router.log())));
             if (serving.contains(router) && !router.isRunning()) {
                 problems.add(router.id() + " exited with status " + router.exitStatus());
             }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         name = "online",
         header = "Measure what many connected users notice of a fault.",
         description = {
-            "Starts a temporary three-router cluster and attaches users, each with a JWT and its own connection. They",
+            "Starts a temporary cluster of three voters and attaches users, each with a JWT and its own connection. They",
             "idle, chat at a fixed rate, and keep chatting through a fault. Reports disconnections, delivery delays,",
             "and each router's CPU time, memory and longest GC pause. Exits with 1 if a send failed, a user did not",
             "return, or an acknowledged message was lost, duplicated or reordered."
@@ -43,6 +43,10 @@ import picocli.CommandLine.Spec;
 public final class OnlineCommand implements Callable<Integer> {
     private static final int USERS_MAX = 1_000_000;
     private static final int RATE_MAX = 20_000;
+    private static final int LISTENERS_MAX = 6;
+
+    /** As in the Java SDK. */
+    private static final int SHARING_MAX = 50;
     /** The generator keeps a record of every message. */
     private static final int MESSAGES_MAX = 2_000_000;
 
@@ -72,6 +76,34 @@ public final class OnlineCommand implements Callable<Integer> {
 
     @Option(names = "--followers-only", description = "spread the users over the followers instead of all routers")
     private boolean followersOnly;
+
+    @Option(names = "--listeners", paramLabel = "N", description = "add this many listeners, and put all users on them")
+    private int listeners;
+
+    @Option(
+            names = "--sessions-per-connection",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "users that share one gRPC connection (default: ${DEFAULT-VALUE})")
+    private int sessionsPerConnection;
+
+    @Option(
+            names = "--group-size",
+            paramLabel = "N",
+            description = "divide the users into groups of N, and send each message to the sender's group")
+    private int groupSize;
+
+    @Option(
+            names = "--queries",
+            paramLabel = "N",
+            description = "pages of group history that the users read per second, until the fault")
+    private int queries;
+
+    @Option(
+            names = "--announce",
+            paramLabel = "N",
+            description = "at the end, send one message to an announcement group of N users")
+    private int announce;
 
     @Option(
             names = "--rate",
@@ -152,7 +184,7 @@ public final class OnlineCommand implements Callable<Integer> {
         String javaOptions = String.join(
                 " ", System.getenv().getOrDefault("PEERLINK_JAVA_OPTS", ""), routerJavaOptions, GcPauses.JAVA_OPTION);
         try (BenchCluster cluster = new BenchCluster(
-                home(), Map.of("PEERLINK_JAVA_OPTS", javaOptions), CONFIG, keep, options.asksForTls())) {
+                home(), Map.of("PEERLINK_JAVA_OPTS", javaOptions), listeners, CONFIG, keep, options.asksForTls())) {
             BenchEnvironment environment = BenchEnvironment.here(
                     spec.root().version()[0],
                     options.asksForTls(),
@@ -228,11 +260,13 @@ public final class OnlineCommand implements Callable<Integer> {
     private OnlinePlan plan() {
         require(users >= 2 && users <= USERS_MAX, "--users must be 2 to " + USERS_MAX, "");
         require(rate >= 1 && rate <= RATE_MAX, "--rate must be 1 to " + RATE_MAX, "");
+        checkShape();
         checkPhase("--warmup", warmUp, 0);
         checkPhase("--idle", idleTime, 0);
         checkPhase("--duration", loadTime, 1);
         checkPhase("--fault-duration", faultTime, 1);
-        long messages = rate
+        long messages = (long) Math.max(1, groupSize - 1)
+                * rate
                 * warmUp.plus(loadTime)
                         .plus(fault == Fault.NONE ? Duration.ZERO : faultTime)
                         .toSeconds();
@@ -240,7 +274,40 @@ public final class OnlineCommand implements Callable<Integer> {
                 messages <= MESSAGES_MAX,
                 "the run would send " + messages + " messages, but the limit is " + MESSAGES_MAX,
                 "lower --rate or shorten the phases");
-        return new OnlinePlan(users, via, followersOnly, rate, fault, warmUp, idleTime, loadTime, faultTime);
+        return new OnlinePlan(
+                users,
+                via,
+                followersOnly,
+                rate,
+                fault,
+                warmUp,
+                idleTime,
+                loadTime,
+                faultTime,
+                listeners,
+                sessionsPerConnection,
+                groupSize,
+                queries,
+                announce);
+    }
+
+    private void checkShape() {
+        require(listeners >= 0 && listeners <= LISTENERS_MAX, "--listeners must be 0 to " + LISTENERS_MAX, "");
+        require(
+                sessionsPerConnection >= 1 && sessionsPerConnection <= SHARING_MAX,
+                "--sessions-per-connection must be 1 to " + SHARING_MAX,
+                "");
+        require(
+                groupSize == 0 || (groupSize >= 2 && users % groupSize == 0),
+                "--group-size must be at least 2 and divide --users",
+                "");
+        require(announce == 0 || (announce >= 2 && announce <= users), "--announce must be 2 to --users", "");
+        require(queries >= 0 && queries <= RATE_MAX, "--queries must be 0 to " + RATE_MAX, "");
+        require(queries == 0 || groupSize > 0, "--queries needs --group-size", "");
+        require(
+                via == Protocol.GRPC || (sessionsPerConnection == 1 && queries == 0),
+                "--sessions-per-connection and --queries need --via grpc",
+                "");
     }
 
     private static void checkPhase(String option, Duration time, int secondsMin) {
@@ -253,12 +320,13 @@ public final class OnlineCommand implements Callable<Integer> {
     /** The routers inherit the limit. The extra quarter covers abandoned connections that are not closed yet. */
     private void checkDescriptors() {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
-            int needed = users + users / 4 + SPARE_DESCRIPTORS;
+            int connections = users / sessionsPerConnection;
+            int needed = connections + connections / 4 + SPARE_DESCRIPTORS;
             long limit = system.getMaxFileDescriptorCount();
             require(
                     limit < 0 || limit >= needed,
                     users + " users need " + needed + " file descriptors, but the limit is " + limit,
-                    "raise it with ulimit -n, or lower --users");
+                    "raise it with ulimit -n, lower --users, or use --sessions-per-connection");
         }
     }
 

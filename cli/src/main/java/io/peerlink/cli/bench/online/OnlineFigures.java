@@ -15,6 +15,11 @@ record OnlineFigures(OnlinePlan plan, OnlineResult result) {
         figures.addProperty("users", plan.users());
         figures.addProperty("via", plan.via().name().toLowerCase(Locale.ROOT));
         figures.addProperty("followers_only", plan.followersOnly());
+        figures.addProperty("listeners", plan.listeners());
+        figures.addProperty("sessions_per_connection", plan.sessionsPerConnection());
+        figures.addProperty("group_size", plan.groupSize());
+        figures.addProperty("query_rate", plan.queries());
+        figures.addProperty("announce", plan.announce());
         figures.addProperty("target_rate", plan.rate());
         figures.addProperty("fault", plan.fault().name().toLowerCase(Locale.ROOT));
         figures.addProperty("router_version", result.routerVersion());

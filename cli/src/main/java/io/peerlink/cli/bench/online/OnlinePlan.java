@@ -10,6 +10,10 @@ import java.time.Duration;
  * @param followersOnly true if the users do not know the address of the first leader
  * @param rate messages per second, of all users together
  * @param faultTime the length of the fault phase, unless the fault itself takes longer
+ * @param listeners if there are any, the users know only their addresses
+ * @param groupSize the members of each user's group, to which it sends; 0 for direct messages
+ * @param queries history pages per second, of all users together
+ * @param announce the members of the group that gets one announcement at the end; 0 for none
  */
 record OnlinePlan(
         int users,
@@ -20,7 +24,12 @@ record OnlinePlan(
         Duration warmUp,
         Duration idleTime,
         Duration loadTime,
-        Duration faultTime) {
+        Duration faultTime,
+        int listeners,
+        int sessionsPerConnection,
+        int groupSize,
+        int queries,
+        int announce) {
     String addressOf(LocalRouter router) {
         return via == Protocol.GRPC ? router.clientAddress() : router.webAddress();
     }

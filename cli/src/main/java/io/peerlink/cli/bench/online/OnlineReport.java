@@ -81,7 +81,8 @@ record OnlineReport(OnlinePlan plan, OnlineResult result) {
     private Table users() {
         List<List<Object>> rows = new ArrayList<>();
         for (OnlineResult.Router router : result.routers()) {
-            String role = router.id().equals(result.leader()) ? "leader" : "follower";
+            String voter = router.id().equals(result.leader()) ? "leader" : "follower";
+            String role = router.listener() ? "listener" : voter;
             SessionLedger.Share users = router.users();
             rows.add(List.of(router.id(), role, users.before(), users.displaced(), users.after()));
         }

@@ -26,7 +26,7 @@ record OnlineResult(
         long offline,
         long generatorLagMs,
         List<String> problems) {
-    record Router(String id, SessionLedger.Share users, GcPauses pauses) {
+    record Router(String id, boolean listener, SessionLedger.Share users, GcPauses pauses) {
         UsageMeter.Usage usageIn(PhaseMeter.Span span) {
             return Objects.requireNonNull(span.routers().get(id));
         }

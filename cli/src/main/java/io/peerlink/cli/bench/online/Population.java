@@ -3,11 +3,13 @@ package io.peerlink.cli.bench.online;
 import io.peerlink.cli.bench.user.User;
 import io.peerlink.cli.bench.user.UserEvents;
 import io.peerlink.cli.bench.user.UserLoop;
+import io.peerlink.protocol.v1.CreateGroup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /** All users of a run. It starts them, makes them chat, and records their events. Call it only on the {@link UserLoop}. */
@@ -15,19 +17,26 @@ final class Population {
     /** Limits only the first attach. After a fault, users return as fast as their backoff allows. */
     private static final int ATTACHING_MAX = 100;
 
+    private static final String ANNOUNCEMENTS = "announcements";
+
     private final List<User> users = new ArrayList<>();
     private final MessageLedger messages = new MessageLedger();
     private final SessionLedger sessions;
+    private final OnlinePlan plan;
+    private final GroupSetup groups = new GroupSetup(users);
     /** Seeded, so that runs with the same options have the same conversations. */
     private final Random random = new Random(1);
 
     private int started;
     private int joined;
     private int gaveUp;
+    private int openQueries;
     private long longestLagNanos;
     private Optional<String> firstError = Optional.empty();
 
-    Population(UserLoop loop, int size, List<String> addresses, JwtIssuer issuer) {
+    Population(UserLoop loop, OnlinePlan plan, List<String> addresses, JwtIssuer issuer) {
+        this.plan = plan;
+        int size = plan.users();
         sessions = new SessionLedger(size);
         for (int i = 0; i < size; i++) {
             // The first choices are spread evenly. The others are random, so that a router's users do not all move to
@@ -47,12 +56,58 @@ final class Population {
         }
     }
 
-    /** Sends one message from a random user to another. */
+    void createGroups() {
+        for (int first = 0; plan.groupSize() > 0 && first < users.size(); first += plan.groupSize()) {
+            groups.add(CreateGroup.newBuilder().setGroup(groupOf(first)), first, plan.groupSize());
+        }
+        if (plan.announce() > 0) {
+            groups.add(CreateGroup.newBuilder().setGroup(ANNOUNCEMENTS).setAnnouncements(true), 0, plan.announce());
+        }
+    }
+
+    int missingMemberships() {
+        return groups.missing();
+    }
+
+    private String groupOf(int user) {
+        return "group-" + user / plan.groupSize();
+    }
+
+    /** Returns the number of the announcement. */
+    int announce() {
+        int message = messages.scheduled(0, 0, plan.announce(), System.nanoTime(), false);
+        users.get(0).send(ANNOUNCEMENTS, message);
+        return message;
+    }
+
+    /** Lets a random user read its group's history. */
+    void query() {
+        int user = ThreadLocalRandom.current().nextInt(users.size());
+        openQueries++;
+        users.get(user).readHistory(groupOf(user), failure -> {
+            openQueries--;
+            firstError = firstError.or(() -> failure.map(reason -> "a query failed: " + reason));
+        });
+    }
+
+    int openQueries() {
+        return openQueries;
+    }
+
+    /** Sends one message from a random user to another, or to its group. */
     void chat(long dueNanos, boolean measured) {
         if (measured) {
             longestLagNanos = Math.max(longestLagNanos, System.nanoTime() - dueNanos);
         }
         int from = random.nextInt(users.size());
+        if (plan.groupSize() > 0) {
+            users.get(from)
+                    .send(
+                            groupOf(from),
+                            messages.scheduled(
+                                    from, from - from % plan.groupSize(), plan.groupSize(), dueNanos, measured));
+            return;
+        }
         int to = (from + 1 + random.nextInt(users.size() - 1)) % users.size();
         users.get(from).send(users.get(to).name(), messages.scheduled(from, to, dueNanos, measured));
     }

@@ -15,13 +15,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Three routers in a temporary directory. The directory is deleted on close and on Ctrl-C, but not after SIGKILL. */
+/** Three voters and any listeners in a temporary directory. The directory is deleted on close and on Ctrl-C, but not after SIGKILL. */
 public final class BenchCluster implements AutoCloseable {
-    private static final int ROUTERS = 3;
+    private static final int VOTERS = 3;
     private static final String HOST = "127.0.0.1";
     private static final Duration CERTIFICATES_VALID = Duration.ofDays(1);
 
@@ -40,11 +39,12 @@ public final class BenchCluster implements AutoCloseable {
      * @param tls true to use TLS for clients and between routers
      */
     public BenchCluster(String extraConfig, boolean keep, boolean tls) throws IOException {
-        this(LocalCluster.home(), Map.of(), extraConfig, keep, tls);
+        this(LocalCluster.home(), Map.of(), 0, extraConfig, keep, tls);
     }
 
     /** Configures routers from the distribution in {@code home}, with further environment variables. */
-    public BenchCluster(Path home, Map<String, String> environment, String extraConfig, boolean keep, boolean tls)
+    public BenchCluster(
+            Path home, Map<String, String> environment, int listeners, String extraConfig, boolean keep, boolean tls)
             throws IOException {
         this.keep = keep;
         this.directory = Files.createTempDirectory("peerlink-bench-");
@@ -56,7 +56,7 @@ public final class BenchCluster implements AutoCloseable {
             trust = RouterTrust.authority(created.authority());
         }
         RouterPlacement place = new RouterPlacement(HOST, List.of(), environment);
-        this.cluster = LocalCluster.prepare(home, directory, Collections.nCopies(ROUTERS, place), config)
+        this.cluster = LocalCluster.prepare(home, directory, place.times(VOTERS, listeners), config)
                 .trusting(trust);
         // Ctrl-C must not leave router processes or gigabytes of data behind.
         this.cleanUp = new Thread(
@@ -87,12 +87,12 @@ public final class BenchCluster implements AutoCloseable {
         }
     }
 
-    /** Starts the routers and waits until all three have joined. A run with only two would be misleadingly fast. */
+    /** Starts the routers and waits until all have joined. A run with only two would be misleadingly fast. */
     public void start(Duration timeout) throws InterruptedException {
         cluster.start();
         cluster.awaitLeader(timeout);
         Polling.until(
-                "all three routers to be ready",
+                "all routers to be ready",
                 timeout,
                 () -> cluster.routers().stream().allMatch(cluster::canElect));
         // Until then, a follower relays sessions, and it ends them afterwards.

@@ -8,23 +8,34 @@ import io.grpc.Status;
 import io.peerlink.client.RouterTrust;
 import io.peerlink.client.session.Channels;
 import io.peerlink.protocol.v1.ClientFrame;
+import io.peerlink.protocol.v1.GetHistoryRequest;
+import io.peerlink.protocol.v1.GetHistoryResponse;
+import io.peerlink.protocol.v1.QueriesGrpc;
 import io.peerlink.protocol.v1.RouterFrame;
 import io.peerlink.protocol.v1.RouterGrpc;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
-/** Carries each session on its own gRPC connection. The SDK would need a thread for each session. */
+/** Carries sessions on gRPC streams. The SDK would need a thread for each session. */
 final class GrpcTransport implements Transport {
-    private final Executor loop;
-    private final Channels channels;
+    private static final Metadata.Key<String> TOKEN =
+            Metadata.Key.of("peerlink-session", Metadata.ASCII_STRING_MARSHALLER);
+    private static final int PAGE_SIZE = 20;
 
-    GrpcTransport(Executor loop, RouterTrust trust) {
+    private final Executor loop;
+    private final SharedChannels<ManagedChannel> channels;
+
+    GrpcTransport(Executor loop, RouterTrust trust, int sessionsPerConnection) {
         this.loop = loop;
-        this.channels = new Channels(trust);
+        this.channels =
+                new SharedChannels<>(new Channels(trust)::open, ManagedChannel::shutdownNow, sessionsPerConnection);
     }
 
     @Override
     public Link open(String address, Events events) {
-        ManagedChannel channel = channels.open(address);
+        SharedChannels<ManagedChannel>.Shared shared = channels.acquire(address);
+        ManagedChannel channel = shared.channel;
         ClientCall<ClientFrame, RouterFrame> call = channel.newCall(RouterGrpc.getSessionMethod(), CallOptions.DEFAULT);
         call.start(
                 new ClientCall.Listener<>() {
@@ -51,9 +62,40 @@ final class GrpcTransport implements Transport {
             }
 
             @Override
+            public void readHistory(String sessionToken, String conversation, Consumer<Optional<String>> done) {
+                query(channel, sessionToken, conversation, done);
+            }
+
+            @Override
             public void close() {
-                channel.shutdownNow();
+                call.cancel("the user has left", null);
+                shared.release();
             }
         };
+    }
+
+    private void query(
+            ManagedChannel channel, String sessionToken, String conversation, Consumer<Optional<String>> done) {
+        ClientCall<GetHistoryRequest, GetHistoryResponse> call =
+                channel.newCall(QueriesGrpc.getGetHistoryMethod(), CallOptions.DEFAULT);
+        Metadata headers = new Metadata();
+        headers.put(TOKEN, sessionToken);
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        loop.execute(() -> done.accept(
+                                status.isOk()
+                                        ? Optional.empty()
+                                        : Optional.of(status.getCode() + " " + status.getDescription())));
+                    }
+                },
+                headers);
+        call.request(1);
+        call.sendMessage(GetHistoryRequest.newBuilder()
+                .setConversation(conversation)
+                .setPageSize(PAGE_SIZE)
+                .build());
+        call.halfClose();
     }
 }

@@ -2,6 +2,8 @@ package io.peerlink.cli.bench.user;
 
 import io.peerlink.protocol.v1.ClientFrame;
 import io.peerlink.protocol.v1.RouterFrame;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Opens session streams. All calls and events run on the {@link UserLoop}, and no event is raised from within a call. */
 interface Transport {
@@ -12,6 +14,11 @@ interface Transport {
     interface Link {
         /** Allowed after {@link Events#opened}. */
         void send(ClientFrame frame);
+
+        /** Makes a query on the stream's connection. The callback gets the reason of a failure. */
+        default void readHistory(String sessionToken, String conversation, Consumer<Optional<String>> done) {
+            throw new UnsupportedOperationException("only gRPC carries queries beside a session");
+        }
 
         void close();
     }

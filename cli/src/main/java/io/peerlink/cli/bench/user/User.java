@@ -7,9 +7,12 @@ import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Hello;
 import io.peerlink.protocol.v1.Outcomes;
 import io.peerlink.protocol.v1.Ping;
+import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.RouterFrame;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +75,25 @@ public final class User {
     /** Sends a numbered message, now or after the next attach. It never times out. */
     public void send(String to, int message) {
         outbox.add(to, message);
+        flushIfAttached();
+    }
+
+    /** Like {@link #send}, for any other request. */
+    public void request(Request request, Runnable onSuccess) {
+        outbox.add(request, onSuccess);
+        flushIfAttached();
+    }
+
+    /** Reads the newest page of a conversation on the user's router. The callback gets the reason of a failure. */
+    public void readHistory(String conversation, Consumer<Optional<String>> done) {
+        if (current != null && current.attached) {
+            current.link.readHistory(current.sessionToken, conversation, done);
+        } else {
+            done.accept(Optional.of("the user is offline"));
+        }
+    }
+
+    private void flushIfAttached() {
         if (current != null && current.attached) {
             current.flush();
         }
@@ -90,6 +112,7 @@ public final class User {
     private final class Attempt implements Transport.Events {
         private final Transport.Link link = transport.open(addresses.get(addressIndex), this);
         private boolean attached;
+        private String sessionToken = "";
         private int unsettledMax;
         private long idlePingMs;
 
@@ -151,6 +174,7 @@ public final class User {
             }
             attached = true;
             term = frame.getTerm();
+            sessionToken = frame.getSessionToken();
             incarnation = frame.getIncarnation();
             unsettledMax = frame.getUnsettledRequestsMax();
             idlePingMs = frame.getIdlePingMs();

@@ -12,22 +12,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps a user's sends until their outcomes arrive, and repeats them with the same sequences on each new stream. */
+/** Keeps a user's requests until their outcomes arrive, and repeats them with the same sequences on each new stream. */
 final class UserOutbox {
     private static final int BODY_BYTES = 100;
     private static final int FRAME_REQUESTS_MAX = 500;
 
-    private record Pending(String to, int message) {
-        Request request() {
-            byte[] body = ByteBuffer.allocate(BODY_BYTES).putInt(message).array();
-            return Request.newBuilder()
-                    .setSend(Send.newBuilder()
-                            .setTo(to)
-                            .setContentType("application/octet-stream")
-                            .addBodies(ByteString.copyFrom(body)))
-                    .build();
-        }
-    }
+    private record Pending(Request request, Runnable onSuccess) {}
 
     private final UserEvents events;
     /** In sequence order, starting at {@link #lowestUnsettled}. */
@@ -51,7 +41,16 @@ final class UserOutbox {
     }
 
     void add(String to, int message) {
-        pending.add(new Pending(to, message));
+        byte[] body = ByteBuffer.allocate(BODY_BYTES).putInt(message).array();
+        Send.Builder send = Send.newBuilder()
+                .setTo(to)
+                .setContentType("application/octet-stream")
+                .addBodies(ByteString.copyFrom(body));
+        add(Request.newBuilder().setSend(send).build(), () -> events.acknowledged(message));
+    }
+
+    void add(Request request, Runnable onSuccess) {
+        pending.add(new Pending(request, onSuccess));
     }
 
     /** Makes the next flush start at the first unsettled send. */
@@ -82,8 +81,8 @@ final class UserOutbox {
                 Pending settled = pending.remove(0);
                 written--;
                 lowestUnsettled++;
-                if (run.hasSent()) {
-                    events.acknowledged(settled.message());
+                if (!run.hasRefused()) {
+                    settled.onSuccess().run();
                 } else {
                     events.sendFailed(
                             run.getRefused().getCode() + " " + run.getRefused().getMessage());

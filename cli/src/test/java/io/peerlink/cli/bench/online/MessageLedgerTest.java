@@ -68,4 +68,16 @@ final class MessageLedgerTest {
         assertThat(delays.displaced().getMaxValue()).isEqualTo(400);
         assertThat(delays.fault().getTotalCount()).isEqualTo(3);
     }
+
+    @Test
+    void aGroupMessageIsDeliveredWhenEveryOtherMemberHasIt() {
+        MessageLedger group = new MessageLedger();
+        int message = group.scheduled(11, 10, 3, 0, true);
+        group.acknowledged(message);
+        group.received(10, message, 1);
+        assertThat(group.counts().lost()).isOne();
+
+        List.of(9, 10, 11, 13, 12).forEach(user -> group.received(user, message, 2));
+        assertThat(group.counts()).isEqualTo(new MessageLedger.Counts(1, 1, 1, 0, 4, 0));
+    }
 }
