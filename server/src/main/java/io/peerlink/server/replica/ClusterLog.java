@@ -80,8 +80,12 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
         this.proposals = new ProposalLog(self, random, this::send, thread::nanoTime);
         this.intake = new ProposalIntake(config, leaderLog, this::lastApplied, clock, thread);
         this.barrier = new ReadBarrier(this::commitIndex, replica::whenApplied, thread, thread::nanoTime);
-        this.freshness =
-                new Freshness(barrier::await, thread::nanoTime, config.raft().staleAfter(), this::changed);
+        this.freshness = new Freshness(
+                barrier::await,
+                barrier::unansweredNanos,
+                thread::nanoTime,
+                config.raft().staleAfter(),
+                this::changed);
         this.resentNanos = thread.nanoTime();
         this.usedNanos = resentNanos - RECENT_USE_NANOS;
         links.add(statuses);
@@ -266,6 +270,7 @@ public final class ClusterLog implements CommandLog, LinearizableReads, LinkHand
 
     @Override
     public void onApplied(ApplyResult result) {
+        freshness.applied();
         forOwn(result.outcomes(), proposals::applied);
     }
 
