@@ -49,6 +49,9 @@ public final class ConnectionLimiter {
     /** The client behind each connection of a proxy that has reported one. */
     private final Map<SocketAddress, SocketAddress> proxied = new ConcurrentHashMap<>();
 
+    /** The number of sessions on each connection that has any, by the client's address. */
+    private final Map<SocketAddress, Integer> sessions = new ConcurrentHashMap<>();
+
     /** @param forwarded whether an HTTP proxy opened the connection; see {@link #readmitForwarded} */
     private record Unattached(long sinceNanos, Runnable disconnect, boolean forwarded) {}
 
@@ -169,6 +172,18 @@ public final class ConnectionLimiter {
             attached.computeIfAbsent(address, any -> new HashMap<>()).putIfAbsent(remote, peer);
             leaveUnattached(remote, address);
         }
+    }
+
+    /** Adds 1 for a session that attached, or -1 for one that ended. The two calls may come in either order. */
+    public void countSessions(@Nullable SocketAddress client, int change) {
+        if (client != null) {
+            sessions.merge(client, change, (count, added) -> count + added == 0 ? null : count + added);
+        }
+    }
+
+    /** Returns the number of sessions on the connection. Takes no lock. */
+    public int sessions(SocketAddress connection) {
+        return sessions.getOrDefault(clientAddress(connection), 0);
     }
 
     /** Stops tracking a closed connection. */

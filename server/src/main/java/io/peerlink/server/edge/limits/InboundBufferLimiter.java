@@ -13,8 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A router-wide memory budget for partly received requests, unread requests, and each connection's calls beyond the
- * first.
+ * A router-wide memory budget for partly received requests, unread requests, and the calls that are not sessions.
  *
  * <p>gRPC retains these for as long as the client likes, and counts only the client's bytes, not its own overhead. Over
  * the limit, the peer that holds the most loses its connections that hold memory. Well-behaved peers hold little, even

@@ -307,6 +307,7 @@ public final class PeerStream implements SessionListener {
         }
         attachTimeout.cancel(false);
         context.limits().connections().attached(remote, key.peer());
+        context.limits().connections().countSessions(remote, 1);
         Optional<String> given = context.sessions().add(key, this);
         if (given.isEmpty()) {
             return;
@@ -455,6 +456,7 @@ public final class PeerStream implements SessionListener {
             attaching.holder().release();
         } else if (before instanceof StreamState.Open open) {
             open.holder().release();
+            context.limits().connections().countSessions(remote, -1);
             open.session().close();
             context.sessions().remove(open.session().key(), open.session().token(), this);
         }

@@ -145,7 +145,13 @@ public final class ConnectionGate implements AutoCloseable {
             };
             OutboundFrameMonitor outboundFrames =
                     new OutboundFrameMonitor(observer::connectionClosed, observer::callRefused);
-            FrameGuard guard = new FrameGuard(bucket, callsMax, bufferAccount, onFlood, outboundFrames);
+            FrameGuard guard = new FrameGuard(
+                    bucket,
+                    callsMax,
+                    () -> remote.map(limiter::sessions).orElse(0),
+                    bufferAccount,
+                    onFlood,
+                    outboundFrames);
             channel.pipeline().addFirst(new UploadHeartbeat(), new FrameGuard.Entry(guard));
             long since = System.nanoTime();
             channel.closeFuture().addListener(closed -> {

@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.peerlink.server.edge.limits.InboundBufferLimiter;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It rate-limits frames without payload, which are almost free to send: SETTINGS, WINDOW_UPDATE, PRIORITY, PING, empty DATA and unknown
  * types. gRPC limits its queued responses to such frames, but not how many it accepts. A connection that exceeds the rate is closed.
  *
- * <p>It also reports the memory held by partial or unread requests ({@link InboundBufferTracker}) and by each active call beyond the first,
+ * <p>It also reports the memory held by partial or unread requests ({@link InboundBufferTracker}) and by the calls that are not sessions,
  * and passes outbound frames to {@link OutboundFrameMonitor}. It runs on the connection's event loop, and buffers only one frame header.
  */
 final class FrameGuard extends ChannelDuplexHandler {
@@ -48,6 +49,7 @@ final class FrameGuard extends ChannelDuplexHandler {
 
     private final Optional<Bucket> bucket;
     private final int callsMax;
+    private final IntSupplier sessions;
     private final InboundBufferTracker requests = new InboundBufferTracker(System::nanoTime, this::unreadBytes);
     private final InboundBufferLimiter.Connection bufferAccount;
     private final Runnable onFlood;
@@ -60,7 +62,7 @@ final class FrameGuard extends ChannelDuplexHandler {
     private boolean inChannelRead;
     private boolean begun;
     private boolean closed;
-    /** When the connection began to have more than one call; 0 if it has at most one. */
+    /** When the connection began to have calls that count; 0 if it has none. */
     private long multipleCallsSinceNanos;
 
     private @Nullable ChannelHandlerContext context;
@@ -71,6 +73,7 @@ final class FrameGuard extends ChannelDuplexHandler {
      *
      * @param bucket limits frames without payload; empty for no limit
      * @param callsMax the number of concurrent calls above which the connection is closed
+     * @param sessions the number of sessions that are attached on the connection
      * @param bufferAccount receives the memory that requests hold
      * @param onFlood runs if the guard closes the connection
      * @param outboundFrames receives the outbound bytes
@@ -78,11 +81,13 @@ final class FrameGuard extends ChannelDuplexHandler {
     FrameGuard(
             Optional<Bucket> bucket,
             int callsMax,
+            IntSupplier sessions,
             InboundBufferLimiter.Connection bufferAccount,
             Runnable onFlood,
             OutboundFrameMonitor outboundFrames) {
         this.bucket = bucket;
         this.callsMax = callsMax;
+        this.sessions = sessions;
         this.bufferAccount = bufferAccount;
         this.onFlood = onFlood;
         this.outboundFrames = outboundFrames;
@@ -161,8 +166,9 @@ final class FrameGuard extends ChannelDuplexHandler {
             requests.settle();
         }
         Http2Connection connection = connection();
-        // The first call is free, because every client needs one.
-        int extraCalls = connection == null ? 0 : Math.max(0, connection.numActiveStreams() - 1);
+        // limits.sessions bounds the sessions. Without one, the first call is free, because every client needs it.
+        int calls = connection == null ? 0 : connection.numActiveStreams();
+        int extraCalls = calls <= 1 ? 0 : Math.max(0, calls - Math.max(1, sessions.getAsInt()));
         if (extraCalls == 0) {
             multipleCallsSinceNanos = 0;
             bufferAccount.holds(requests.held(), requests.held() == 0 ? 0 : requests.sinceNanos());

@@ -26,6 +26,7 @@ final class FrameGuardTest {
     private final EmbeddedChannel channel = new EmbeddedChannel(new FrameGuard.Entry(new FrameGuard(
             Optional.of(KeyedRateLimiter.bucket(1, 10, clock)),
             1_000,
+            () -> 0,
             limiter.open(Optional::empty, bytes -> {}),
             floods::incrementAndGet,
             new OutboundFrameMonitor(why -> {}, why -> {}))));

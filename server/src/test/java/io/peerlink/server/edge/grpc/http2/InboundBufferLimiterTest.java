@@ -34,6 +34,7 @@ final class InboundBufferLimiterTest {
             channel = new EmbeddedChannel(new FrameGuard.Entry(new FrameGuard(
                     Optional.empty(),
                     CALLS_MAX,
+                    () -> 0,
                     holding,
                     () -> evicted.add(name + " floods"),
                     new OutboundFrameMonitor(why -> {}, why -> {}))));
