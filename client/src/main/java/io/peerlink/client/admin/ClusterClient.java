@@ -248,9 +248,8 @@ public final class ClusterClient implements AutoCloseable {
     private static RouterInfo.Role role(RouterRole role) {
         return switch (role) {
             case LEADER -> RouterInfo.Role.LEADER;
-            case FOLLOWER -> RouterInfo.Role.FOLLOWER;
+            case FOLLOWER, LISTENER -> RouterInfo.Role.FOLLOWER;
             case CANDIDATE -> RouterInfo.Role.CANDIDATE;
-            case LISTENER -> RouterInfo.Role.LISTENER;
             case STARTING -> RouterInfo.Role.STARTING;
             case ROUTER_ROLE_UNSPECIFIED, UNRECOGNIZED -> RouterInfo.Role.UNKNOWN;
         };

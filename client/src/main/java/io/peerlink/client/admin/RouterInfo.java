@@ -45,20 +45,28 @@ public record RouterInfo(
         routers = List.copyOf(routers);
     }
 
+    /**
+     * Tells whether the router is a listener.
+     *
+     * @return true if it stores the log and serves clients, but never votes or leads
+     */
+    public boolean isListener() {
+        return routers.stream()
+                .anyMatch(router -> router.listener() && router.routerId().equals(routerId));
+    }
+
     /** A Raft role. */
     public enum Role {
         /** The router orders all changes. */
         LEADER,
-        /** The router replicates the leader's log. */
+        /** The router replicates the leader's log. It may be a {@linkplain #isListener listener}. */
         FOLLOWER,
         /** The router is requesting votes. */
         CANDIDATE,
         /** The router is still starting. */
         STARTING,
         /** The router reported a role that this version of the SDK does not know. */
-        UNKNOWN,
-        /** The router stores the log and serves clients, but never votes or leads. */
-        LISTENER
+        UNKNOWN
     }
 
     /**

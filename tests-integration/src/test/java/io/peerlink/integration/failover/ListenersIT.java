@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.peerlink.cli.local.LocalRouter;
 import io.peerlink.client.admin.ClusterAdmin;
-import io.peerlink.client.admin.RouterInfo;
 import io.peerlink.client.admin.RouterInfo.RouterAddress;
 import io.peerlink.integration.storage.CheckpointIT;
 import io.peerlink.integration.support.DeliveryLedger;
@@ -51,6 +50,10 @@ final class ListenersIT {
 
     private static RouterAddress address(LocalRouter router, boolean listener) {
         return new RouterAddress(router.id(), router.clientAddress(), router.raftAddress(), listener);
+    }
+
+    private static String roleOf(LocalRouter router) {
+        return WebClient.of(router).get("/v1/cluster").text("role");
     }
 
     private static int sessionsOnVoters() {
@@ -110,9 +113,7 @@ final class ListenersIT {
                 .untilAsserted(() -> assertThat(survivors)
                         .allSatisfy(router ->
                                 assertThat(CLUSTER.info(router).leader()).isEmpty()));
-        assertThat(listeners())
-                .extracting(router -> CLUSTER.info(router).role())
-                .containsOnly(RouterInfo.Role.LISTENER);
+        assertThat(listeners()).extracting(ListenersIT::roleOf).containsOnly("listener");
     }
 
     @Test
@@ -195,12 +196,33 @@ final class ListenersIT {
             CLUSTER.leaderOtherThan(leader);
             streams.assertUninterrupted();
         }
-        assertThat(CLUSTER.info(successor).role()).isEqualTo(RouterInfo.Role.LISTENER);
+        assertThat(roleOf(successor)).isEqualTo("listener");
+        assertThat(CLUSTER.info(successor).isListener()).isTrue();
 
         assertThat(admin().remove("n7")).hasSize(5);
         assertThat(successor.exitStatus()).isEqualTo(4);
         assertThat(successor.log()).content().contains("no longer a member");
         CLUSTER.forget(successor);
+    }
+
+    @Test
+    void listenersKeepServingThroughATransferAndAChangeOfVoters() throws IOException {
+        try (OpenStreams streams = new OpenStreams(listeners().get(0), "change")) {
+            admin().transferLeadership(Optional.empty());
+            CLUSTER.kill(listeners().get(1));
+            LocalRouter voter = CLUSTER.prepareRouter("n8");
+            join(voter);
+            assertThat(admin().add(address(voter, false)))
+                    .hasSize(6)
+                    .filteredOn(RouterAddress::listener)
+                    .hasSize(2);
+            assertThat(admin().remove("n8"))
+                    .hasSize(5)
+                    .filteredOn(RouterAddress::listener)
+                    .hasSize(2);
+            CLUSTER.forget(voter);
+            streams.assertUninterrupted();
+        }
     }
 
     @Test

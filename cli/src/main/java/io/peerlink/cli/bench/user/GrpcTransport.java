@@ -24,17 +24,17 @@ final class GrpcTransport implements Transport {
     private static final int PAGE_SIZE = 20;
 
     private final Executor loop;
-    private final SharedChannels<ManagedChannel> channels;
+    private final ConnectionFiller<ManagedChannel> channels;
 
     GrpcTransport(Executor loop, RouterTrust trust, int sessionsPerConnection) {
         this.loop = loop;
         this.channels =
-                new SharedChannels<>(new Channels(trust)::open, ManagedChannel::shutdownNow, sessionsPerConnection);
+                new ConnectionFiller<>(new Channels(trust)::open, ManagedChannel::shutdownNow, sessionsPerConnection);
     }
 
     @Override
     public Link open(String address, Events events) {
-        SharedChannels<ManagedChannel>.Shared shared = channels.acquire(address);
+        ConnectionFiller<ManagedChannel>.Shared shared = channels.acquire(address);
         ManagedChannel channel = shared.channel;
         ClientCall<ClientFrame, RouterFrame> call = channel.newCall(RouterGrpc.getSessionMethod(), CallOptions.DEFAULT);
         call.start(

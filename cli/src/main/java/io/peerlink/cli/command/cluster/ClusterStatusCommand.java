@@ -159,7 +159,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
     /** Returns the role to display. The leader is marked with an asterisk, except in JSON. */
     static String role(RouterInfo router, OutputFormat format) {
         if (router.role() != RouterInfo.Role.LEADER) {
-            return router.role().name();
+            return router.role() == RouterInfo.Role.FOLLOWER && router.isListener()
+                    ? "LISTENER"
+                    : router.role().name();
         }
         String leader = format == OutputFormat.JSON ? "LEADER" : "*LEADER";
         return router.ready() ? leader : "LEADER (starting)";

@@ -113,17 +113,7 @@ final class OperatorRoutes {
     }
 
     private static JsonArray members(List<RouterAddress> members) {
-        return Json.array(
-                members,
-                member -> Json.object(
-                        "router",
-                        member.getRouterId(),
-                        "client",
-                        member.getClientAddress(),
-                        "raft",
-                        member.getRaftAddress(),
-                        "listener",
-                        member.getListener()));
+        return Json.array(members, RouterOverview::addresses);
     }
 
     private static CompletableFuture<Reply> transfer(Exchange exchange) {

@@ -53,18 +53,10 @@ final class RouterOverview {
                                 .setTargetRouterId(member.getRouterId())
                                 .build(),
                         TIMEOUT);
-        JsonObject addresses = Json.object(
-                "router",
-                member.getRouterId(),
-                "client",
-                member.getClientAddress(),
-                "raft",
-                member.getRaftAddress(),
-                "listener",
-                member.getListener());
+
         return status.thenApply(RouterOverview::reachable)
                 .exceptionally(RouterOverview::unreachable)
-                .thenApply(state -> Json.merge(addresses, state));
+                .thenApply(state -> Json.merge(addresses(member), state));
     }
 
     private static JsonObject reachable(GetRouterResponse router) {
@@ -92,5 +84,17 @@ final class RouterOverview {
                 ? "no response within " + TIMEOUT.toSeconds() + " s"
                 : ErrorMapper.error(failure).getMessage();
         return Json.object("reachable", false, "error", error);
+    }
+
+    static JsonObject addresses(RouterAddress member) {
+        return Json.object(
+                "router",
+                member.getRouterId(),
+                "client",
+                member.getClientAddress(),
+                "raft",
+                member.getRaftAddress(),
+                "listener",
+                member.getListener());
     }
 }

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Puts a limited number of sessions on each connection. Call it only on the {@link UserLoop}. */
-final class SharedChannels<C> {
+final class ConnectionFiller<C> {
     private final Function<String, C> connect;
     private final Consumer<C> close;
     private final int sessionsMax;
@@ -14,7 +14,7 @@ final class SharedChannels<C> {
     /** The connection to each address that takes the next session. */
     private final Map<String, Shared> filling = new HashMap<>();
 
-    SharedChannels(Function<String, C> connect, Consumer<C> close, int sessionsMax) {
+    ConnectionFiller(Function<String, C> connect, Consumer<C> close, int sessionsMax) {
         this.close = close;
         this.connect = connect;
         this.sessionsMax = sessionsMax;
