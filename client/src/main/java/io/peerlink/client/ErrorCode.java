@@ -239,7 +239,15 @@ public enum ErrorCode {
     /** The peer or the issuer has no webhook. */
     UNKNOWN_WEBHOOK,
     /** The cluster has reached {@code webhooks.max}. */
-    TOO_MANY_WEBHOOKS;
+    TOO_MANY_WEBHOOKS,
+    /** The routers cannot list the changes since this revision, so the client must reload the history. */
+    REVISION_EXPIRED,
+    /** The message is a job or was retracted. For an edit, it may also be sealed or older than limits.edit-window. */
+    NOT_EDITABLE,
+    /** The message has reactions with 20 other keys. */
+    TOO_MANY_REACTIONS,
+    /** The retention is below 1 second or above retention.max. */
+    BAD_RETENTION;
 
     /** Returns true for the TLS failures {@link #UNTRUSTED_ROUTER} and {@link #TLS_MISMATCH}. */
     public boolean isDistrust() {

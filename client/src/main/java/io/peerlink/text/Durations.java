@@ -68,4 +68,18 @@ public final class Durations {
         }
         return sum.setScale(0, RoundingMode.CEILING).toBigInteger();
     }
+
+    /** Formats a duration in the largest unit that divides it evenly. */
+    public static String format(Duration duration) {
+        if (duration.toMillisPart() != 0) {
+            return duration.toMillis() + "ms";
+        }
+        if (duration.toSecondsPart() != 0 || duration.isZero()) {
+            return duration.toSeconds() + "s";
+        }
+        if (duration.toMinutesPart() != 0) {
+            return duration.toMinutes() + "m";
+        }
+        return duration.toHoursPart() == 0 ? duration.toDays() + "d" : duration.toHours() + "h";
+    }
 }

@@ -217,7 +217,7 @@ public final class PeerLinkServer implements AutoCloseable {
         Dispatcher dispatcher = part("dispatch", new Dispatcher(raft));
         Ticker ticker = part("tick", new Ticker(own, config));
         Sweeper sweeper =
-                part("sweep", new Sweeper(own, raft, config.retention().history()));
+                part("sweep", new Sweeper(own, raft, config.retention().ofMessages()));
         ReplicaAgreement agreement = part("agreement", agreement(config, own));
 
         FreeSpace freeSpace = new FreeSpace(config.dataDir(), raft::diskFloorBytes);

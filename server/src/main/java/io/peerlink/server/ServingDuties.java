@@ -152,6 +152,7 @@ public final class ServingDuties implements ApplyListener {
         }
         // Everything below can reach a client, so it follows the revocations.
         edge.dispatcher().onApplied(result.effects());
+        edge.signals().onApplied(result.effects());
         notifySessions(() -> remote.onApplied(result.outcomes()));
         log.onApplied(result);
         if (!gate.allRoutersServe() && result.outcomes().stream().anyMatch(Outcome.FormatRaised.class::isInstance)) {

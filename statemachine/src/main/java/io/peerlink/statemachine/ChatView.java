@@ -18,6 +18,15 @@ public interface ChatView {
 
     Optional<Profile> profile(String peer);
 
+    /** Returns each peer's display name, which is empty if it has none or blocks the viewer. */
+    List<String> displayNames(String viewer, List<String> peers);
+
+    /** Returns true if the sender belongs to one of these issuers, and may therefore not write to the recipient. */
+    boolean isConfined(List<String> issuers, String sender, String recipient);
+
+    /** Returns when the peer's last read of its inbox without a session was logged; 0 for never. */
+    long polledAtMs(String peer);
+
     /**
      * Searches the profiles of the peers that do not block the viewer.
      *
@@ -48,14 +57,22 @@ public interface ChatView {
             Optional<StateView.MessagesView> lastMessage,
             long readUpTo,
             long unread,
-            boolean unreadIsMinimum) {}
+            boolean unreadIsMinimum,
+            Details details) {}
+
+    /**
+     * @param displayName the other peer's, or the group's title
+     * @param revision empty before log format 15
+     * @param mutedUntilMs may have passed; {@link Long#MAX_VALUE} for a mute without an end
+     */
+    record Details(String displayName, Optional<TimelineView.Revision> revision, long mutedUntilMs) {}
 
     /**
      * @param inboxSequence the reply's position in the requester's inbox
      */
     record Reply(StateView.MessagesView message, long inboxSequence) {}
 
-    record Profile(String peer, String displayName, String description, List<String> tags) {}
+    record Profile(String peer, String displayName, String description, List<String> tags, boolean listed) {}
 
     /**
      * @param next empty on the last page

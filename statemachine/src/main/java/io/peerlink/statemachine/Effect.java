@@ -37,6 +37,19 @@ public sealed interface Effect {
         }
     }
 
+    /** Stored messages between these sequences were edited, retracted, reacted to or erased. */
+    record MessagesChanged(String conversation, long first, long last) implements Effect {}
+
+    /**
+     * A group or a queue changed.
+     *
+     * @param peer whose membership, role, invitation or ban changed; empty for the settings
+     * @param adminsOnly true if the change is hidden from the other members
+     */
+    record GroupChanged(String group, String peer, boolean adminsOnly) implements Effect {}
+
+    record MuteChanged(String peer, String conversation) implements Effect {}
+
     /** The webhook was set, changed or removed. */
     record WebhookChanged(String owner) implements Effect {}
 

@@ -27,7 +27,7 @@ public final class Formats {
      */
     public static final int APPLICATIONS = 14;
 
-    /** The format of version 0.4. It adds proposals, ties schedules and webhooks to their credentials, and extends erasure to failure reasons. */
+    /** The format of version 0.4. It adds proposals, edits, reactions, mutes and retention per group, ties schedules and webhooks to their credentials, and extends erasure to failure reasons. */
     public static final int VERSION_0_4 = 15;
 
     /** The highest log format that this version reads and writes. */
@@ -75,7 +75,7 @@ public final class Formats {
                 };
             case FREE_NAME, ASSIGN_PEER, TRIM, WITHDRAW, CANCEL_SCHEDULE, ERASE_PEER, COMPLETE_PURGE -> APPLICATIONS;
             case PADDING, GRANT_BACK_END, BACK_END_COMMAND, WEBHOOK_COMMAND, WEBHOOK_PROGRESS -> APPLICATIONS;
-            case OPERATOR_COMMAND, PROPOSAL -> VERSION_0_4;
+            case OPERATOR_COMMAND, PROPOSAL, CHAT_COMMAND -> VERSION_0_4;
         };
     }
 

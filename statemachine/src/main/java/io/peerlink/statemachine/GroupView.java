@@ -2,6 +2,7 @@ package io.peerlink.statemachine;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Read access to the settings of groups, under the rules of {@link StateView}. */
 public interface GroupView {
@@ -14,11 +15,18 @@ public interface GroupView {
     /** Returns true if this is an announcement group in which the viewer is neither an admin nor an owner. */
     boolean hidesMembers(String group, String viewer);
 
+    /** Returns those of the group's current members that pass the filter, which should be cheap. */
+    Audience audience(String group, boolean adminsOnly, Predicate<String> filter);
+
+    /** @param members the size of the whole group */
+    record Audience(List<String> peers, int members) {}
+
     /** Returns the groups and queues with messages that the peer has left at least once, by name. */
     List<String> formerGroupsOf(String peer, String afterGroup, int groupsMax);
 
     /**
      * @param membership the viewer's
+     * @param retentionMs the group's own; 0 for the default
      * @param visibleAfter the viewer's current membership shows the messages after this sequence
      */
     record Group(
@@ -28,7 +36,9 @@ public interface GroupView {
             boolean announcements,
             int members,
             Optional<StateView.MemberView> membership,
-            long visibleAfter) {}
+            long visibleAfter,
+            String title,
+            long retentionMs) {}
 
     /** @param nextAfter the name after which the next page starts; empty on the last page */
     record GroupPage(List<Group> groups, String nextAfter) {}

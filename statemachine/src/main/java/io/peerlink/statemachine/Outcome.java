@@ -141,6 +141,13 @@ public sealed interface Outcome {
     record Done() implements Outcome {}
 
     /**
+     * The message has the requested body or reaction.
+     *
+     * @param editedAtMs 0 if its body is the original one
+     */
+    record MessageChanged(String conversation, long editedAtMs) implements Outcome {}
+
+    /**
      * @param recipients the number of recipients that the command examined
      * @param worker the worker that holds the job; empty if the message is not a leased job
      */

@@ -41,7 +41,8 @@ public interface QueueView {
             Totals totals,
             long oldestReadyAtMs,
             boolean paused,
-            long scheduled) {}
+            long scheduled,
+            long retentionMs) {}
 
     record Settings(int maxAttempts, long leaseMs, long backoffMs) {}
 

@@ -155,7 +155,21 @@ public enum Rejection {
     /** The token that created the schedule was revoked, or its sender's name was locked or reassigned. */
     SCHEDULE_REVOKED(94),
     /** An operator cancelled the schedule, or its queue was purged. */
-    SCHEDULE_CANCELLED(95);
+    SCHEDULE_CANCELLED(95),
+    /** The message is a job or was retracted, so it takes no edit or reaction. */
+    NOT_EDITABLE(96),
+    EDIT_OF_SEALED(97),
+    EDIT_TOO_LATE(98),
+    EDIT_BY_OTHER(99),
+    /** The edit would make the message's run too large. */
+    EDIT_TOO_LARGE(100),
+    TOO_MANY_REACTIONS(101),
+    /** The sender's issuer permits direct messages only to its back end. */
+    CONFINED(102),
+    /** Rejected by the edge: the retention is out of range. */
+    BAD_RETENTION(103),
+    /** Rejected by the edge: the title is too long or has control characters. */
+    BAD_TITLE(104);
 
     private final int number;
 

@@ -178,6 +178,8 @@ public interface StateView {
 
     ChatView chat();
 
+    TimelineView timelines();
+
     OutboxView outbox();
 
     GroupView groups();
@@ -301,8 +303,9 @@ public interface StateView {
             String contentType,
             List<ByteString> bodies,
             ByteString metadata,
-            boolean retracted) {
-        /** Messages that are not retracted. */
+            boolean retracted,
+            long editedAtMs) {
+        /** Messages that are neither retracted nor edited. */
         public MessagesView(
                 String conversation,
                 long firstSequence,
@@ -312,7 +315,7 @@ public interface StateView {
                 String contentType,
                 List<ByteString> bodies,
                 ByteString metadata) {
-            this(conversation, firstSequence, sender, sentAtMs, expiresAtMs, contentType, bodies, metadata, false);
+            this(conversation, firstSequence, sender, sentAtMs, expiresAtMs, contentType, bodies, metadata, false, 0);
         }
 
         /** Messages without metadata. */

@@ -23,10 +23,18 @@ public interface TrimView {
     record Plan(Optional<Trim> command, ByteString next, boolean finished) {}
 
     /**
-     * Plans the deletion of the runs that became final at or before {@code cutoffMs}. It also prunes the delivery state of the runs that
+     * Plans the deletion of the runs whose retention had passed at {@code nowMs}. It also prunes the delivery state of the runs that
      * earlier plans deleted.
      */
-    Plan history(ByteString from, long cutoffMs, int keysMax);
+    Plan history(ByteString from, MessageRetention retention, long nowMs, int keysMax);
+
+    /** Plans with one cutoff for all conversations. */
+    default Plan history(ByteString from, long cutoffMs, int keysMax) {
+        return history(from, new MessageRetention(0, 0, 0), cutoffMs, keysMax);
+    }
+
+    /** Like {@link #history}, for only the groups and queues whose retention is {@linkplain MessageRetention#isShort short} and below the default. */
+    Plan shortHistory(ByteString from, MessageRetention retention, long nowMs, int keysMax);
 
     /** Returns the position in {@link #history} that the last applied plan stored. */
     ByteString storedPosition();

@@ -26,7 +26,7 @@ public interface WebhookView {
     /** Returns the issuer whose back end the peer is; empty for none. */
     String backEndOf(String peer);
 
-    /** Scans up to {@code scannedMax} peers by name, and returns the issuer's users that have unconfirmed inbox entries. */
+    /** Scans up to {@code scannedMax} peers by name, and returns the issuer's users whose inbox its webhook may have to report. */
     UserPage usersWithBacklog(String issuer, String afterPeer, int scannedMax);
 
     /** Returns what a webhook that notifies must do next for the peer. */
@@ -45,7 +45,8 @@ public interface WebhookView {
             long previousUntilMs,
             boolean paused,
             long generation,
-            long createdAtMs) {
+            long createdAtMs,
+            boolean untilRead) {
         public boolean notifies() {
             return notifyAfterMs > 0;
         }

@@ -11,6 +11,9 @@ import io.peerlink.log.v1.QueueCommand;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.Schedule;
 import io.peerlink.state.v1.Role;
+import io.peerlink.statemachine.store.ColumnFamily;
+import io.peerlink.statemachine.store.ReadSnapshot;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -66,6 +69,14 @@ final class InteractionFixture {
         LEASE,
         DEAD_LETTER,
         REASON,
+        /** Of alice's old group message, as is the next. */
+        EDIT,
+        /** By bob, as are the three below. */
+        REACTION,
+        /** To the pending direct message. */
+        DIRECT_REACTION,
+        MUTE,
+        GROUP_MUTE,
         WEBHOOK,
         INVITATION,
         ROLE,
@@ -80,6 +91,7 @@ final class InteractionFixture {
     }
 
     private final Scenario scenario;
+    private String storedText = "";
     private final List<Effect> effects = new ArrayList<>();
 
     InteractionFixture(Scenario scenario) {
@@ -112,11 +124,20 @@ final class InteractionFixture {
                         QueueCommands.result(QueueCommand.Action.REJECT, 1, 1).setReason("secret")));
         Stream.of("bob", "carol").forEach(scenario::confirmAll);
         Stream.of("bob", "team", "jobs").forEach(to -> apply(TokenCommands.submit(token, send(to, "pending", TTL_MS))));
+        apply(
+                ChatCommands.edit("alice", "team", 1, "amended"),
+                ChatCommands.react("bob", "team", 1, "applause"),
+                ChatCommands.react("bob", DIRECT, 2, "thanks"),
+                ChatCommands.mute("bob", DIRECT, FOREVER_MS),
+                ChatCommands.mute("bob", "team", FOREVER_MS));
     }
 
     Map<Subject, String> resultsAfter(Event event) {
         commandsOf(event).forEach(this::apply);
         tick();
+        // The first tick can schedule the cleanup of reactions.
+        tick();
+        storedText = scenario.stored(InteractionFixture::dump);
         Map<Subject, String> results = new EnumMap<>(Subject.class);
         for (Subject subject : Subject.values()) {
             assertCountsMatchLists();
@@ -159,7 +180,7 @@ final class InteractionFixture {
                 Stream.concat(
                         withdrawals(false),
                         Stream.of(1, 2, 3).map(id -> OutboxCommands.cancelSchedule("alice", "", id)));
-            case RETRACTED -> withdrawals(true);
+            case RETRACTED -> Stream.concat(withdrawals(true), Stream.of(OutboxCommands.retract("carol", "team", 1)));
             case TRIMMED -> {
                 scenario.sweep(0);
                 assertThat(scenario.history("bob", "team")).containsExactly("pending");
@@ -183,7 +204,12 @@ final class InteractionFixture {
             case DEAD_LETTER -> job(1);
             case LEASE -> job(2);
             case JOB -> job(3);
-            case REASON -> scenario.tablesWith("secret").isEmpty() ? GONE : "stored";
+            case REASON -> stored("secret");
+            case EDIT -> stored("amended");
+            case REACTION -> stored("applause");
+            case DIRECT_REACTION -> stored("thanks");
+            case MUTE -> mute(DIRECT);
+            case GROUP_MUTE -> mute("team");
             case WEBHOOK ->
                 view.webhooks()
                         .webhook("alice")
@@ -213,6 +239,29 @@ final class InteractionFixture {
         };
     }
 
+    private String stored(String text) {
+        return storedText.contains(text) ? "stored" : GONE;
+    }
+
+    private String mute(String conversation) {
+        return storedText.contains(ColumnFamily.MUTES + " bob\0" + conversation) ? "muted" : GONE;
+    }
+
+    /** Returns every row, after its table's name. */
+    private static String dump(ReadSnapshot rows) {
+        StringBuilder text = new StringBuilder();
+        for (ColumnFamily family : ColumnFamily.values()) {
+            rows.scanRaw(family, new byte[0], (key, value) -> {
+                text.append(family)
+                        .append(' ')
+                        .append(new String(key, StandardCharsets.ISO_8859_1))
+                        .append(new String(value, StandardCharsets.ISO_8859_1));
+                return true;
+            });
+        }
+        return text.toString();
+    }
+
     private String noticeOfErasure() {
         apply(OutboxCommands.eraseByOperator("alice", false));
         tick();
@@ -222,7 +271,8 @@ final class InteractionFixture {
         return scenario.inbox("bob").stream()
                         .anyMatch(entry -> entry instanceof StateView.InboxEntry.NoticeEntry notice
                                 && notice.conversation().equals("team")
-                                && notice.notice().equals(new StateView.Notice.Retracted("alice", 1, 2)))
+                                && notice.notice() instanceof StateView.Notice.Retracted range
+                                && range.fromSequence() == 1)
                 ? "told"
                 : GONE;
     }

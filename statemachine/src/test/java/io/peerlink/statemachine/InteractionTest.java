@@ -66,6 +66,31 @@ final class InteractionTest {
             RECIPIENT_ERASED   =        gone        =      FAILED     =               =              FAILED
             """;
 
+    private static final String CHAT = """
+            event              EDIT    REACTION  DIRECT_REACTION  MUTE   GROUP_MUTE
+            NONE               stored  stored    stored           muted  muted
+            TOKEN_ROTATED      =       =         =                =      =
+            TOKEN_EXPIRED      =       =         =                =      =
+            TOKEN_COMPROMISED  =       =         =                =      =
+            TOKEN_REVOKED      =       =         =                =      =
+            NAME_LOCKED        =       =         =                =      =
+            NAME_ASSIGNED      =       =         =                =      =
+            NAME_FREED         =       =         =                =      =
+            SENDER_LEAVES      =       =         =                =      =
+            SENDER_BANNED      =       =         =                =      =
+            RECIPIENT_LEAVES   =       =         =                =      gone
+            RECIPIENT_BANNED   =       =         =                =      gone
+            SENDER_BLOCKED     =       =         =                =      =
+            GROUP_DELETED      =       =         =                =      gone
+            CANCELLED          =       =         =                =      =
+            RETRACTED          gone    gone      gone             =      =
+            EXPIRED            =       =         =                =      =
+            TRIMMED            gone    gone      =                =      =
+            QUEUE_PURGED       =       =         =                =      =
+            SENDER_ERASED      gone    gone      gone             gone   =
+            RECIPIENT_ERASED   =       gone      gone             gone   gone
+            """;
+
     @ParameterizedTest
     @EnumSource
     void everyCellHasItsResult(InteractionFixture.Event event, Scenario scenario) {
@@ -78,7 +103,7 @@ final class InteractionTest {
 
     private static Map<InteractionFixture.Subject, String> row(InteractionFixture.Event event) {
         Map<InteractionFixture.Subject, String> cells = new EnumMap<>(InteractionFixture.Subject.class);
-        for (String table : List.of(MESSAGES, AUTHORITY)) {
+        for (String table : List.of(MESSAGES, AUTHORITY, CHAT)) {
             List<String[]> lines =
                     table.lines().map(line -> line.split(" +", -1)).toList();
             lines.stream().filter(line -> line[0].equals(event.name())).forEach(line -> {

@@ -177,6 +177,7 @@ final class Model {
                     WEBHOOK_COMMAND,
                     WEBHOOK_PROGRESS,
                     OPERATOR_COMMAND,
+                    CHAT_COMMAND,
                     PROPOSAL,
                     ERASE_PEER,
                     COMPLETE_PURGE,

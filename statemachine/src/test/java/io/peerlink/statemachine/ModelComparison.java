@@ -200,7 +200,8 @@ final class ModelComparison {
                 unread++;
             }
         }
-        return new ChatView.Conversation(id, activeAtMs, Optional.empty(), read, unread, false);
+        return new ChatView.Conversation(
+                id, activeAtMs, Optional.empty(), read, unread, false, new ChatView.Details("", Optional.empty(), 0));
     }
 
     private void compareBlocksAndInvitations(String name, Model.Peer peer) {

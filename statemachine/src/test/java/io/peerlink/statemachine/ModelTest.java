@@ -95,7 +95,9 @@ final class ModelTest {
         List<Outcome> decided = new ArrayList<>();
         ApplyResult result = machine.apply(position(index), batch, decided::addAll);
         assertThat(decided).isEqualTo(result.outcomes());
-        assertThat(unrolled(result, batch)).as("entry %d", index).isEqualTo(unrolled(model.apply(batch), batch));
+        assertThat(unrolled(withoutSignals(result), batch))
+                .as("entry %d", index)
+                .isEqualTo(unrolled(model.apply(batch), batch));
         return result.effects();
     }
 
@@ -173,5 +175,13 @@ final class ModelTest {
             }
             runs.add(new RequestRun(run.firstSequence() + i, 1, result));
         }
+    }
+
+    private static ApplyResult withoutSignals(ApplyResult result) {
+        return new ApplyResult(
+                result.outcomes(),
+                result.effects().stream()
+                        .filter(effect -> !(effect instanceof Effect.GroupChanged))
+                        .toList());
     }
 }

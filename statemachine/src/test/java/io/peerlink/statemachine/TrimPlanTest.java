@@ -34,7 +34,7 @@ final class TrimPlanTest {
     }
 
     @Test
-    void applyingATrimOfDirectMessagesReadsOnlyTheCounter(Scenario scenario) {
+    void applyingATrimOfDirectMessagesReadsOnlyTheCounterAndTheRevision(Scenario scenario) {
         deliver(scenario.peers("alice", "bob"), 100);
         age(scenario, RETENTION_MS);
 
@@ -44,7 +44,7 @@ final class TrimPlanTest {
             assertThat(scenario.one(Commands.trim(trim))).isEqualTo(APPLIED);
             StoreOperations cost = scenario.machine.storeOperations().minus(before);
             assertThat(cost.seeks()).isZero();
-            assertThat(cost.gets()).isLessThanOrEqualTo(1);
+            assertThat(cost.gets()).isLessThanOrEqualTo(2);
         }
         assertThat(scenario.rows())
                 .containsEntry(ColumnFamily.MESSAGES, 0)

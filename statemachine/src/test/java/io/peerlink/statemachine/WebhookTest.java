@@ -8,6 +8,7 @@ import io.peerlink.log.v1.WebhookCommand;
 import io.peerlink.log.v1.WebhookProgress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,13 +25,18 @@ final class WebhookTest {
     }
 
     private Outcome set(String issuer, long afterMs) {
+        return set(issuer, afterMs, false);
+    }
+
+    private Outcome set(String issuer, long afterMs, boolean untilRead) {
         return scenario.one(Command.newBuilder()
                 .setWebhookCommand(WebhookCommand.newBuilder()
                         .setCaller(TokenCommands.byKey("bob"))
                         .setIssuer(issuer)
                         .setSet(WebhookCommand.Set.newBuilder()
                                 .setUrl("https://hooks.invalid")
-                                .setNotifyAfterMs(afterMs)))
+                                .setNotifyAfterMs(afterMs)
+                                .setUntilRead(untilRead)))
                 .build());
     }
 
@@ -146,5 +152,37 @@ final class WebhookTest {
         assertThat(webhook().paused()).isFalse();
         progress(webhook(), WebhookProgress.newBuilder().setPause(webhook().url()));
         assertThat(webhook().paused()).isTrue();
+    }
+
+    @Test
+    void aWebhookThatWaitsForReadReportsConfirmedMessages() {
+        send("alice");
+        scenario.confirmAll("bob");
+        set("", AFTER_MS, true);
+        Stream.of("alice", "alice", "alice", "carol").forEach(this::send);
+        scenario.confirmAll("bob");
+        scenario.execute("bob", Commands.markRead("alice~bob", 2), Commands.markRead("bob~carol", 1));
+        scenario.one(OutboxCommands.retract("alice", "alice~bob", 4));
+        assertThat(reports()).isEmpty();
+        scenario.timeMs += AFTER_MS;
+        assertThat(reports()).containsExactly("alice~bob 3-3 1");
+        scenario.apply(ChatCommands.edit("alice", "bob", 3, "edited"), ChatCommands.react("alice", "bob", 3, "x"));
+        scenario.timeMs += AFTER_MS;
+        assertThat(reports()).isEmpty();
+    }
+
+    @Test
+    void aMuteDropsItsPostsAndLeavesTheMessagesPending() {
+        set("", AFTER_MS);
+        send("alice");
+        send("carol");
+        scenario.one(ChatCommands.mute("bob", "alice", scenario.timeMs + 2 * AFTER_MS));
+        scenario.timeMs += AFTER_MS;
+        assertThat(reports()).containsExactly("bob~carol 1-1 1");
+        scenario.timeMs += AFTER_MS;
+        send("alice");
+        scenario.timeMs += AFTER_MS;
+        assertThat(reports()).containsExactly("alice~bob 2-2 1");
+        assertThat(scenario.bodies("bob")).hasSize(3);
     }
 }

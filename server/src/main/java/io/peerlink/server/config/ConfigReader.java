@@ -90,11 +90,7 @@ final class ConfigReader {
                 limits(),
                 connections(),
                 access(),
-                new Retention(
-                        duration("retention.history", Duration.ofSeconds(1), Duration.ofDays(36500)),
-                        duration("retention.incarnations", Duration.ofMinutes(1), Duration.ofDays(36500)),
-                        duration("retention.receipts", Duration.ofSeconds(1), Duration.ofDays(36500)),
-                        duration("retention.purge-delay", Duration.ofSeconds(1), Duration.ofDays(30))),
+                retention(),
                 webhooks(),
                 backups(dataDir),
                 value("join-when-empty", key -> StrictValues.flag(config, key), false, "true or false"),
@@ -207,7 +203,9 @@ final class ConfigReader {
         Duration min = duration("raft.election-timeout-min", Duration.ofMillis(100), Duration.ofMinutes(1));
         Duration max = duration("raft.election-timeout-max", Duration.ofMillis(101), Duration.ofMinutes(2));
         if (max.compareTo(min) <= 0) {
-            problem("raft.election-timeout-max", "must be greater than election-timeout-min (" + Range.time(min) + ")");
+            problem(
+                    "raft.election-timeout-max",
+                    "must be greater than election-timeout-min (" + Durations.format(min) + ")");
         }
         return new Raft(
                 min,
@@ -244,7 +242,26 @@ final class ConfigReader {
                 (int) number("limits.tokens-per-peer", 1, 1_000),
                 number("limits.schedules-per-peer", 0, 1_000_000_000),
                 bytes("limits.schedule-bytes-per-peer", 0, 1024L * 1024 * MIB),
-                duration("limits.attach-timeout", Duration.ofMillis(100), Duration.ofMinutes(5)));
+                duration("limits.attach-timeout", Duration.ofMillis(100), Duration.ofMinutes(5)),
+                isText("limits.edit-window", "0")
+                        ? Duration.ZERO
+                        : duration("limits.edit-window", Duration.ZERO, Duration.ofDays(36500)));
+    }
+
+    private Retention retention() {
+        Function<String, Duration> period = key -> duration(key, Duration.ofSeconds(1), Duration.ofDays(36500));
+        Duration history = period.apply("retention.history");
+        return new Retention(
+                history,
+                isText("retention.jobs", "") ? history : period.apply("retention.jobs"),
+                isText("retention.max", "") ? history : period.apply("retention.max"),
+                duration("retention.incarnations", Duration.ofMinutes(1), Duration.ofDays(36500)),
+                period.apply("retention.receipts"),
+                duration("retention.purge-delay", Duration.ofSeconds(1), Duration.ofDays(30)));
+    }
+
+    private boolean isText(String key, String text) {
+        return value(key, config::getString, text, "a duration (10s)").equals(text);
     }
 
     private Connections connections() {

@@ -24,6 +24,7 @@ import javax.crypto.spec.SecretKeySpec;
  * @param reservedPrefix only this issuer can create names that start with it; empty for none
  * @param scopeClaim the claim that can narrow {@code scopes}; empty to ignore the JWT's scopes
  * @param scopes the most that a JWT of this issuer can grant
+ * @param confined whether its users can send direct messages only to its back end
  */
 public record Issuer(
         String name,
@@ -35,7 +36,8 @@ public record Issuer(
         boolean deriveNames,
         String reservedPrefix,
         String scopeClaim,
-        List<TokenScope> scopes) {
+        List<TokenScope> scopes,
+        boolean confined) {
     public Issuer {
         algorithms = List.copyOf(algorithms);
         scopes = List.copyOf(scopes);

@@ -32,7 +32,8 @@ final class IssuersReader {
             "derive-names",
             "reserved-prefix",
             "scope-claim",
-            "scopes");
+            "scopes",
+            "direct-messages");
     private static final List<TokenScope> ALL_SCOPES =
             List.of(TokenScope.SCOPE_SEND, TokenScope.SCOPE_RECEIVE, TokenScope.SCOPE_MANAGE);
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
@@ -80,9 +81,23 @@ final class IssuersReader {
         String prefix = entry.hasPath("reserved-prefix") ? reservedPrefix(earlier) : "";
         String scopeClaim = entry.hasPath("scope-claim") ? entry.getString("scope-claim") : "scope";
         List<TokenScope> scopes = entry.hasPath("scopes") ? scopes() : ALL_SCOPES;
+        String recipients = entry.hasPath("direct-messages") ? entry.getString("direct-messages") : "anyone";
+        if (!List.of("anyone", "back-end").contains(recipients)) {
+            problem("direct-messages \"" + recipients + "\" must be anyone or back-end");
+        }
         return keys(algorithms)
                 .map(keys -> new Issuer(
-                        name, iss, audience, algorithms, keys, nameClaim, deriveNames, prefix, scopeClaim, scopes));
+                        name,
+                        iss,
+                        audience,
+                        algorithms,
+                        keys,
+                        nameClaim,
+                        deriveNames,
+                        prefix,
+                        scopeClaim,
+                        scopes,
+                        recipients.equals("back-end")));
     }
 
     private String reservedPrefix(List<Issuer> earlier) {
@@ -118,8 +133,9 @@ final class IssuersReader {
             switch (scope) {
                 case "send" -> scopes.add(TokenScope.SCOPE_SEND);
                 case "receive" -> scopes.add(TokenScope.SCOPE_RECEIVE);
+                case "self" -> scopes.add(TokenScope.SCOPE_SELF);
                 case "manage" -> scopes.add(TokenScope.SCOPE_MANAGE);
-                default -> problem("scope \"" + scope + "\" must be send, receive or manage");
+                default -> problem("scope \"" + scope + "\" must be send, receive, self or manage");
             }
         }
         return scopes;

@@ -1,5 +1,6 @@
 package io.peerlink.server.config;
 
+import io.peerlink.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -21,7 +22,7 @@ record Range<T extends Comparable<T>>(T min, T max, Function<T, String> text) {
     }
 
     static Range<Duration> ofTimes(Duration min, Duration max) {
-        return new Range<>(min, max, Range::time);
+        return new Range<>(min, max, Durations::format);
     }
 
     boolean has(T value) {
@@ -37,19 +38,5 @@ record Range<T extends Comparable<T>>(T min, T max, Function<T, String> text) {
     private static String bytes(long bytes) {
         int unit = bytes == 0 ? 0 : Math.min(Long.numberOfTrailingZeros(bytes) / 10, UNITS.size() - 1);
         return (bytes >> (10 * unit)) + UNITS.get(unit);
-    }
-
-    /** Formats a duration in the largest unit that divides it evenly. */
-    static String time(Duration duration) {
-        if (duration.toMillisPart() != 0) {
-            return duration.toMillis() + "ms";
-        }
-        if (duration.toSecondsPart() != 0 || duration.isZero()) {
-            return duration.toSeconds() + "s";
-        }
-        if (duration.toMinutesPart() != 0) {
-            return duration.toMinutes() + "m";
-        }
-        return duration.toHoursPart() == 0 ? duration.toDays() + "d" : duration.toHours() + "h";
     }
 }

@@ -1,6 +1,7 @@
 package io.peerlink.server.config;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.statemachine.MessageRetention;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -290,7 +291,8 @@ public record ServerConfig(
             int tokensPerPeer,
             long schedulesPerPeer,
             long scheduleBytesPerPeer,
-            Duration attachTimeout) {}
+            Duration attachTimeout,
+            Duration editWindow) {}
 
     /**
      * Access control for registration and administration.
@@ -369,7 +371,17 @@ public record ServerConfig(
             boolean proxyProtocol) {}
 
     /** The retention periods for message history, session incarnations and receipts, and the delay before erased content is purged. */
-    public record Retention(Duration history, Duration incarnations, Duration receipts, Duration purgeDelay) {}
+    public record Retention(
+            Duration history,
+            Duration jobs,
+            Duration max,
+            Duration incarnations,
+            Duration receipts,
+            Duration purgeDelay) {
+        public MessageRetention ofMessages() {
+            return new MessageRetention(history.toMillis(), jobs.toMillis(), max.toMillis());
+        }
+    }
 
     /**
      * The limits on outgoing webhooks.

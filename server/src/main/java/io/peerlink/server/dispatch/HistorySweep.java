@@ -1,6 +1,7 @@
 package io.peerlink.server.dispatch;
 
 import com.google.protobuf.ByteString;
+import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TrimView;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class HistorySweep implements Sweep {
     /** Limits the delay if a pass has many more steps than the previous one. */
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    private final Duration retention;
+    private final MessageRetention retention;
     private final long periodNanos;
     private long dueNanos;
     private long pauseNanos = FIRST_PAUSE_NANOS;
@@ -34,16 +35,17 @@ final class HistorySweep implements Sweep {
     private long steps;
 
     /** Fixed for the whole pass, so that a busy conversation cannot prolong it indefinitely. */
-    private long cutoffMs;
+    private long passClockMs;
 
     private volatile boolean inPass;
     private volatile long passStartNanos;
 
-    HistorySweep(Duration retention, long nowNanos) {
-        Duration share = retention.dividedBy(PASSES_PER_RETENTION);
+    HistorySweep(MessageRetention retention, long nowNanos) {
+        Duration history = Duration.ofMillis(retention.historyMs());
+        Duration share = history.dividedBy(PASSES_PER_RETENTION);
         this.retention = retention;
         this.periodNanos = Math.max(
-                Math.min(retention.toNanos(), PERIOD_MIN.toNanos()),
+                Math.min(history.toNanos(), PERIOD_MIN.toNanos()),
                 (share.compareTo(PERIOD_MAX) < 0 ? share : PERIOD_MAX).toNanos());
         this.dueNanos = nowNanos;
     }
@@ -68,12 +70,12 @@ final class HistorySweep implements Sweep {
             position = hasStarted ? ByteString.EMPTY : view.trims().storedPosition();
             isPartial = !position.isEmpty();
             hasStarted = true;
-            cutoffMs = view.clockMs() - retention.toMillis();
+            passClockMs = view.clockMs();
             steps = 0;
             passStartNanos = nowNanos;
             inPass = true;
         }
-        return view.trims().history(position, cutoffMs, KEYS_PER_TRIM);
+        return view.trims().history(position, retention, passClockMs, KEYS_PER_TRIM);
     }
 
     @Override

@@ -6,9 +6,9 @@ import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.raft.LogUnavailableException;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.server.submit.OutcomeListener;
+import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.TrimView;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public final class Sweeper implements AutoCloseable {
 
     private final CommandBatcher batcher;
     private final LinearizableReads reads;
-    private final Duration retention;
+    private final MessageRetention retention;
     private final ScheduledExecutorService timer;
     private final LongSupplier nanoTime;
 
@@ -46,7 +46,7 @@ public final class Sweeper implements AutoCloseable {
     private volatile @Nullable Term term;
 
     /** Creates a sweeper with a dedicated thread. */
-    public Sweeper(CommandBatcher batcher, LinearizableReads reads, Duration retention) {
+    public Sweeper(CommandBatcher batcher, LinearizableReads reads, MessageRetention retention) {
         this(
                 batcher,
                 reads,
@@ -59,7 +59,7 @@ public final class Sweeper implements AutoCloseable {
     public Sweeper(
             CommandBatcher batcher,
             LinearizableReads reads,
-            Duration retention,
+            MessageRetention retention,
             ScheduledExecutorService timer,
             LongSupplier nanoTime) {
         this.batcher = batcher;
@@ -88,7 +88,10 @@ public final class Sweeper implements AutoCloseable {
     private final class Term {
         private final HistorySweep history = new HistorySweep(retention, nanoTime.getAsLong());
         private final List<Sweep> sweeps = List.of(
-                history, TaskSweep.ofExpiries(nanoTime.getAsLong()), TaskSweep.ofObsolete(nanoTime.getAsLong()));
+                history,
+                new ShortHistorySweep(retention, nanoTime.getAsLong()),
+                TaskSweep.ofExpiries(nanoTime.getAsLong()),
+                TaskSweep.ofObsolete(nanoTime.getAsLong()));
 
         private void step() {
             long now = nanoTime.getAsLong();

@@ -20,6 +20,7 @@ final class PolicyDigest {
     static long of(ServerConfig config) {
         List<Object> values = new ArrayList<>(limits(config.limits()));
         values.add(config.registration());
+        values.add(config.retention().max());
         config.access().issuers().stream()
                 .sorted(Comparator.comparing(Issuer::name))
                 .forEach(issuer -> values.addAll(issuer(issuer)));
@@ -48,7 +49,8 @@ final class PolicyDigest {
                 limits.tokensPerPeer(),
                 limits.schedulesPerPeer(),
                 limits.scheduleBytesPerPeer(),
-                limits.attachTimeout());
+                limits.attachTimeout(),
+                limits.editWindow());
     }
 
     private static List<Object> issuer(Issuer issuer) {
@@ -62,7 +64,8 @@ final class PolicyDigest {
                 issuer.deriveNames(),
                 issuer.reservedPrefix(),
                 issuer.scopeClaim(),
-                names(issuer.scopes()));
+                names(issuer.scopes()),
+                issuer.confined());
     }
 
     private static List<String> names(List<? extends Enum<?>> values) {

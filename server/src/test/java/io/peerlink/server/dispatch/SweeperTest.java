@@ -18,6 +18,7 @@ import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
 import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.LogPosition;
+import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.TrimView;
@@ -45,7 +46,7 @@ final class SweeperTest {
     private final StateMachine machine;
     private final CommandBatcher batcher = new CommandBatcher(
             this::append, ConfigLoader.load(Optional.empty(), Map.of()).raft(), () -> Instant.ofEpochMilli(NOW_MS));
-    private final Sweeper sweeper = new Sweeper(batcher, new Reads(), RETENTION);
+    private final Sweeper sweeper = new Sweeper(batcher, new Reads(), uniform(RETENTION));
     private long index;
     private int plansToReject;
 
@@ -76,7 +77,7 @@ final class SweeperTest {
     @Test
     void passIsSpreadOverHalfOfItsPeriodUnlessItIsOverdue() {
         long minute = TimeUnit.MINUTES.toNanos(1);
-        HistorySweep sweep = new HistorySweep(Duration.ofMinutes(10), 0);
+        HistorySweep sweep = new HistorySweep(uniform(Duration.ofMinutes(10)), 0);
         TrimView.Plan unfinished = new TrimView.Plan(Optional.empty(), ByteString.EMPTY, false);
         sweep.plan(machine.view(), 0);
         for (int step = 1; step < 100; step++) {
@@ -98,8 +99,12 @@ final class SweeperTest {
     @ParameterizedTest
     @CsvSource({"2, 2", "10, 10", "60, 10", "600, 60", "604800, 3600"})
     void passesAreTenSecondsApartUnlessTheRetentionIsShorter(long retentionSeconds, long periodSeconds) {
-        assertThat(new HistorySweep(Duration.ofSeconds(retentionSeconds), 0).periodNanos())
+        assertThat(new HistorySweep(uniform(Duration.ofSeconds(retentionSeconds)), 0).periodNanos())
                 .isEqualTo(TimeUnit.SECONDS.toNanos(periodSeconds));
+    }
+
+    private static MessageRetention uniform(Duration time) {
+        return new MessageRetention(time.toMillis(), time.toMillis(), time.toMillis());
     }
 
     private int storedMessages() {

@@ -7,6 +7,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.application.BackEndApplier;
 import io.peerlink.statemachine.apply.application.WebhookApplier;
 import io.peerlink.statemachine.apply.message.AdvanceCursorApplier;
+import io.peerlink.statemachine.apply.message.ChatApplier;
 import io.peerlink.statemachine.apply.message.ConversationListMigration;
 import io.peerlink.statemachine.apply.message.ScheduleApplier;
 import io.peerlink.statemachine.apply.peer.AccessApplier;
@@ -101,6 +102,7 @@ public final class CommandApplier {
                 sinceApplications(() -> new WebhookApplier(state).apply(command.getWebhookCommand()));
             case WEBHOOK_PROGRESS -> new WebhookApplier(state).progress(command.getWebhookProgress());
             case OPERATOR_COMMAND -> new OperatorApplier(state).apply(command.getOperatorCommand());
+            case CHAT_COMMAND -> new ChatApplier(state, command.getChatCommand()).apply();
             case COMPLETE_PURGE -> {
                 Purges.complete(state, command.getCompletePurge().getIndex());
                 yield new Outcome.Done();

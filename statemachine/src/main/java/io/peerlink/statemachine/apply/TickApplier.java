@@ -10,6 +10,7 @@ import io.peerlink.statemachine.apply.message.MarkReadApplier;
 import io.peerlink.statemachine.apply.message.ScheduleApplier;
 import io.peerlink.statemachine.apply.message.ScheduleRevocation;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
+import io.peerlink.statemachine.apply.retention.ChangeCleanup;
 import io.peerlink.statemachine.apply.retention.HistoryTrimming;
 import io.peerlink.statemachine.apply.retention.MessageExpiry;
 import io.peerlink.statemachine.apply.retention.ReceiptExpiry;
@@ -132,6 +133,11 @@ final class TickApplier {
             erase(command, budget, rowsMax / 8);
         }
         if (state.entry().reached(Formats.VERSION_0_4)) {
+            work(
+                    ScheduledTask.Type.CHANGE_CLEANUP,
+                    state.clockMs(),
+                    due -> budget.takeAbove(rowsMax / 8),
+                    due -> new ChangeCleanup(state, budget).resume(due));
             work(
                     ScheduledTask.Type.INDEXING,
                     state.clockMs(),

@@ -3,8 +3,10 @@ package io.peerlink.statemachine.state;
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.ProfileRecord;
 import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The peers' profiles, and their index by search term and tag. Stateless. */
 public final class Directory {
@@ -20,15 +22,32 @@ public final class Directory {
         return KeyCodec.prefix("t" + tag);
     }
 
-    /** Replaces a peer's profile. A profile without terms deletes it. */
-    public static void replace(Transaction transaction, String peer, ProfileRecord profile) {
+    /** Returns the peer's profile, listed or not. */
+    public static @Nullable ProfileRecord find(Rows rows, String peer) {
+        ProfileRecord listed = rows.get(Tables.PROFILES, KeyCodec.name(peer));
+        return listed != null ? listed : rows.get(Tables.UNLISTED_PROFILES, KeyCodec.name(peer));
+    }
+
+    public static boolean isUnlisted(Rows rows, String peer) {
+        return rows.get(Tables.UNLISTED_PROFILES, KeyCodec.name(peer)) != null;
+    }
+
+    /** Replaces a peer's profile. A profile without terms deletes it. Unlisted ones have their own table, so that no search cursor names them. */
+    public static void replace(Transaction transaction, String peer, ProfileRecord profile, boolean listed) {
         byte[] key = KeyCodec.name(peer);
         ProfileRecord before = transaction.get(Tables.PROFILES, key);
         if (before != null) {
             indexKeys(peer, before).forEach(entry -> transaction.delete(Tables.DIRECTORY, entry));
             transaction.delete(Tables.PROFILES, key);
+        } else if (isUnlisted(transaction, peer)) {
+            transaction.delete(Tables.UNLISTED_PROFILES, key);
         }
-        if (profile.getTermsCount() > 0) {
+        if (profile.getTermsCount() > 0 && !listed) {
+            transaction.put(
+                    Tables.UNLISTED_PROFILES,
+                    key,
+                    profile.toBuilder().clearTerms().build());
+        } else if (profile.getTermsCount() > 0) {
             indexKeys(peer, profile)
                     .forEach(entry -> transaction.put(Tables.DIRECTORY, entry, Empty.getDefaultInstance()));
             transaction.put(Tables.PROFILES, key, profile);

@@ -38,7 +38,7 @@ public final class EntryState {
     private final TaskQueue taskQueue;
     private final RunningHash hashes;
     private final LastProposals lastProposals;
-    private final List<Effect> endedAccess = new ArrayList<>();
+    private final List<Effect> reported = new ArrayList<>();
     private long scanned;
 
     /**
@@ -195,8 +195,8 @@ public final class EntryState {
         return record == null ? NameKind.NAME_KIND_UNSPECIFIED : record.getKind();
     }
 
-    public void report(Effect.AccessEnded ended) {
-        endedAccess.add(ended);
+    public void report(Effect effect) {
+        reported.add(effect);
     }
 
     /** Commits all changes atomically with the log position, and returns the entry's effects. */
@@ -221,7 +221,8 @@ public final class EntryState {
                         .build());
         List<Effect> effects = new ArrayList<>(inboxes.effects());
         effects.addAll(jobs);
-        effects.addAll(endedAccess);
+        effects.addAll(reported);
+        effects.addAll(groups.effects());
         effects.addAll(replies.effects());
         effects.addAll(webhooks.effects());
         effects.addAll(hashes.takeComparisons());

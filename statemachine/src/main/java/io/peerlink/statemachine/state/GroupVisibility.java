@@ -20,6 +20,23 @@ public final class GroupVisibility {
                 : member.getAfterSequence();
     }
 
+    /** Returns the last range that the viewer can read and that starts at or before the sequence, or null. It may end before the sequence. */
+    public static @Nullable Interval latestVisible(Rows rows, String conversation, String viewer, long sequence) {
+        MemberRecord member = Conversations.isDirect(conversation)
+                ? null
+                : rows.get(Tables.MEMBERS, KeyCodec.names(conversation, viewer));
+        long after = member == null ? Interval.OPEN : visibleAfter(rows, conversation, member);
+        return after < sequence
+                ? new Interval(after + 1, Interval.OPEN)
+                : Entitlements.latest(rows, conversation, viewer, sequence);
+    }
+
+    /** Returns true if the viewer's history covers one of the sequences {@code first..last}. */
+    public static boolean canRead(Rows rows, String conversation, String viewer, long first, long last) {
+        Interval visible = latestVisible(rows, conversation, viewer, last);
+        return visible != null && !visible.clip(first, last).isEmpty();
+    }
+
     /** Returns true if a peer could receive or read one of the messages during this current or past membership. */
     public static boolean mayHaveSeen(GroupRecord group, Interval membership, Interval messages) {
         long first = membership.first();

@@ -11,7 +11,9 @@ import io.peerlink.state.v1.NameKind;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.Role;
 import io.peerlink.state.v1.TenureRecord;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Table;
@@ -34,6 +36,7 @@ public final class Groups {
     private final MemberCache cache;
     private final Inboxes inboxes;
     private final long clockMs;
+    private final List<Effect> effects = new ArrayList<>();
     private long changes;
 
     Groups(Transaction transaction, EntryState.Entry entry, MemberCache cache, Inboxes inboxes, long clockMs) {
@@ -81,6 +84,7 @@ public final class Groups {
         transaction.put(Tables.MEMBERSHIPS, KeyCodec.names(peer, group), Empty.getDefaultInstance());
         cache.changed(peer, 1);
         cache.changed(group, peer, true);
+        reportMember(group, peer);
         GroupRecord.Builder record = existing(group);
         record.setMemberCount(record.getMemberCount() + 1).setOwnerCount(record.getOwnerCount() + owners(member));
         changed(group, record);
@@ -92,6 +96,7 @@ public final class Groups {
                 .setDemoted(entry.reached(Formats.VERSION_0_4) && role == Role.ROLE_READER && couldSend(member))
                 .build();
         transaction.put(Tables.MEMBERS, KeyCodec.names(group, peer), changed);
+        reportMember(group, peer);
         GroupRecord.Builder record = existing(group);
         record.setOwnerCount(record.getOwnerCount() + owners(changed) - owners(member));
         changed(group, record);
@@ -100,6 +105,13 @@ public final class Groups {
     /** Replaces a group's settings. History that becomes shared starts after {@code lastSequence}. */
     public void update(String group, ChangeGroup.Update update, long lastSequence) {
         GroupRecord.Builder record = existing(group);
+        report(group, "", false);
+        if (update.hasTitle() && entry.reached(Formats.VERSION_0_4)) {
+            record.setTitle(update.getTitle());
+        }
+        if (update.hasRetentionMs() && entry.reached(Formats.VERSION_0_4)) {
+            setRetention(group, record, update.getRetentionMs());
+        }
         if (update.hasPrivate()) {
             record.setPrivate(update.getPrivate());
         }
@@ -117,6 +129,15 @@ public final class Groups {
                     .setSharedAfter(update.getSharedHistory() ? lastSequence : 0);
         }
         changed(group, record);
+    }
+
+    private void setRetention(String group, GroupRecord.Builder record, long retentionMs) {
+        if (MessageRetention.isShort(retentionMs)) {
+            transaction.put(Tables.SHORT_RETENTIONS, KeyCodec.name(group), Empty.getDefaultInstance());
+        } else if (MessageRetention.isShort(record.getRetentionMs())) {
+            transaction.delete(Tables.SHORT_RETENTIONS, KeyCodec.name(group));
+        }
+        record.setRetentionMs(Math.max(0, retentionMs));
     }
 
     /** Returns the role of a peer that joins. */
@@ -148,6 +169,8 @@ public final class Groups {
         transaction.delete(Tables.MEMBERSHIPS, KeyCodec.names(peer, group));
         cache.changed(peer, -1);
         cache.changed(group, peer, false);
+        reportMember(group, peer);
+        Mutes.remove(transaction, peer, group);
         // Record even a membership that covers no messages, because it shows that the peer was a participant.
         transaction.put(
                 Tables.TENURES,
@@ -207,6 +230,7 @@ public final class Groups {
         if (budget == 0) {
             return false;
         }
+        setRetention(group, existing(group), 0);
         store(group, GroupRecord.newBuilder().setGeneration(generation(transaction, group) + 1));
         transaction.delete(Tables.NAMES, KeyCodec.name(group));
         return true;
@@ -259,7 +283,8 @@ public final class Groups {
     }
 
     /** Adjusts the group's count of pending invitations by 1 or -1. */
-    public void countInvited(String group, int by) {
+    public void countInvited(String group, String peer, int by) {
+        report(group, peer, true);
         GroupRecord.Builder record = existing(group);
         int invited = invited(record) + by;
         store(group, record.setInvited(entry.reached(Formats.VERSION_0_4) ? Math.max(0, invited) : invited));
@@ -276,6 +301,7 @@ public final class Groups {
 
     /** Bans a peer, which must not be banned already. */
     public void ban(String group, String peer, String by) {
+        report(group, peer, true);
         transaction.put(
                 Tables.BANS,
                 KeyCodec.names(group, peer),
@@ -286,6 +312,7 @@ public final class Groups {
 
     /** Lifts a ban, which must exist. */
     public void unban(String group, String peer) {
+        report(group, peer, true);
         transaction.delete(Tables.BANS, KeyCodec.names(group, peer));
         GroupRecord.Builder record = existing(group);
         store(group, record.setBanned(record.getBanned() - 1));
@@ -337,6 +364,20 @@ public final class Groups {
             cache.put(group, known);
         }
         return known;
+    }
+
+    List<Effect> effects() {
+        return effects;
+    }
+
+    private void reportMember(String group, String peer) {
+        report(group, peer, existing(group).getAnnouncements());
+    }
+
+    private void report(String group, String peer, boolean adminsOnly) {
+        if (entry.reached(Formats.VERSION_0_4)) {
+            effects.add(new Effect.GroupChanged(group, peer, adminsOnly));
+        }
     }
 
     private void changed(String group, GroupRecord.Builder record) {

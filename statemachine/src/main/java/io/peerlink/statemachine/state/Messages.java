@@ -3,9 +3,11 @@ package io.peerlink.statemachine.state;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Row;
 import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks the conversations that the current entry uses, and reads message rows. Instances are confined to the apply thread. */
 public final class Messages {
@@ -43,6 +45,26 @@ public final class Messages {
     public long floor(String conversation) {
         long trimmedByTicks = of(conversation).firstSequence();
         return entry.trimsByPlan() ? Floors.of(transaction, conversation, trimmedByTicks) : trimmedByTicks;
+    }
+
+    /** Returns the last run that starts at or before the sequence, or null. */
+    public @Nullable Row<MessageRun> runAt(String conversation, long sequence) {
+        if (conversation.indexOf(0) >= 0
+                || sequence < floor(conversation)
+                || sequence > of(conversation).lastSequence()) {
+            return null;
+        }
+        seal(conversation);
+        return transaction.floor(
+                Tables.MESSAGES, KeyCodec.prefix(conversation), KeyCodec.numbered(conversation, sequence));
+    }
+
+    /** Returns null unless the message is stored. */
+    public @Nullable StoredMessage find(String conversation, long sequence) {
+        Row<MessageRun> row = runAt(conversation, sequence);
+        return row == null || sequence - row.lastNumber() >= StoredRun.length(row.value())
+                ? null
+                : new StoredMessage(sequence, row.lastNumber(), new StoredRun(row.value()));
     }
 
     /** Writes the conversation's appended messages as a row, so that they can be read. */

@@ -5,6 +5,7 @@ import io.peerlink.log.v1.SendMessage;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MessageRun;
 import io.peerlink.state.v1.StoredSpan;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenConversation {
     private static final long TTL_MS_MAX = Long.MAX_VALUE / 4;
+
+    /** A run can hold thousands of small messages, and edits could enlarge each of them. */
+    private static final int EDITED_RUN_BYTES_MAX = 4 << 20;
 
     private final String conversation;
     private final EntryState.Entry entry;
@@ -89,9 +93,23 @@ public final class OpenConversation {
         changed = true;
     }
 
+    /** Replaces the body of a stored message. Returns false, and changes nothing, if its run would grow too large. */
+    public boolean edit(Transaction transaction, StoredMessage message, ByteString body, String contentType) {
+        MessageRun edited = message.run().edited(message.offset(), body, contentType, clockMs);
+        if (edited.getSerializedSize()
+                > Math.max(EDITED_RUN_BYTES_MAX, message.run().bytes())) {
+            return false;
+        }
+        transaction.put(Tables.MESSAGES, KeyCodec.numbered(conversation, message.first()), edited);
+        rewrites++;
+        changed = true;
+        return true;
+    }
+
     /** Removes a direct conversation from the lists of both peers. */
     public void unlist(Transaction transaction) {
         activity.unlist(transaction);
+        Conversations.sides(conversation).forEach(peer -> Mutes.remove(transaction, peer, conversation));
         changed = true;
     }
 

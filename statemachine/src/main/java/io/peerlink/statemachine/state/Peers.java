@@ -9,6 +9,7 @@ import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
 import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 import java.util.Map;
@@ -191,6 +192,21 @@ public final class Peers {
 
     public void hidePresence(String name, boolean hidden) {
         store(name, existing(name).setPresenceHidden(hidden));
+    }
+
+    public void polled(String name) {
+        store(name, existing(name).setPolledAtMs(clockMs));
+    }
+
+    /** Returns true if the sender belongs to one of these issuers, and the recipient is neither the sender nor that issuer's back end. */
+    public static boolean isConfined(Rows rows, List<String> issuers, String sender, String recipient) {
+        PeerRecord from =
+                issuers.isEmpty() || sender.equals(recipient) ? null : rows.get(Tables.PEERS, KeyCodec.name(sender));
+        if (from == null || !issuers.contains(from.getIssuer())) {
+            return false;
+        }
+        PeerRecord to = rows.get(Tables.PEERS, KeyCodec.name(recipient));
+        return to == null || !to.getBackEndOf().equals(from.getIssuer());
     }
 
     /** Returns a counter that increases with every block list change in this entry. */

@@ -65,7 +65,9 @@ public record ScheduledTask(Type type, long timeMs, String name, long number, lo
         /** The next schedules that token {@code number} of sender {@code name} created are failed. */
         REVOCATION(18),
         /** The migration to log format 15 continues in phase {@code number}, at the key that {@code peer} has in hex. */
-        INDEXING(19);
+        INDEXING(19),
+        /** The deleted and retracted messages {@code number} to {@code upTo} of conversation {@code name} lose their reactions. */
+        CHANGE_CLEANUP(20);
 
         private final byte number;
 

@@ -142,6 +142,7 @@ public final class StoredRun {
                 changed.addSpans(span.toBuilder()
                         .setRetracted(true)
                         .clearContentType()
+                        .clearEditedAtMs()
                         .clearMetadata()
                         .clearBodies()
                         .addAllBodies(Collections.nCopies(from - start, ByteString.EMPTY)));
@@ -149,6 +150,29 @@ public final class StoredRun {
             addPart(changed, span, from, span.getBodiesCount());
         }
         return changed.build();
+    }
+
+    /** Returns 0 if the body is the original one. */
+    public long editedAtMs(int offset) {
+        return row.getSpans(spanAt(offset)).getEditedAtMs();
+    }
+
+    /** Returns the row with another body for one message. */
+    MessageRun edited(int offset, ByteString body, String contentType, long atMs) {
+        int index = spanAt(offset);
+        StoredSpan span = row.getSpans(index);
+        int within = offset - (ends[index] - span.getBodiesCount());
+        MessageRun.Builder changed =
+                row.toBuilder().clearSpans().addAllSpans(row.getSpansList().subList(0, index));
+        addPart(changed, span, 0, within);
+        changed.addSpans(span.toBuilder()
+                .clearBodies()
+                .addBodies(body)
+                .setContentType(contentType)
+                .setEditedAtMs(atMs));
+        addPart(changed, span, within + 1, span.getBodiesCount());
+        return changed.addAllSpans(row.getSpansList().subList(index + 1, ends.length))
+                .build();
     }
 
     private static void addPart(MessageRun.Builder run, StoredSpan span, int from, int end) {

@@ -3,6 +3,8 @@ package io.peerlink.statemachine.state;
 import com.google.protobuf.Empty;
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.BanRecord;
+import io.peerlink.state.v1.ChangeRecord;
+import io.peerlink.state.v1.ChangedMessageRecord;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.state.v1.DueRecord;
@@ -22,6 +24,7 @@ import io.peerlink.state.v1.LeaseRecord;
 import io.peerlink.state.v1.MarkRecord;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.MessageRun;
+import io.peerlink.state.v1.MuteRecord;
 import io.peerlink.state.v1.NameRecord;
 import io.peerlink.state.v1.NotifiedRecord;
 import io.peerlink.state.v1.OutcomeRecord;
@@ -29,7 +32,9 @@ import io.peerlink.state.v1.PeerRecord;
 import io.peerlink.state.v1.ProfileRecord;
 import io.peerlink.state.v1.PurgeRecord;
 import io.peerlink.state.v1.QueueRecord;
+import io.peerlink.state.v1.ReactionRecord;
 import io.peerlink.state.v1.ReplyRecord;
+import io.peerlink.state.v1.RevisionRecord;
 import io.peerlink.state.v1.RevocationRecord;
 import io.peerlink.state.v1.ScheduleRecord;
 import io.peerlink.state.v1.ShareRecord;
@@ -102,6 +107,17 @@ public final class Tables {
     public static final Table<Empty> FORMER_MEMBERSHIPS = new Table<>(ColumnFamily.FORMER_MEMBERSHIPS, Empty.parser());
     public static final Table<Empty> REASON_LOCATIONS = new Table<>(ColumnFamily.REASON_LOCATIONS, Empty.parser());
     public static final Table<Empty> HOLD = new Table<>(ColumnFamily.HOLD, Empty.parser());
+
+    public static final Table<RevisionRecord> REVISIONS = new Table<>(ColumnFamily.REVISIONS, RevisionRecord.parser());
+    public static final Table<ChangeRecord> CHANGES = new Table<>(ColumnFamily.CHANGES, ChangeRecord.parser());
+    public static final Table<ChangedMessageRecord> CHANGED_MESSAGES =
+            new Table<>(ColumnFamily.CHANGED_MESSAGES, ChangedMessageRecord.parser());
+    public static final Table<ReactionRecord> REACTIONS = new Table<>(ColumnFamily.REACTIONS, ReactionRecord.parser());
+    public static final Table<Empty> REACTORS = new Table<>(ColumnFamily.REACTORS, Empty.parser());
+    public static final Table<MuteRecord> MUTES = new Table<>(ColumnFamily.MUTES, MuteRecord.parser());
+    public static final Table<ProfileRecord> UNLISTED_PROFILES =
+            new Table<>(ColumnFamily.UNLISTED_PROFILES, ProfileRecord.parser());
+    public static final Table<Empty> SHORT_RETENTIONS = new Table<>(ColumnFamily.SHORT_RETENTIONS, Empty.parser());
 
     private static final byte[] APPLIED_KEY = KeyCodec.name("applied");
 

@@ -104,7 +104,23 @@ public enum ColumnFamily {
     // peer |0| conversation, or the owner of an inbox -> empty: where an erasure must look for failure reasons
     REASON_LOCATIONS(47),
     // "hold" -> empty: present while schedules and webhooks are on hold
-    HOLD(48);
+    HOLD(48),
+    // conversation -> RevisionRecord: only for conversations with a change
+    REVISIONS(49),
+    // conversation |0| revision -> ChangeRecord: the last change of each changed message
+    CHANGES(50),
+    // conversation |0| sequence -> ChangedMessageRecord
+    CHANGED_MESSAGES(51),
+    // peer |0| conversation |0| sequence -> ReactionRecord
+    REACTIONS(52),
+    // conversation |0| sequence, peer -> empty: the reverse index of REACTIONS
+    REACTORS(53),
+    // peer |0| conversation -> MuteRecord
+    MUTES(54),
+    // peer -> ProfileRecord: the profiles that no search finds
+    UNLISTED_PROFILES(55),
+    // group -> empty: the groups whose own retention is too short for the pass over all conversations
+    SHORT_RETENTIONS(56);
 
     private static final int LAST_OF_BASELINE = 22;
 

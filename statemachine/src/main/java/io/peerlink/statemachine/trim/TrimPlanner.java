@@ -5,6 +5,7 @@ import io.peerlink.log.v1.Trim;
 import io.peerlink.state.v1.AppliedRecord;
 import io.peerlink.state.v1.SweepRecord;
 import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.TrimView;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.ScheduledTask;
@@ -38,14 +39,24 @@ public final class TrimPlanner implements TrimView {
     }
 
     @Override
-    public Plan history(ByteString from, long cutoffMs, int keysMax) {
+    public Plan history(ByteString from, MessageRetention retention, long nowMs, int keysMax) {
         return plan(from, (rows, clockMs, trim) -> {
-            RunSelection.Times times = new RunSelection.Times(Math.min(cutoffMs, clockMs), clockMs);
-            Optional<String> resumeAt =
-                    new HistoryScan(rows, times, new PlanBudget(keysMax), trim).scan(from.toByteArray());
+            Optional<String> resumeAt = new HistoryScan(rows, retention, nowMs, clockMs, new PlanBudget(keysMax), trim)
+                    .scan(from.toByteArray());
             trim.setResumeAt(resumeAt.orElse(""));
             return Progress.of(resumeAt.map(KeyCodec::name), new byte[0]);
         });
+    }
+
+    @Override
+    public Plan shortHistory(ByteString from, MessageRetention retention, long nowMs, int keysMax) {
+        return plan(
+                from,
+                (rows, clockMs, trim) -> Progress.of(
+                        new HistoryScan(rows, retention, nowMs, clockMs, new PlanBudget(keysMax), trim)
+                                .scanShort(from.toByteArray())
+                                .map(KeyCodec::name),
+                        new byte[0]));
     }
 
     @Override

@@ -3,18 +3,21 @@ package io.peerlink.statemachine.view;
 import io.peerlink.state.v1.ConversationRecord;
 import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.state.v1.NameKind;
+import io.peerlink.statemachine.ChatView;
 import io.peerlink.statemachine.ChatView.Conversation;
 import io.peerlink.statemachine.ChatView.ConversationPage;
 import io.peerlink.statemachine.ChatView.ListPosition;
+import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.state.ConversationLists;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.Mutes;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
-import io.peerlink.statemachine.store.Rows;
+import io.peerlink.statemachine.store.ReadSnapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,12 +43,12 @@ final class ConversationListReader {
             .reversed()
             .thenComparing(Entry::id);
 
-    private final Rows rows;
+    private final ReadSnapshot rows;
     private final MessageReader messages;
     private final String peer;
     private long countedBytes;
 
-    ConversationListReader(Rows rows, MessageReader messages, String peer) {
+    ConversationListReader(ReadSnapshot rows, MessageReader messages, String peer) {
         this.rows = rows;
         this.messages = messages;
         this.peer = peer;
@@ -174,6 +177,22 @@ final class ConversationListReader {
         UnreadCounter unread = new UnreadCounter(rows, messages, entry.id(), peer);
         unread.count(entry.record(), visible.clip(Math.max(readUpTo, entry.afterSequence()) + 1, Interval.OPEN));
         countedBytes += unread.cost();
-        return new Conversation(entry.id(), entry.activeAtMs(), last, readUpTo, unread.unread(), unread.isMinimum());
+        return new Conversation(
+                entry.id(),
+                entry.activeAtMs(),
+                last,
+                readUpTo,
+                unread.unread(),
+                unread.isMinimum(),
+                details(entry.id()));
+    }
+
+    private ChatView.Details details(String id) {
+        String displayName = Conversations.otherSide(id, peer)
+                .map(other -> DirectoryReader.displayName(rows, other, peer))
+                .orElseGet(() -> Objects.requireNonNull(rows.get(Tables.GROUPS, KeyCodec.name(id)))
+                        .getTitle());
+        return new ChatView.Details(
+                displayName, new ChangeReader(rows, messages, id, peer).revision(), Mutes.untilMs(rows, peer, id));
     }
 }

@@ -61,7 +61,7 @@ final class DirectoryReader {
         if (!more) {
             lastKey = key;
             if (matches) {
-                found.add(profile(peer, record));
+                found.add(profile(peer, record, true));
                 bytes += record.getSerializedSize();
             }
         }
@@ -77,7 +77,16 @@ final class DirectoryReader {
                 && (prefix.isEmpty() || !tag.isEmpty() || first.get().equals(KeyCodec.nameAt(key, 1)));
     }
 
-    static Profile profile(String peer, ProfileRecord record) {
-        return new Profile(peer, record.getDisplayName(), record.getDescription(), List.copyOf(record.getTagsList()));
+    static Profile profile(String peer, ProfileRecord record, boolean listed) {
+        return new Profile(
+                peer, record.getDisplayName(), record.getDescription(), List.copyOf(record.getTagsList()), listed);
+    }
+
+    /** Returns the peer's display name, unless it blocks the viewer. */
+    static String displayName(Rows rows, String peer, String viewer) {
+        ProfileRecord profile = Directory.find(rows, peer);
+        return profile == null || rows.get(Tables.BLOCKS, KeyCodec.names(peer, viewer)) != null
+                ? ""
+                : profile.getDisplayName();
     }
 }

@@ -1,6 +1,5 @@
 package io.peerlink.statemachine.view;
 
-import io.peerlink.state.v1.MemberRecord;
 import io.peerlink.statemachine.Conversations;
 import io.peerlink.statemachine.StateView;
 import io.peerlink.statemachine.StateView.HistoryPage;
@@ -9,6 +8,7 @@ import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.Floors;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Messages;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -17,10 +17,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one page of a conversation backwards. It reads only the shared history and the viewer's memberships, which also cover the viewer's own messages. An
+ * Reads one page of a conversation. It reads only the shared history and the viewer's memberships, which also cover the viewer's own messages. An
  * instance serves one call.
  */
 final class HistoryReader {
@@ -62,12 +63,41 @@ final class HistoryReader {
         return Optional.of(page.finish());
     }
 
+    /** Reads the oldest visible messages of a range, which must lie between the floor and the last message. */
+    HistoryPage readForward(String viewer, Interval range, int messagesMax) {
+        Page page = new Page(messagesMax);
+        Interval newest = range.isEmpty() ? null : latestVisible(viewer, range.last());
+        if (newest != null) {
+            Interval earlier = range.clip(1, newest.first() - 1);
+            int[] passed = {0};
+            if (!earlier.isEmpty()) {
+                Entitlements.walk(rows, conversation, viewer, earlier, part -> {
+                    if (++passed[0] > MEMBERSHIPS_MAX) {
+                        page.endEarly();
+                    }
+                    return collectForward(part, page);
+                });
+            }
+            collectForward(range.clip(newest.first(), newest.last()), page);
+        }
+        return new HistoryPage(List.copyOf(page.collected), page.more);
+    }
+
+    /** Returns false once the page is full. */
+    private boolean collectForward(Interval interval, Page page) {
+        if (!page.more) {
+            Messages.walk(rows, conversation, interval.first(), interval.last(), (first, row) -> {
+                MessageReader.Found found = new MessageReader.Found(conversation, first, new StoredRun(row));
+                Interval part = interval.clip(first, found.lastSequence());
+                return LongStream.rangeClosed(part.first(), part.last())
+                        .allMatch(sequence -> page.add(found.view(sequence)));
+            });
+        }
+        return !page.more;
+    }
+
     private @Nullable Interval latestVisible(String viewer, long sequence) {
-        MemberRecord member = rows.get(Tables.MEMBERS, KeyCodec.names(conversation, viewer));
-        long after = member == null ? Interval.OPEN : GroupVisibility.visibleAfter(rows, conversation, member);
-        return after < sequence
-                ? new Interval(after + 1, Interval.OPEN)
-                : Entitlements.latest(rows, conversation, viewer, sequence);
+        return GroupVisibility.latestVisible(rows, conversation, viewer, sequence);
     }
 
     /** Adds the interval's messages to the page, and returns the sequence at which to continue. No message is skipped in between. */
@@ -93,10 +123,10 @@ final class HistoryReader {
         return Math.min(interval.first() - 1, newest.lastSequence());
     }
 
-    /** Collects messages, newest first. The first message that does not fit sets {@code more}. */
+    /** Collects messages in the order of reading. The first message that does not fit sets {@code more}. */
     private static final class Page {
         private final int messagesMax;
-        private final List<MessagesView> newestFirst = new ArrayList<>();
+        private final List<MessagesView> collected = new ArrayList<>();
         private long bodyBytes;
         private boolean more;
 
@@ -118,21 +148,21 @@ final class HistoryReader {
         private boolean add(MessagesView message) {
             bodyBytes += message.bodyBytes() + message.metadata().size();
             // The first message is always included, so that paging makes progress even if the message is too large.
-            boolean tooLarge = bodyBytes > StateView.HISTORY_BODY_BYTES_MAX && !newestFirst.isEmpty();
-            more = tooLarge || newestFirst.size() >= messagesMax;
+            boolean tooLarge = bodyBytes > StateView.HISTORY_BODY_BYTES_MAX && !collected.isEmpty();
+            more = tooLarge || collected.size() >= messagesMax;
             if (!more) {
-                newestFirst.add(message);
+                collected.add(message);
             }
             return !more;
         }
 
         /** Ends the page before it is full. The caller can request older messages starting from the oldest one on the page. */
         private void endEarly() {
-            more = !newestFirst.isEmpty();
+            more = !collected.isEmpty();
         }
 
         private HistoryPage finish() {
-            List<MessagesView> ascending = new ArrayList<>(newestFirst);
+            List<MessagesView> ascending = new ArrayList<>(collected);
             Collections.reverse(ascending);
             return new HistoryPage(List.copyOf(ascending), more);
         }

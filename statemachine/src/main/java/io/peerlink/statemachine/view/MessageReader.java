@@ -69,7 +69,8 @@ final class MessageReader {
                     run.contentType(offset),
                     bodies.subList(0, messages),
                     run.metadata(offset),
-                    run.isRetracted(offset));
+                    run.isRetracted(offset),
+                    run.editedAtMs(offset));
         }
 
         boolean isRetracted(long sequence) {

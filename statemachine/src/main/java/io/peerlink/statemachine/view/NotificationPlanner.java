@@ -4,8 +4,13 @@ import io.peerlink.state.v1.CursorRecord;
 import io.peerlink.state.v1.MessageSpan;
 import io.peerlink.state.v1.NotifiedRecord;
 import io.peerlink.statemachine.WebhookView;
+import io.peerlink.statemachine.state.Entitlements;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Marks;
+import io.peerlink.statemachine.state.Messages;
+import io.peerlink.statemachine.state.Mutes;
+import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Rows;
@@ -26,6 +31,9 @@ final class NotificationPlanner {
     private static final int SPANS_MAX = 200;
 
     private static final int ENTRIES_MAX = 10_000;
+
+    /** A read mark moves no cursor, so the position is logged after this many spans that needed no report. */
+    private static final int REREAD_SPANS_MAX = 16;
 
     private final Rows rows;
     private final MessageReader messages;
@@ -51,13 +59,18 @@ final class NotificationPlanner {
 
     WebhookView.NotifyStep plan(long nowMs) {
         CursorRecord cursor = rows.get(Tables.CURSORS, KeyCodec.name(peer));
-        if (cursor == null || cursor.getClosed() || cursor.getHead() == cursor.getConfirmed()) {
+        if (cursor == null
+                || cursor.getClosed()
+                || (cursor.getHead() == cursor.getConfirmed() && !webhook.untilRead())) {
             return new WebhookView.NotifyStep.Idle();
         }
-        NotifiedRecord before = Objects.requireNonNullElse(
-                rows.get(Tables.NOTIFIED, KeyCodec.names(peer, webhook.owner())), NotifiedRecord.getDefaultInstance());
+        NotifiedRecord before = notified(rows, peer, webhook.owner());
         before.getAheadList().forEach(ahead -> reported.put(ahead.getConversation(), ahead.getUpToSequence()));
-        read(Math.max(cursor.getConfirmed(), before.getInboxSequence()), cursor.getHead());
+        read(
+                webhook.untilRead()
+                        ? beforeStored(before.getInboxSequence(), cursor.getHead())
+                        : Math.max(cursor.getConfirmed(), before.getInboxSequence()),
+                cursor.getHead());
         while (!pending.isEmpty()) {
             Pending first = pending.get(0);
             MessageReader.Found found =
@@ -67,19 +80,53 @@ final class NotificationPlanner {
                 long dueMs = found.run().sentAtMs() + webhook.notifyAfterMs();
                 return dueMs > nowMs
                         ? new WebhookView.NotifyStep.Wait(dueMs)
-                        : report(first, found.run().sentAtMs());
+                        : report(first, found.run().sentAtMs(), nowMs);
             }
             pending.remove(0);
         }
-        return readUpTo < cursor.getHead()
+        return readUpTo < cursor.getHead() || (webhook.untilRead() && spans >= REREAD_SPANS_MAX)
                 ? new WebhookView.NotifyStep.Report(Optional.empty(), position())
                 : new WebhookView.NotifyStep.Idle();
+    }
+
+    static NotifiedRecord notified(Rows rows, String peer, String owner) {
+        return Objects.requireNonNullElse(
+                rows.get(Tables.NOTIFIED, KeyCodec.names(peer, owner)), NotifiedRecord.getDefaultInstance());
+    }
+
+    /** Advances a position past the confirmed entries that are no longer stored. */
+    private long beforeStored(long after, long head) {
+        long[] position = {head};
+        InboxRows.walkStored(rows, peer, after + 1, head, (at, span) -> {
+            position[0] = at - 1;
+            return false;
+        });
+        return position[0];
+    }
+
+    /** Returns the parts of a range that the peer's conversation list counts as unread. */
+    private List<Interval> unread(String conversation, Interval range) {
+        Interval membership = Entitlements.latest(rows, conversation, peer, range.first());
+        Interval open = range.clip(Marks.READ.watermark(rows, conversation, peer) + 1, Interval.OPEN);
+        List<Interval> unread = new ArrayList<>();
+        if (membership != null && membership.last() == Interval.OPEN) {
+            Messages.walk(rows, conversation, open.first(), open.last(), (first, row) -> {
+                new StoredRun(row)
+                        .spans().stream()
+                                .filter(span -> !span.retracted())
+                                .map(span -> open.clip(first + span.offset(), first + span.offset() + span.count() - 1))
+                                .filter(part -> !part.isEmpty())
+                                .forEach(unread::add);
+                return true;
+            });
+        }
+        return unread;
     }
 
     private void read(long after, long head) {
         EndedMessages ended = new EndedMessages(rows, peer);
         readUpTo = after;
-        InboxRows.walk(rows, peer, after + 1, Math.min(head, after + ENTRIES_MAX), (at, span) -> {
+        InboxRows.walkStored(rows, peer, after + 1, Math.min(head, after + ENTRIES_MAX), (at, span) -> {
             readUpTo = at + InboxRows.length(span) - 1;
             if (!span.hasMessages()) {
                 return true;
@@ -87,16 +134,18 @@ final class NotificationPlanner {
             MessageSpan run = span.getMessages();
             String conversation = run.getConversation();
             long first = Math.max(run.getFirstSequence(), reported.getOrDefault(conversation, 0L) + 1);
-            for (Interval range : ended.pending(conversation, first, run.getFirstSequence() + run.getCount() - 1)) {
-                pending.add(
-                        new Pending(at + range.first() - run.getFirstSequence(), conversation, run.getSender(), range));
+            for (Interval open : ended.pending(conversation, first, run.getFirstSequence() + run.getCount() - 1)) {
+                for (Interval range : webhook.untilRead() ? unread(conversation, open) : List.of(open)) {
+                    pending.add(new Pending(
+                            at + range.first() - run.getFirstSequence(), conversation, run.getSender(), range));
+                }
             }
             lastEntries.put(conversation, readUpTo);
             return ++spans < SPANS_MAX;
         });
     }
 
-    private WebhookView.NotifyStep report(Pending first, long sentAtMs) {
+    private WebhookView.NotifyStep report(Pending first, long sentAtMs, long nowMs) {
         List<Pending> merged = pending.stream()
                 .filter(other -> other.conversation().equals(first.conversation()))
                 .toList();
@@ -106,6 +155,10 @@ final class NotificationPlanner {
                 .sum();
         pending.removeIf(other -> other.conversation().equals(first.conversation()));
         reported.put(first.conversation(), last.range().last());
+        if (Mutes.untilMs(rows, peer, first.conversation()) > nowMs) {
+            // The position is logged, so that the end of the mute causes no post for these messages.
+            return new WebhookView.NotifyStep.Report(Optional.empty(), position());
+        }
         return new WebhookView.NotifyStep.Report(
                 Optional.of(new WebhookView.Unconfirmed(
                         first.conversation(),

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * read the same row.
  *
  * <p>The references are weak, so the next young collection frees the rows and a later reader decodes them again. With strong references the
- * rows would be promoted, and only a full collection (about 100 ms) would free them. A retraction changes the keys of its
+ * rows would be promoted, and only a full collection (about 100 ms) would free them. A retraction or an edit changes the keys of its
  * conversation, so the cache is never stale. Thread-safe.
  */
 final class RunCache {

@@ -7,12 +7,15 @@ import io.peerlink.statemachine.ChatView.ConversationPage;
 import io.peerlink.statemachine.ChatView.ListPosition;
 import io.peerlink.statemachine.ChatView.Profile;
 import io.peerlink.statemachine.ChatView.ProfilePage;
+import io.peerlink.statemachine.state.Directory;
+import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.Replies;
 import io.peerlink.statemachine.state.ScheduledTask;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.ReadSnapshot;
 import io.peerlink.statemachine.store.RocksStore;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads conversation lists, replies and the directory. Each call uses its own snapshot. Thread-safe. */
@@ -47,8 +50,8 @@ final class SnapshotChatView implements ChatView {
     @Override
     public Optional<Profile> profile(String peer) {
         try (ReadSnapshot rows = store.snapshot()) {
-            return Optional.ofNullable(rows.get(Tables.PROFILES, KeyCodec.name(peer)))
-                    .map(record -> DirectoryReader.profile(peer, record));
+            return Optional.ofNullable(Directory.find(rows, peer))
+                    .map(record -> DirectoryReader.profile(peer, record, !Directory.isUnlisted(rows, peer)));
         }
     }
 
@@ -66,6 +69,30 @@ final class SnapshotChatView implements ChatView {
             return record != null
                     && !record.getPresenceHidden()
                     && (record.getBlocked() == 0 || rows.get(Tables.BLOCKS, KeyCodec.names(peer, viewer)) == null);
+        }
+    }
+
+    @Override
+    public List<String> displayNames(String viewer, List<String> peers) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return peers.stream()
+                    .map(peer -> DirectoryReader.displayName(rows, peer, viewer))
+                    .toList();
+        }
+    }
+
+    @Override
+    public boolean isConfined(List<String> issuers, String sender, String recipient) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return Peers.isConfined(rows, issuers, sender, recipient);
+        }
+    }
+
+    @Override
+    public long polledAtMs(String peer) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            PeerRecord record = rows.get(Tables.PEERS, KeyCodec.name(peer));
+            return record == null ? 0 : record.getPolledAtMs();
         }
     }
 }

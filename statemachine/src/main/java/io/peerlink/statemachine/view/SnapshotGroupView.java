@@ -16,6 +16,7 @@ import io.peerlink.statemachine.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads the settings of groups. Each call uses its own snapshot. Thread-safe. */
 final class SnapshotGroupView implements GroupView {
@@ -73,6 +74,24 @@ final class SnapshotGroupView implements GroupView {
         }
     }
 
+    @Override
+    public Audience audience(String group, boolean adminsOnly, Predicate<String> filter) {
+        List<String> peers = new ArrayList<>();
+        int[] members = {0};
+        byte[] prefix = KeyCodec.prefix(group);
+        try (ReadSnapshot rows = store.snapshot()) {
+            rows.scan(Tables.MEMBERS, prefix, KeyCodec.endOf(prefix), row -> {
+                String peer = KeyCodec.nameAt(row.key(), prefix.length);
+                if ((!adminsOnly || GroupVisibility.isAdmin(row.value())) && filter.test(peer)) {
+                    peers.add(peer);
+                }
+                members[0]++;
+                return true;
+            });
+        }
+        return new Audience(peers, members[0]);
+    }
+
     private static boolean isGroup(Rows rows, String name) {
         NameRecord record = rows.get(Tables.NAMES, KeyCodec.name(name));
         return record != null && record.getKind() == NameKind.GROUP;
@@ -87,6 +106,8 @@ final class SnapshotGroupView implements GroupView {
                 record.getAnnouncements(),
                 record.getMemberCount(),
                 member.map(own -> new StateView.MemberView(viewer, own.getSinceMs(), AccessReader.role(own.getRole()))),
-                member.map(own -> GroupVisibility.visibleAfter(rows, name, own)).orElse(0L));
+                member.map(own -> GroupVisibility.visibleAfter(rows, name, own)).orElse(0L),
+                record.getTitle(),
+                record.getRetentionMs());
     }
 }

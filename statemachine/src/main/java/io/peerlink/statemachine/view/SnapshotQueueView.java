@@ -91,7 +91,8 @@ final class SnapshotQueueView implements QueueView {
                         queue.getCancelledTotal()),
                 oldestReadyAtMs(rows, name, queue),
                 queue.getPaused(),
-                queue.getScheduledJobs()));
+                queue.getScheduledJobs(),
+                group.getRetentionMs()));
     }
 
     /** Jobs are first leased in order, so every retry is older than every new job. */
@@ -147,7 +148,8 @@ final class SnapshotQueueView implements QueueView {
                 view.contentType(),
                 view.bodies(),
                 view.metadata(),
-                view.retracted());
+                view.retracted(),
+                view.editedAtMs());
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.peerlink.statemachine.StateView.MessageStatus;
 import io.peerlink.statemachine.StateView.PeerKeysView;
 import io.peerlink.statemachine.StateView.PendingPage;
 import io.peerlink.statemachine.StateView.TokenView;
+import io.peerlink.statemachine.TimelineView;
 import io.peerlink.statemachine.TrimView;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.state.LastProposals;
@@ -276,6 +277,11 @@ public final class SnapshotStateView implements StateView {
     @Override
     public ChatView chat() {
         return new SnapshotChatView(store, runs);
+    }
+
+    @Override
+    public TimelineView timelines() {
+        return new SnapshotTimelineView(store, runs);
     }
 
     @Override

@@ -56,7 +56,8 @@ final class SnapshotWebhookView implements WebhookView {
                 record.getPreviousUntilMs(),
                 record.getPaused() || Hold.isOn(rows),
                 record.getGeneration(),
-                record.getCreatedAtMs());
+                record.getCreatedAtMs(),
+                record.getUntilRead());
     }
 
     @Override
@@ -82,10 +83,15 @@ final class SnapshotWebhookView implements WebhookView {
         String[] last = {""};
         int[] scanned = {0};
         try (ReadSnapshot rows = store.snapshot()) {
+            String owner = WebhookView.owner("", issuer);
+            WebhookRecord webhook = rows.get(Tables.WEBHOOKS, KeyCodec.name(owner));
+            boolean untilRead = webhook != null && webhook.getUntilRead();
             rows.scan(Tables.CURSORS, KeyCodec.after(KeyCodec.name(afterPeer)), KeyCodec.endOfNames(), row -> {
                 last[0] = KeyCodec.nameAt(row.key(), 0);
-                PeerRecord peer =
-                        row.value().getHead() > row.value().getConfirmed() ? rows.get(Tables.PEERS, row.key()) : null;
+                long passed = untilRead
+                        ? NotificationPlanner.notified(rows, last[0], owner).getInboxSequence()
+                        : row.value().getConfirmed();
+                PeerRecord peer = row.value().getHead() > passed ? rows.get(Tables.PEERS, row.key()) : null;
                 if (peer != null && peer.getIssuer().equals(issuer)) {
                     users.add(last[0]);
                 }

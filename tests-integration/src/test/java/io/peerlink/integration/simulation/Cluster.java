@@ -97,7 +97,12 @@ final class Cluster {
                             Duration.ofHours(1),
                             List.of()),
                     new ServerConfig.Retention(
-                            Duration.ofDays(7), plan.sessionsKept(), Duration.ofDays(30), Duration.ofMinutes(30)),
+                            Duration.ofDays(7),
+                            Duration.ofDays(7),
+                            Duration.ofDays(7),
+                            plan.sessionsKept(),
+                            Duration.ofDays(30),
+                            Duration.ofMinutes(30)),
                     ConfigLoader.load(Optional.empty(), Map.of()).webhooks(),
                     ConfigLoader.load(Optional.empty(), Map.of()).backups(),
                     false,
@@ -139,7 +144,8 @@ final class Cluster {
                 100,
                 0,
                 0,
-                Duration.ofSeconds(2 + random.nextInt(4)));
+                Duration.ofSeconds(2 + random.nextInt(4)),
+                Duration.ofDays(1));
     }
 
     private ServerConfig.Raft raftSettings(Random random) {

@@ -395,4 +395,21 @@ final class WebApplicationIT {
             assertThat(web.get("/v1/cluster/erasures/" + name).status()).isEqualTo(200);
         }
     }
+
+    @Test
+    void anIssuersWebhookCanWaitUntilAMessageIsRead() {
+        WebClient bank = backEnd("bank-api", "bank");
+        WebClient laptop = web.as(BANK.valid("saver"));
+        laptop.get("/v1/me").expect(200);
+        String hook = "{'until':'read','url':'" + ENDPOINT.url("unread", post -> 204) + "','after':";
+        bank.put("/v1/issuers/bank/webhook", hook + "'13h'}").expect(400, "BAD_WEBHOOK");
+        bank.put("/v1/issuers/bank/webhook", hook + "'1s'}").expect(200);
+        bank.send("saver", "your statement").expect(201);
+        laptop.take();
+        eventually()
+                .untilAsserted(() -> assertThat(ENDPOINT.posts("unread"))
+                        .map(post -> post.values("to", "count"))
+                        .containsExactly("saver 1"));
+        bank.delete("/v1/issuers/bank/webhook").expect(204);
+    }
 }

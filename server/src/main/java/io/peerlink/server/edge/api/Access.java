@@ -17,6 +17,7 @@ public enum Access {
     SEND(Scope.SEND),
     RECEIVE(Scope.RECEIVE),
     MANAGE(Scope.MANAGE),
+    SELF(Scope.SELF),
     RECEIVE_OR_SEND(Scope.RECEIVE, Scope.SEND),
     SEND_OR_MANAGE(Scope.SEND, Scope.MANAGE);
 

@@ -14,6 +14,7 @@ import io.peerlink.server.edge.admin.OperatorGate;
 import io.peerlink.server.edge.application.BackEndHandler;
 import io.peerlink.server.edge.application.GroupHandler;
 import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.server.edge.chat.ChatChanges;
 import io.peerlink.server.edge.chat.ChatHandler;
 import io.peerlink.server.edge.inbox.InboxHandler;
 import io.peerlink.server.edge.outbox.ErasureHandler;
@@ -21,11 +22,13 @@ import io.peerlink.server.edge.outbox.OutboxHandler;
 import io.peerlink.server.edge.protocol.AccessChanges;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.OperatorChanges;
+import io.peerlink.server.edge.protocol.RecentFields;
 import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.ExportQueries;
 import io.peerlink.server.edge.query.OperatorQueries;
 import io.peerlink.server.edge.query.PeerQueries;
 import io.peerlink.server.edge.query.QueryHandler;
+import io.peerlink.server.edge.query.TimelineQueries;
 import io.peerlink.server.edge.queue.ActiveWorkers;
 import io.peerlink.server.edge.queue.QueueAdministration;
 import io.peerlink.server.edge.queue.QueueHandler;
@@ -142,7 +145,9 @@ public final class LocalApi implements ClientApi, BackupApi {
                 new ErasureHandler(writes, context.sessions(), reads, context.work(), context.timer());
         bindQueueOperations(queues, queueChanges);
         bindOutboxOperations(outbox, erasures);
-        bindChatOperations(new ChatHandler(context.signals(), admission));
+        bindChatOperations(
+                new ChatHandler(context.signals(), admission, mapper.chat().confinedIssuers()),
+                new ChatChanges(writes));
         if (cluster == null) {
             this.admin = null;
         } else {
@@ -173,7 +178,7 @@ public final class LocalApi implements ClientApi, BackupApi {
 
         query(Operations.GET_STATUS, PeerQueries::getStatus);
         query(Operations.LIST_PENDING, PeerQueries::listPending);
-        query(Operations.GET_HISTORY, PeerQueries::getHistory);
+        query(Operations.GET_HISTORY, TimelineQueries::getHistory);
         query(Operations.LIST_GROUPS, PeerQueries::listGroups);
         query(Operations.LIST_MEMBERS, PeerQueries::listMembers);
         query(Operations.LIST_INVITATIONS, PeerQueries::listInvitations);
@@ -224,7 +229,12 @@ public final class LocalApi implements ClientApi, BackupApi {
         peer(Operations.ERASE_SELF, (caller, request, call) -> erasures.eraseSelf(caller, request));
     }
 
-    private void bindChatOperations(ChatHandler chat) {
+    private void bindChatOperations(ChatHandler chat, ChatChanges changes) {
+        query(Operations.LIST_CHANGES, TimelineQueries::listChanges);
+        query(Operations.LIST_OWN_REACTIONS, ExportQueries::listReactions);
+        command(Operations.EDIT_MESSAGE, (caller, request, call) -> changes.edit(caller, request));
+        command(Operations.SET_REACTION, (caller, request, call) -> changes.react(caller, request));
+        command(Operations.SET_MUTE, (caller, request, call) -> changes.mute(caller, request));
         query(Operations.LIST_CONVERSATIONS, chat::listConversations);
         query(Operations.GET_PRESENCE, chat::getPresence);
         peer(
@@ -307,8 +317,8 @@ public final class LocalApi implements ClientApi, BackupApi {
     }
 
     private void bindApplications(AdminHandler admin, GroupHandler groups, BackEndHandler backEnds) {
-        query(Operations.GET_GROUP, GroupHandler::getGroup);
-        query(Operations.LIST_PUBLIC_GROUPS, GroupHandler::listPublicGroups);
+        query(Operations.GET_GROUP, groups::getGroup);
+        query(Operations.LIST_PUBLIC_GROUPS, groups::listPublicGroups);
         peer(Operations.UPDATE_GROUP, (caller, request, call) -> groups.update(caller, request));
         peer(Operations.PUT_USER, (caller, request, call) -> backEnds.putUser(caller, request));
         peer(Operations.ERASE_USER, (caller, request, call) -> backEnds.eraseUser(caller, request));
@@ -469,6 +479,7 @@ public final class LocalApi implements ClientApi, BackupApi {
             return unbound(operation.method());
         }
         try {
+            requireFormatOfFields(request);
             return handler.handle(request, caller).thenApply(operation::asResponse);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
@@ -485,6 +496,13 @@ public final class LocalApi implements ClientApi, BackupApi {
                 ? unbound(method)
                 : admin.admitForRelay(operatorCall(method, request, caller))
                         .thenApply(verified -> verified ? caller : caller.withoutOperatorProof());
+    }
+
+    /** Throws {@code UPGRADE_PENDING} if the request has a field that the cluster format cannot carry yet. */
+    public void requireFormatOfFields(Message request) {
+        if (RecentFields.areUsedBy(request)) {
+            UnaryAdmission.requireFormat(context.format(), Formats.VERSION_0_4);
+        }
     }
 
     public SessionDrain drain() {

@@ -39,6 +39,8 @@ import io.peerlink.protocol.v1.DeadLetterChange;
 import io.peerlink.protocol.v1.DeadLetterSelection;
 import io.peerlink.protocol.v1.DrainSessionsRequest;
 import io.peerlink.protocol.v1.DrainSessionsResponse;
+import io.peerlink.protocol.v1.EditMessageRequest;
+import io.peerlink.protocol.v1.EditMessageResponse;
 import io.peerlink.protocol.v1.ErasePeerRequest;
 import io.peerlink.protocol.v1.EraseSelfRequest;
 import io.peerlink.protocol.v1.EraseSelfResponse;
@@ -84,6 +86,8 @@ import io.peerlink.protocol.v1.LeaseJobsRequest;
 import io.peerlink.protocol.v1.LeaseJobsResponse;
 import io.peerlink.protocol.v1.ListBlockedRequest;
 import io.peerlink.protocol.v1.ListBlockedResponse;
+import io.peerlink.protocol.v1.ListChangesRequest;
+import io.peerlink.protocol.v1.ListChangesResponse;
 import io.peerlink.protocol.v1.ListConversationsRequest;
 import io.peerlink.protocol.v1.ListConversationsResponse;
 import io.peerlink.protocol.v1.ListDeadJobsResponse;
@@ -101,6 +105,8 @@ import io.peerlink.protocol.v1.ListJobsRequest;
 import io.peerlink.protocol.v1.ListJobsResponse;
 import io.peerlink.protocol.v1.ListMembersRequest;
 import io.peerlink.protocol.v1.ListMembersResponse;
+import io.peerlink.protocol.v1.ListOwnReactionsRequest;
+import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.protocol.v1.ListPeerSchedulesRequest;
 import io.peerlink.protocol.v1.ListPeerTokensRequest;
 import io.peerlink.protocol.v1.ListPeersRequest;
@@ -148,6 +154,10 @@ import io.peerlink.protocol.v1.SearchPeersRequest;
 import io.peerlink.protocol.v1.SearchPeersResponse;
 import io.peerlink.protocol.v1.SendTypingRequest;
 import io.peerlink.protocol.v1.SendTypingResponse;
+import io.peerlink.protocol.v1.SetMuteRequest;
+import io.peerlink.protocol.v1.SetMuteResponse;
+import io.peerlink.protocol.v1.SetReactionRequest;
+import io.peerlink.protocol.v1.SetReactionResponse;
 import io.peerlink.protocol.v1.SetWebhookRequest;
 import io.peerlink.protocol.v1.SettleJobsRequest;
 import io.peerlink.protocol.v1.SettleJobsResponse;
@@ -217,6 +227,16 @@ public final class Operations {
 
     public static final Operation<ListConversationsRequest, ListConversationsResponse> LIST_CONVERSATIONS =
             read(ChatGrpc.getListConversationsMethod(), Access.RECEIVE, QUEUES_AND_CHAT);
+    public static final Operation<ListChangesRequest, ListChangesResponse> LIST_CHANGES =
+            read(ChatGrpc.getListChangesMethod(), Access.RECEIVE, VERSION_0_4);
+    public static final Operation<EditMessageRequest, EditMessageResponse> EDIT_MESSAGE =
+            change(ChatGrpc.getEditMessageMethod(), Access.SEND, VERSION_0_4);
+    public static final Operation<SetReactionRequest, SetReactionResponse> SET_REACTION =
+            change(ChatGrpc.getSetReactionMethod(), Access.SEND, VERSION_0_4);
+    public static final Operation<ListOwnReactionsRequest, ListOwnReactionsResponse> LIST_OWN_REACTIONS =
+            read(ChatGrpc.getListOwnReactionsMethod(), Access.RECEIVE, VERSION_0_4);
+    public static final Operation<SetMuteRequest, SetMuteResponse> SET_MUTE =
+            change(ChatGrpc.getSetMuteMethod(), Access.SELF, VERSION_0_4);
     public static final Operation<GetPresenceRequest, GetPresenceResponse> GET_PRESENCE =
             read(ChatGrpc.getGetPresenceMethod(), Access.ANY_PEER, BASELINE);
     public static final Operation<SendTypingRequest, SendTypingResponse> SEND_TYPING =
@@ -239,7 +259,7 @@ public final class Operations {
     public static final Operation<ListInvitationsRequest, ListInvitationsResponse> LIST_INVITATIONS =
             read(QueriesGrpc.getListInvitationsMethod(), Access.MANAGE, BASELINE);
     public static final Operation<ListBlockedRequest, ListBlockedResponse> LIST_BLOCKED =
-            read(QueriesGrpc.getListBlockedMethod(), Access.MANAGE, BASELINE);
+            read(QueriesGrpc.getListBlockedMethod(), Access.SELF, BASELINE);
     public static final Operation<GetPeerKeysRequest, GetPeerKeysResponse> GET_PEER_KEYS =
             read(QueriesGrpc.getGetPeerKeysMethod(), Access.ANY_PEER, BASELINE);
     public static final Operation<ListGroupsRequest, ListGroupsResponse> LIST_FORMER_GROUPS =

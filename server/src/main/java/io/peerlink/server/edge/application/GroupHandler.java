@@ -35,7 +35,7 @@ public final class GroupHandler {
         this.work = work;
     }
 
-    public static GroupInfo getGroup(Principal caller, StateView view, GetGroupRequest request) {
+    public GroupInfo getGroup(Principal caller, StateView view, GetGroupRequest request) {
         GroupView.Group group = find(caller, view, Names.require(request.getGroup()));
         if (group.isPrivate() && group.membership().isEmpty()) {
             throw new RouterException(ErrorMapper.error(Rejection.NOT_A_MEMBER));
@@ -43,12 +43,12 @@ public final class GroupHandler {
         return info(group);
     }
 
-    public static ListPublicGroupsResponse listPublicGroups(
+    public ListPublicGroupsResponse listPublicGroups(
             Principal caller, StateView view, ListPublicGroupsRequest request) {
         String after = request.getAfter().isEmpty() ? "" : Names.require(request.getAfter());
         GroupView.GroupPage page = view.groups().publicGroups(caller.peer(), after, Pages.size(request.getPageSize()));
         return ListPublicGroupsResponse.newBuilder()
-                .addAllGroups(page.groups().stream().map(GroupHandler::info).toList())
+                .addAllGroups(page.groups().stream().map(this::info).toList())
                 .setCursor(page.nextAfter())
                 .build();
     }
@@ -57,6 +57,7 @@ public final class GroupHandler {
         String peer = caller.peer();
         String group = Names.require(request.getGroup());
         writes.admission().admit(peer, 0, 1);
+        writes.mapper().chat().requireValid(request.getTitle(), request.getRetentionMs());
         return CommandFuture.repeatable(Outcome.Executed.class, writes.mapper())
                 .submit(writes.batcher(), peer, ApplicationMapper.updateGroup(caller, group, request))
                 .thenApply(executed -> writes.mapper().response(executed.result()))
@@ -71,13 +72,15 @@ public final class GroupHandler {
                         new RouterException(ErrorCode.UNKNOWN_NAME, "no group has this name", "check the spelling"));
     }
 
-    private static GroupInfo info(GroupView.Group group) {
+    private GroupInfo info(GroupView.Group group) {
         GroupInfo.Builder info = GroupInfo.newBuilder()
                 .setGroup(group.name())
                 .setPrivate(group.isPrivate())
                 .setSharedHistory(group.sharedHistory())
                 .setAnnouncements(group.announcements())
                 .setMembers(group.members())
+                .setTitle(group.title())
+                .setRetentionMs(writes.mapper().chat().retention().ofGroup(group.retentionMs()))
                 .setVisibleAfter(group.visibleAfter());
         group.membership()
                 .ifPresent(own -> info.setRole(GroupRole.valueOf(own.role().name())));

@@ -42,7 +42,7 @@ public record Principal(
     }
 
     public boolean has(Scope scope) {
-        return scope.isIn(scopes);
+        return scope.isIn(scopes) || (scope == Scope.SELF && Scope.MANAGE.isIn(scopes));
     }
 
     public boolean hasExpired(long nowMs) {

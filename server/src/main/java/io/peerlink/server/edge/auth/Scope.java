@@ -8,9 +8,11 @@ import java.util.List;
 public enum Scope {
     SEND(1, TokenScope.SCOPE_SEND),
     RECEIVE(2, TokenScope.SCOPE_RECEIVE),
-    MANAGE(4, TokenScope.SCOPE_MANAGE);
+    MANAGE(4, TokenScope.SCOPE_MANAGE),
+    /** A part of {@link #MANAGE}. */
+    SELF(8, TokenScope.SCOPE_SELF);
 
-    /** The bit set of all scopes. */
+    /** The bit set that permits everything. */
     public static final int ALL = 7;
 
     private final int bit;

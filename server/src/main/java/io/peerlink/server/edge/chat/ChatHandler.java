@@ -23,6 +23,7 @@ import io.peerlink.server.edge.protocol.RouterException;
 import io.peerlink.server.edge.query.PageCursors;
 import io.peerlink.server.edge.query.Pages;
 import io.peerlink.server.edge.query.PeerQueries;
+import io.peerlink.server.edge.query.TimelineQueries;
 import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.signal.Signals;
 import io.peerlink.statemachine.ChatView;
@@ -42,8 +43,10 @@ public final class ChatHandler {
 
     private final Signals signals;
     private final UnaryAdmission admission;
+    private final List<String> confinedIssuers;
 
-    public ChatHandler(Signals signals, UnaryAdmission admission) {
+    public ChatHandler(Signals signals, UnaryAdmission admission, List<String> confinedIssuers) {
+        this.confinedIssuers = confinedIssuers;
         this.signals = signals;
         this.admission = admission;
     }
@@ -67,7 +70,13 @@ public final class ChatHandler {
                     .setActiveAtMs(conversation.activeAtMs())
                     .setReadUpToSequence(conversation.readUpTo())
                     .setUnread(conversation.unread())
-                    .setUnreadIsMinimum(conversation.unreadIsMinimum());
+                    .setUnreadIsMinimum(conversation.unreadIsMinimum())
+                    .setDisplayName(conversation.details().displayName())
+                    .setRevision(TimelineQueries.text(conversation.details().revision()));
+            long mutedUntilMs = conversation.details().mutedUntilMs();
+            if (mutedUntilMs > view.clockMs()) {
+                summary.setMuted(true).setMutedUntilMs(mutedUntilMs == Long.MAX_VALUE ? 0 : mutedUntilMs);
+            }
             conversation.lastMessage().ifPresent(last -> summary.setLastMessage(FrameMapper.messages(last)));
         }
         return response.build();
@@ -126,10 +135,10 @@ public final class ChatHandler {
         return SendTypingResponse.getDefaultInstance();
     }
 
-    private static List<String> participants(StateView view, String peer, String conversation) {
+    private List<String> participants(StateView view, String peer, String conversation) {
         Optional<String> other = Conversations.otherSide(conversation, peer);
         if (other.isPresent()) {
-            return List.of(other.get());
+            return view.chat().isConfined(confinedIssuers, peer, other.get()) ? List.of() : List.of(other.get());
         }
         if (!view.isMember(conversation, peer)) {
             throw new RouterException(ErrorMapper.error(Rejection.UNKNOWN_CONVERSATION));

@@ -13,6 +13,7 @@ import io.peerlink.protocol.v1.SubmitResponse;
 import io.peerlink.server.edge.EdgeObserver;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
+import io.peerlink.server.edge.protocol.ChatMapper;
 import io.peerlink.server.edge.protocol.CommandFuture;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Permissions;
@@ -26,7 +27,9 @@ import io.peerlink.server.edge.session.UnaryAdmission;
 import io.peerlink.server.edge.session.WritePath;
 import io.peerlink.server.raft.LinearizableReads;
 import io.peerlink.server.submit.CommandBatcher;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -34,6 +37,8 @@ import java.util.function.LongFunction;
 
 /** Serves the unary calls on a peer's inbox. Every method throws, or fails with, {@link RouterException}. Thread-safe. */
 public final class InboxHandler {
+    private static final long POLL_RECORD_MS = Duration.ofDays(1).toMillis();
+
     private final CommandBatcher batcher;
     private final PollContext polls;
     private final EdgeObserver observer;
@@ -81,12 +86,24 @@ public final class InboxHandler {
         }
         InboxSource source = new InboxSource(
                 caller.peer(), after, receiptsOnly, request.getReportNotices(), Pages.size(request.getPageSize()));
-        return new LongPoll<>(polls, queries, login, source, closed)
-                .start(waitMs)
+        return recordPoll(caller)
+                .thenCompose(recorded -> new LongPoll<>(polls, queries, login, source, closed).start(waitMs))
                 .thenApply(page -> {
                     observer.polled(page.getItemsCount());
                     return page;
                 });
+    }
+
+    /** Logs once a day that the peer polls, so that the routers keep what its other devices confirm. If that fails, the next poll repeats it. */
+    private CompletableFuture<?> recordPoll(Principal caller) {
+        String peer = caller.peer();
+        return CompletableFuture.supplyAsync(
+                        () -> reads.read(view -> view.clockMs() - view.chat().polledAtMs(peer) >= POLL_RECORD_MS), work)
+                .thenCompose(due -> due && admission.hasFormat(Formats.VERSION_0_4) && batcher.hasRoom(peer)
+                        ? CommandFuture.repeatable(Outcome.Done.class, mapper)
+                                .submit(batcher, peer, ChatMapper.polled(caller))
+                                .handleAsync((done, failure) -> true, work)
+                        : CompletableFuture.completedFuture(false));
     }
 
     /** Returns the reply to a message of the caller. The other parameters are as in {@link #receive}. */

@@ -27,6 +27,12 @@ public final class ApplicationMapper {
 
     public static Command updateGroup(Principal caller, String group, UpdateGroupRequest request) {
         ChangeGroup.Update.Builder update = ChangeGroup.Update.newBuilder();
+        if (request.hasTitle()) {
+            update.setTitle(request.getTitle());
+        }
+        if (request.hasRetentionMs()) {
+            update.setRetentionMs(request.getRetentionMs());
+        }
         if (request.hasPrivate()) {
             update.setPrivate(request.getPrivate());
         }

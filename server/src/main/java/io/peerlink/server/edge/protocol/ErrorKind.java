@@ -84,6 +84,7 @@ public enum ErrorKind {
                     NOT_A_QUEUE,
                     BAD_QUEUE_SETTINGS,
                     BAD_PROFILE,
+                    BAD_RETENTION,
                     BAD_SCHEDULE,
                     BAD_WEBHOOK,
                     ERROR_CODE_UNSPECIFIED,
@@ -119,8 +120,10 @@ public enum ErrorKind {
                     LEASE_LOST,
                     ALREADY_ACKNOWLEDGED,
                     ALREADY_SENT,
+                    NOT_EDITABLE,
                     SCHEDULE_EXPIRED -> CONFLICT;
             case GROUP_FULL,
+                    TOO_MANY_REACTIONS,
                     TOO_MANY_GROUPS,
                     TOO_MANY_BLOCKED,
                     TOO_MANY_INVITED,
@@ -129,7 +132,7 @@ public enum ErrorKind {
                     TOO_MANY_WEBHOOKS,
                     TOO_MANY_SCHEDULES -> QUOTA_REACHED;
             case IDEMPOTENCY_CONFLICT -> IDEMPOTENCY_CONFLICT;
-            case CLUSTER_CHANGED -> CLUSTER_CHANGED;
+            case CLUSTER_CHANGED, REVISION_EXPIRED -> CLUSTER_CHANGED;
             case RATE_LIMITED, FANOUT_LIMITED, TOO_MANY_SESSIONS, INBOX_FULL, INBOX_BYTES_FULL -> THROTTLED;
             case OVERLOADED -> OVERLOADED;
             case STORAGE_LOW -> STORAGE_LOW;

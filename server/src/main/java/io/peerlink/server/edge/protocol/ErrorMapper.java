@@ -34,6 +34,10 @@ public final class ErrorMapper {
             case SCHEDULE_BYTES_FULL -> ErrorCode.TOO_MANY_SCHEDULES;
             case NOT_THE_SENDER, NOT_A_BACK_END, SCHEDULE_REVOKED, SCHEDULE_CANCELLED -> ErrorCode.NOT_PERMITTED;
             case ERASED -> ErrorCode.WRONG_KEY;
+            case EDIT_BY_OTHER, CONFINED -> ErrorCode.NOT_PERMITTED;
+            case EDIT_OF_SEALED, EDIT_TOO_LATE -> ErrorCode.NOT_EDITABLE;
+            case EDIT_TOO_LARGE -> ErrorCode.BODY_TOO_LARGE;
+            case BAD_TITLE -> ErrorCode.BAD_REQUEST;
             default -> ErrorCode.valueOf(rejection.name());
         };
     }
@@ -149,6 +153,15 @@ public final class ErrorMapper {
             case SCHEDULE_EXPIRED -> "the time to live ended before the cluster could send the scheduled message";
             case SCHEDULE_REVOKED -> "the credential that scheduled the message was revoked";
             case SCHEDULE_CANCELLED -> "an operator or an admin of the queue cancelled the schedule";
+            case NOT_EDITABLE -> "a job or a retracted message takes no edit or reaction";
+            case EDIT_OF_SEALED -> "a sealed message cannot be edited, and an edit cannot be sealed";
+            case EDIT_TOO_LATE -> "the time for editing this message has passed (limits.edit-window)";
+            case EDIT_BY_OTHER -> "only the sender can edit a message";
+            case EDIT_TOO_LARGE -> "edits cannot enlarge the messages that were sent in one batch beyond 4 MiB";
+            case TOO_MANY_REACTIONS -> "the message has too many different reactions (limit 20)";
+            case CONFINED -> "the users of your issuer can send direct messages only to its back end (direct-messages)";
+            case BAD_RETENTION -> "the retention must be at least 1 s, and at most retention.max";
+            case BAD_TITLE -> "the title must have at most 100 characters, without control characters";
             case UNKNOWN_MESSAGE -> "you have no message with this id";
             case NOT_THE_SENDER ->
                 "only the sender, or an owner or admin of the group, can cancel or retract a message";
@@ -228,6 +241,11 @@ public final class ErrorMapper {
             case UNKNOWN_SCHEDULE -> "list your schedules with: peerlink scheduled ls";
             case SCHEDULE_EXPIRED, SCHEDULE_REVOKED, SCHEDULE_CANCELLED -> "send it again if it is still useful";
             case UNKNOWN_MESSAGE -> "check the id; messages leave the history after retention.history";
+            case NOT_EDITABLE, EDIT_OF_SEALED, EDIT_TOO_LATE, EDIT_BY_OTHER, EDIT_TOO_LARGE -> "send a new message";
+            case TOO_MANY_REACTIONS -> "use a key that the message already has";
+            case CONFINED -> "write to the back end, or in a group";
+            case BAD_RETENTION -> "choose a time in that range, or ask an operator to raise retention.max";
+            case BAD_TITLE -> "shorten it, and remove line breaks and tabs";
             case NOT_THE_SENDER -> "ask the sender or an admin";
             case NOT_A_BACK_END -> "ask an operator to run: peerlink admin grant NAME --issuer ISSUER";
             case UNKNOWN_WEBHOOK -> "set one with: peerlink webhook set URL";

@@ -68,6 +68,7 @@ import java.util.function.Predicate;
 public final class FrameMapper {
     private final RequestMapper requestMapper;
     private final Admission admission;
+    private final ChatMapper chat;
     private final Predicate<String> reserved;
     private final Map<Rejection, Error> errors = new EnumMap<>(Rejection.class);
 
@@ -79,15 +80,21 @@ public final class FrameMapper {
     public FrameMapper(ServerConfig config, BooleanSupplier storageLow, LongSupplier clockMs) {
         this.reserved =
                 name -> Issuer.reserving(config.access().issuers(), name).isPresent();
-        this.requestMapper = new RequestMapper(config.limits(), reserved, storageLow, clockMs);
+        this.chat = new ChatMapper(config, storageLow);
+        this.requestMapper = new RequestMapper(config.limits(), chat, reserved, storageLow, clockMs);
         for (Rejection rejection : Rejection.values()) {
             errors.put(rejection, ErrorMapper.error(rejection, config.limits()));
         }
+        errors.put(Rejection.BAD_RETENTION, chat.badRetention());
         this.admission = switch (config.registration()) {
             case OPEN -> Admission.ADMISSION_OPEN;
             case AUTO, INVITE -> Admission.ADMISSION_INVITED;
             case CLOSED -> Admission.ADMISSION_NOBODY;
         };
+    }
+
+    public ChatMapper chat() {
+        return chat;
     }
 
     /** Returns the error for a rejection, with the configured limit that caused it. */
@@ -357,6 +364,7 @@ public final class FrameMapper {
                 .setContentType(view.contentType())
                 .addAllBodies(view.bodies())
                 .setRetracted(view.retracted())
+                .setEditedAtMs(view.editedAtMs())
                 .build();
     }
 

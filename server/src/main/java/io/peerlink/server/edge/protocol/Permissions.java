@@ -22,7 +22,8 @@ public final class Permissions {
     public static Error missing(Scope scope) {
         return ErrorMapper.error(
                 ErrorCode.NOT_PERMITTED,
-                "the token lacks the scope " + scope.name().toLowerCase(Locale.ROOT),
+                "the token lacks the scope "
+                        + (scope == Scope.SELF ? "manage or self" : scope.name().toLowerCase(Locale.ROOT)),
                 "use a token with that scope");
     }
 
@@ -32,15 +33,8 @@ public final class Permissions {
             // An empty request is rejected in any case.
             case SEND, KIND_NOT_SET -> Scope.SEND;
             case MARK_READ, EXPIRE_DELIVERIES, REJECT_DELIVERY -> Scope.RECEIVE;
-            case CREATE_GROUP,
-                    JOIN_GROUP,
-                    LEAVE_GROUP,
-                    CHANGE_GROUP,
-                    SET_BLOCKED,
-                    PUBLISH_KEYS,
-                    CREATE_QUEUE,
-                    SET_PROFILE,
-                    HIDE_PRESENCE -> Scope.MANAGE;
+            case LEAVE_GROUP, SET_BLOCKED, SET_PROFILE, HIDE_PRESENCE -> Scope.SELF;
+            case CREATE_GROUP, JOIN_GROUP, CHANGE_GROUP, PUBLISH_KEYS, CREATE_QUEUE -> Scope.MANAGE;
         };
     }
 }

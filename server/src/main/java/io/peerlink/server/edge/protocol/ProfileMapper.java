@@ -40,8 +40,11 @@ public final class ProfileMapper {
 
     /** Translates a valid profile. */
     static SetProfile command(String peer, Profile profile) {
-        return SetProfile.newBuilder()
-                .setDisplayName(profile.getDisplayName())
+        SetProfile.Builder command = SetProfile.newBuilder();
+        if (profile.hasListed()) {
+            command.setListed(profile.getListed());
+        }
+        return command.setDisplayName(profile.getDisplayName())
                 .setDescription(profile.getDescription())
                 .addAllTags(profile.getTagsList().stream()
                         .flatMap(tag -> Names.canonical(tag).stream())
@@ -59,7 +62,7 @@ public final class ProfileMapper {
                         .allMatch(tag -> Names.canonical(tag).isPresent());
     }
 
-    private static boolean fits(String text, int charactersMax) {
+    static boolean fits(String text, int charactersMax) {
         return text.codePointCount(0, text.length()) <= charactersMax
                 && text.chars().noneMatch(Character::isISOControl);
     }
@@ -105,6 +108,7 @@ public final class ProfileMapper {
                 .setDisplayName(view.displayName())
                 .setDescription(view.description())
                 .addAllTags(view.tags())
+                .setListed(view.listed())
                 .build();
     }
 }

@@ -56,6 +56,7 @@ public final class QueueMapper {
             CreateGroup.Builder group = CreateGroup.newBuilder()
                     .setGroup(name.get())
                     .setPrivate(wanted.getPrivate())
+                    .setRetentionMs(wanted.getSettings().getRetentionMs())
                     .setReserved(reserved.test(name.get()))
                     .setMembershipsMax(limits.groupsPerPeer());
             to.other(
@@ -141,6 +142,9 @@ public final class QueueMapper {
         }
         if (request.hasBackoffMs()) {
             update.setBackoffMs(setting(request.getBackoffMs(), 0, BACKOFF_MS_MAX));
+        }
+        if (request.hasRetentionMs()) {
+            update.setRetentionMs(request.getRetentionMs());
         }
         if (request.hasPaused()) {
             update.setPaused(request.getPaused());

@@ -13,6 +13,7 @@ import io.peerlink.log.v1.PublishKeys;
 import io.peerlink.log.v1.Request;
 import io.peerlink.log.v1.SendMessage;
 import io.peerlink.log.v1.SetBlocked;
+import io.peerlink.protocol.v1.ErrorCode;
 import io.peerlink.protocol.v1.Send;
 import io.peerlink.server.config.ServerConfig.Limits;
 import io.peerlink.statemachine.Conversations;
@@ -40,15 +41,22 @@ public final class RequestMapper {
     private static final int EXPIRED_ENTRIES_MAX = 1_000;
 
     private final Limits limits;
+    private final ChatMapper chat;
     private final Predicate<String> reserved;
     private final BooleanSupplier storageLow;
     private final LongSupplier clockMs;
 
     /** @param reserved whether a JWT issuer reserves a name */
-    RequestMapper(Limits limits, Predicate<String> reserved, BooleanSupplier storageLow, LongSupplier clockMs) {
+    RequestMapper(
+            Limits limits,
+            ChatMapper chat,
+            Predicate<String> reserved,
+            BooleanSupplier storageLow,
+            LongSupplier clockMs) {
         this.clockMs = clockMs;
         this.reserved = reserved;
         this.limits = limits;
+        this.chat = chat;
         this.storageLow = storageLow;
     }
 
@@ -58,6 +66,11 @@ public final class RequestMapper {
      * @param throttled the rejection for its messages, if the peer exceeded a rate limit
      */
     void write(io.peerlink.protocol.v1.Request request, CommandWriter to, Optional<Rejection> throttled) {
+        Optional<Rejection> fault = chat.settingsFault(request);
+        if (fault.isPresent()) {
+            refuse(request, to, fault.get());
+            return;
+        }
         switch (request.getKindCase()) {
             case SEND -> send(request.getSend(), to, throttled);
             case CREATE_GROUP ->
@@ -70,6 +83,8 @@ public final class RequestMapper {
                                         .setGroup(group)
                                         .setMembershipsMax(limits.groupsPerPeer())
                                         .setReserved(reserved.test(group))
+                                        .setTitle(request.getCreateGroup().getTitle())
+                                        .setRetentionMs(request.getCreateGroup().getRetentionMs())
                                         .setSharedHistory(
                                                 request.getCreateGroup().getSharedHistory())
                                         .setAnnouncements(
@@ -135,6 +150,9 @@ public final class RequestMapper {
 
     /** The lowest log format that can carry a request. */
     public static int formatOf(io.peerlink.protocol.v1.Request request) {
+        if (RecentFields.areUsedBy(request)) {
+            return Formats.VERSION_0_4;
+        }
         return switch (request.getKindCase()) {
             case SEND -> formatOf(request.getSend());
             case CREATE_QUEUE -> request.getCreateQueue().getPaused() ? Formats.APPLICATIONS : Formats.QUEUES_AND_CHAT;
@@ -180,6 +198,7 @@ public final class RequestMapper {
                 .setInboxMax(limits.inboxMessages())
                 .setInboxBytesMax(limits.inboxBytes())
                 .setNoReceipts(send.getNoReceipts())
+                .addAllConfinedIssuers(chat.confinedIssuers())
                 .setMetadata(fault.isEmpty() ? MetadataMapper.encode(send) : ByteString.EMPTY);
         if (send.hasSchedule()) {
             attributes.setSchedule(ScheduleMapper.command(send, limits));
@@ -228,7 +247,7 @@ public final class RequestMapper {
         if (!send.getIdempotencyKey().isEmpty() && !hasValidKey(send)) {
             return Optional.of(Rejection.BAD_REQUEST);
         }
-        if (!isContentType(send.getContentType()) || !BodyCharset.isSupported(send.getContentType())) {
+        if (!isContentType(send.getContentType())) {
             return Optional.of(Rejection.BAD_CONTENT_TYPE);
         }
         if (send.hasSchedule() && !ScheduleMapper.isValid(send, clockMs.getAsLong())) {
@@ -290,6 +309,15 @@ public final class RequestMapper {
         return !published.isEmpty() && published.size() <= PUBLISHED_LENGTH_MAX;
     }
 
+    /** Like {@link #conversation}, but throws {@link RouterException}. */
+    public static String requireConversation(String text) {
+        return conversation(text)
+                .orElseThrow(() -> new RouterException(
+                        ErrorCode.BAD_ID,
+                        "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id",
+                        "use a group's name, or an id such as alice~bob"));
+    }
+
     /** Returns the canonical conversation id, or empty if the text is not a valid one. */
     public static Optional<String> conversation(String text) {
         int joiner = text.indexOf('~');
@@ -312,8 +340,10 @@ public final class RequestMapper {
                         () -> to.refuse(Rejection.BAD_NAME, checksum(request)));
     }
 
-    private static boolean isContentType(String text) {
-        return text.length() <= CONTENT_TYPE_LENGTH_MAX && text.chars().allMatch(c -> c >= ' ' && c <= '~');
+    static boolean isContentType(String text) {
+        return text.length() <= CONTENT_TYPE_LENGTH_MAX
+                && text.chars().allMatch(c -> c >= ' ' && c <= '~')
+                && BodyCharset.isSupported(text);
     }
 
     // Checksums the client's request instead of the command. The command includes limits that may differ between

@@ -87,7 +87,9 @@ public final class TokenMapper {
                 .setCreateToken(CreateToken.newBuilder()
                         .setCaller(FrameMapper.caller(caller))
                         .setToken(grant)
-                        .setTokensMax(tokensMax))
+                        .setTokensMax(tokensMax)
+                        .setImpliedScopes(
+                                caller.has(Scope.SELF) ? grant.getScopes() & Scope.bitOf(TokenScope.SCOPE_SELF) : 0))
                 .build();
     }
 
@@ -96,7 +98,7 @@ public final class TokenMapper {
         for (TokenScope scope : request.getScopesList()) {
             int bit = Scope.bitOf(scope);
             if (bit == 0) {
-                throw new RouterException(ErrorCode.BAD_REQUEST, "unknown scope", "use send, receive or manage");
+                throw new RouterException(ErrorCode.BAD_REQUEST, "unknown scope", "use send, receive, self or manage");
             }
             scopes |= bit;
         }

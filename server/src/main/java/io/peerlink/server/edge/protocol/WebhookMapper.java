@@ -5,6 +5,7 @@ import io.peerlink.log.v1.Command;
 import io.peerlink.log.v1.WebhookCommand;
 import io.peerlink.log.v1.WebhookProgress;
 import io.peerlink.protocol.v1.Failure;
+import io.peerlink.protocol.v1.SetWebhookRequest;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.WebhookView;
 import io.peerlink.statemachine.WebhookView.Webhook;
@@ -13,13 +14,14 @@ import io.peerlink.statemachine.WebhookView.Webhook;
 public final class WebhookMapper {
     private WebhookMapper() {}
 
-    public static Command set(Principal caller, String issuer, String url, long notifyAfterMs, ByteString secret) {
+    public static Command set(Principal caller, SetWebhookRequest request, long notifyAfterMs, ByteString secret) {
         return change(
                 caller,
-                issuer,
+                request.getIssuer(),
                 WebhookCommand.newBuilder()
                         .setSet(WebhookCommand.Set.newBuilder()
-                                .setUrl(url)
+                                .setUrl(request.getUrl())
+                                .setUntilRead(request.getUntilRead())
                                 .setNotifyAfterMs(notifyAfterMs)
                                 .setSecret(secret)));
     }

@@ -4,9 +4,12 @@ import io.peerlink.protocol.v1.ListFailureReasonsRequest;
 import io.peerlink.protocol.v1.ListFailureReasonsResponse;
 import io.peerlink.protocol.v1.ListGroupsRequest;
 import io.peerlink.protocol.v1.ListGroupsResponse;
+import io.peerlink.protocol.v1.ListOwnReactionsRequest;
+import io.peerlink.protocol.v1.ListOwnReactionsResponse;
 import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.statemachine.OutboxView;
 import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.TimelineView;
 import java.util.List;
 
 /** The queries that complete an export of a peer's data, as functions of the applied state. */
@@ -41,6 +44,25 @@ public final class ExportQueries {
                     .setAuthor(reason.author())
                     .setText(reason.text());
         }
+        return response.build();
+    }
+
+    public static ListOwnReactionsResponse listReactions(
+            Principal caller, StateView view, ListOwnReactionsRequest request) {
+        int size = Pages.size(request.getPageSize());
+        List<TimelineView.OwnReactions> found =
+                view.timelines().reactionsOf(caller.peer(), PageCursors.decode(request.getAfter()), size + 1);
+        ListOwnReactionsResponse.Builder response = ListOwnReactionsResponse.newBuilder()
+                .setCursor(
+                        found.size() > size
+                                ? PageCursors.encode(found.get(size - 1).position())
+                                : "");
+        found.stream()
+                .limit(size)
+                .forEach(own -> response.addReactionsBuilder()
+                        .setConversation(own.conversation())
+                        .setSequence(own.sequence())
+                        .addAllKeys(own.keys()));
         return response.build();
     }
 }

@@ -1,8 +1,6 @@
 package io.peerlink.server.edge.query;
 
 import io.peerlink.protocol.v1.ErrorCode;
-import io.peerlink.protocol.v1.GetHistoryRequest;
-import io.peerlink.protocol.v1.GetHistoryResponse;
 import io.peerlink.protocol.v1.GetPeerKeysRequest;
 import io.peerlink.protocol.v1.GetPeerKeysResponse;
 import io.peerlink.protocol.v1.GetSelfResponse;
@@ -29,7 +27,6 @@ import io.peerlink.server.edge.auth.Principal;
 import io.peerlink.server.edge.auth.Scope;
 import io.peerlink.server.edge.protocol.ErrorMapper;
 import io.peerlink.server.edge.protocol.FailureMapper;
-import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.protocol.Names;
 import io.peerlink.server.edge.protocol.RequestMapper;
 import io.peerlink.server.edge.protocol.RouterException;
@@ -39,7 +36,6 @@ import io.peerlink.statemachine.GroupView;
 import io.peerlink.statemachine.LogPosition;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.StateView;
-import io.peerlink.statemachine.StateView.HistoryPage;
 import io.peerlink.statemachine.StateView.InvitationView;
 import io.peerlink.statemachine.StateView.MemberView;
 import io.peerlink.statemachine.StateView.MessageStatus;
@@ -174,29 +170,6 @@ public final class PeerQueries {
         return answer.build();
     }
 
-    public static GetHistoryResponse getHistory(Principal principal, StateView view, GetHistoryRequest request) {
-        String caller = principal.peer();
-        String conversation = request.getByName()
-                ? conversation(caller, view, request.getConversation())
-                : conversation(request.getConversation());
-        HistoryPage page = view.history(
-                        caller, conversation, request.getBeforeSequence(), Pages.size(request.getPageSize()))
-                .or(() -> request.getByName() && canStart(caller, view, conversation)
-                        ? Optional.of(new HistoryPage(List.of(), false))
-                        : Optional.empty())
-                .orElseThrow(() -> new RouterException(ErrorMapper.error(Rejection.UNKNOWN_CONVERSATION)));
-        GetHistoryResponse.Builder answer = GetHistoryResponse.newBuilder().setMore(page.more());
-        page.messages().forEach(messages -> answer.addMessages(FrameMapper.messages(messages)));
-        return answer.build();
-    }
-
-    /** Returns true if this is a direct conversation to which the caller could send a first message. */
-    private static boolean canStart(String caller, StateView view, String conversation) {
-        return Conversations.otherSide(conversation, caller)
-                .filter(other -> view.inboxState(other).isPresent() && !view.isBlocked(other, caller))
-                .isPresent();
-    }
-
     public static ListGroupsResponse listGroups(Principal principal, StateView view, ListGroupsRequest request) {
         String caller = principal.peer();
         int size = Pages.size(request.getPageSize());
@@ -226,12 +199,18 @@ public final class PeerQueries {
                     .toList();
         }
         ListMembersResponse.Builder answer = ListMembersResponse.newBuilder().setMore(members.size() > size);
-        members.stream()
-                .limit(size)
-                .forEach(member -> answer.addMembers(Member.newBuilder()
-                        .setPeer(member.peer())
-                        .setSinceMs(member.sinceMs())
-                        .setRole(role(member.role()))));
+        List<String> names = view.chat()
+                .displayNames(
+                        caller,
+                        members.stream().limit(size).map(MemberView::peer).toList());
+        for (int i = 0; i < names.size(); i++) {
+            MemberView member = members.get(i);
+            answer.addMembers(Member.newBuilder()
+                    .setPeer(member.peer())
+                    .setDisplayName(names.get(i))
+                    .setSinceMs(member.sinceMs())
+                    .setRole(role(member.role())));
+        }
         return answer.build();
     }
 
@@ -318,11 +297,7 @@ public final class PeerQueries {
     }
 
     public static String conversation(String text) {
-        return RequestMapper.conversation(text)
-                .orElseThrow(() -> refusal(
-                        ErrorCode.BAD_ID,
-                        "\"" + ErrorMapper.printable(text) + "\" is not a valid conversation id",
-                        "use a group's name, or an id such as alice~bob"));
+        return RequestMapper.requireConversation(text);
     }
 
     private static RuntimeException refusal(ErrorCode code, String message, String hint) {

@@ -223,7 +223,8 @@ public final class QueueHandler {
     }
 
     private QueueInfo info(QueueView.Summary queue) {
-        return QueueResponses.info(queue, workers.count(queue.name()));
+        return QueueResponses.info(
+                queue, workers.count(queue.name()), mapper.chat().retention());
     }
 
     private QueueView.Summary requireMember(Principal caller, StateView view, String text) {

@@ -10,6 +10,7 @@ import io.peerlink.protocol.v1.QueueSettings;
 import io.peerlink.server.edge.protocol.FailureMapper;
 import io.peerlink.server.edge.protocol.FrameMapper;
 import io.peerlink.server.edge.query.JobStatusMapper;
+import io.peerlink.statemachine.MessageRetention;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.QueueView;
 import io.peerlink.statemachine.StateView;
@@ -40,12 +41,13 @@ final class QueueResponses {
         return response.build();
     }
 
-    static QueueInfo info(QueueView.Summary queue, int workers) {
+    static QueueInfo info(QueueView.Summary queue, int workers, MessageRetention retention) {
         return QueueInfo.newBuilder()
                 .setQueue(queue.name())
                 .setSettings(QueueSettings.newBuilder()
                         .setMaxAttempts(queue.settings().maxAttempts())
                         .setLeaseMs(queue.settings().leaseMs())
+                        .setRetentionMs(retention.ofQueue(queue.retentionMs()))
                         .setBackoffMs(queue.settings().backoffMs()))
                 .setPrivate(queue.isPrivate())
                 .setMembers(queue.members())

@@ -102,6 +102,7 @@ public final class RelayApi implements ClientApi, BackupApi, AutoCloseable {
 
     private <Q extends Message, R extends Message> CompletableFuture<R> forward(
             Destination destination, Operation<Q, R> operation, Q request, CallContext caller) {
+        local.requireFormatOfFields(request);
         CompletableFuture<CallContext> admitted = operation.access() == Access.OPERATOR
                 ? local.admitForRelay(operation.method(), request, caller)
                 : CompletableFuture.completedFuture(caller);

@@ -57,6 +57,7 @@ final class SessionSignals {
                     Watch.newBuilder()
                             .setOwnActivity(watch.getOwnActivity())
                             .setTyping(watch.getTyping())
+                            .setChanges(watch.getChanges())
                             .setCancelledJobs(watch.getCancelledJobs())
                             .addAllPresenceOf(peers)
                             .build());

@@ -8,6 +8,7 @@ import io.peerlink.protocol.v1.Typing;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.protocol.ActivityMapper;
 import io.peerlink.server.raft.LinearizableReads;
+import io.peerlink.statemachine.Effect;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.StateView;
 import java.util.List;
@@ -21,10 +22,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports presence, typing and a peer's own activity to watching sessions. Each router keeps this state in memory, and none of it enters the
+ * Reports presence, typing, changes and a peer's own activity to watching sessions. Each router keeps this state in memory, and none of it enters the
  * log. Thread-safe. Only the methods with a {@link StateView} parameter read the state on the calling thread.
  */
 public final class Signals {
@@ -47,6 +49,7 @@ public final class Signals {
     /** Watchers that dropped a signal, until they can catch up. */
     private final Set<Watcher> behind = ConcurrentHashMap.newKeySet();
 
+    private final ChangeSignals changes = new ChangeSignals();
     private final AtomicBoolean publishing = new AtomicBoolean();
     private volatile Optional<SignalExchange> exchange = Optional.empty();
 
@@ -185,6 +188,21 @@ public final class Signals {
                 .forEach(watcher -> offer(watcher, signal));
     }
 
+    /** Records an entry's changes for the next sweep. Does not block. */
+    public void onApplied(List<Effect> effects) {
+        if (!byOwner.isEmpty()) {
+            effects.forEach(effect -> changes.add(effect, this::watchesChanges));
+        }
+    }
+
+    private boolean watchesChanges(String peer) {
+        return byOwner.containsKey(peer) && watchersOfChanges(peer).findAny().isPresent();
+    }
+
+    private Stream<Watcher> watchersOfChanges(String peer) {
+        return byOwner.getOrDefault(peer, Set.of()).stream().filter(watcher -> watcher.selection.getChanges());
+    }
+
     /** Takes peers offline and starts to publish the changes. Does not block. */
     public void sweep() {
         long nowMs = clockMs.getAsLong();
@@ -209,6 +227,13 @@ public final class Signals {
             for (String peer : List.copyOf(changing)) {
                 changing.remove(peer);
                 changed.add(peer);
+            }
+            boolean complete = changes.publish(
+                    reads,
+                    this::watchesChanges,
+                    (peer, signal) -> watchersOfChanges(peer).forEach(watcher -> offer(watcher, signal)));
+            if (!complete) {
+                byOwner.keySet().stream().flatMap(this::watchersOfChanges).forEach(this::markBehind);
             }
             for (Watcher watcher : List.copyOf(behind)) {
                 if (watcher.isWritable() && behind.remove(watcher)) {

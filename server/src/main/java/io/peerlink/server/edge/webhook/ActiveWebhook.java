@@ -148,6 +148,7 @@ final class ActiveWebhook {
                 .setUrl(settings.url())
                 .setMode(settings.notifies() ? WebhookMode.WEBHOOK_NOTIFY : WebhookMode.WEBHOOK_DELIVER)
                 .setAfterMs(settings.notifyAfterMs())
+                .setUntilRead(settings.untilRead())
                 .setPaused(settings.paused())
                 .setCreatedAtMs(settings.createdAtMs())
                 .setBacklog(

@@ -52,6 +52,9 @@ public final class WebhookHandler {
     public CompletableFuture<WebhookSecret> set(Principal caller, SetWebhookRequest request) {
         return authorize(caller, request.getIssuer()).thenCompose(owner -> {
             long notifyAfterMs = notifyAfterMs(request);
+            if (request.getUntilRead()) {
+                requireKept(notifyAfterMs);
+            }
             requireAllowed(request.getUrl());
             if (dispatcher.isFull(owner)) {
                 throw new RouterException(
@@ -62,9 +65,7 @@ public final class WebhookHandler {
             }
             ByteString secret = newSecret();
             return done().submit(
-                            writes.batcher(),
-                            caller.peer(),
-                            WebhookMapper.set(caller, request.getIssuer(), request.getUrl(), notifyAfterMs, secret))
+                            writes.batcher(), caller.peer(), WebhookMapper.set(caller, request, notifyAfterMs, secret))
                     .thenApply(done -> response(
                             secret, notifyAfterMs > 0 ? WebhookMode.WEBHOOK_NOTIFY : WebhookMode.WEBHOOK_DELIVER));
         });
@@ -167,6 +168,21 @@ public final class WebhookHandler {
             throw invalid("the delay must be 1 s to 24 hours", "choose a time in that range, or omit it");
         }
         return afterMs;
+    }
+
+    /** The routers find unread messages in the confirmed inbox rows, which they keep only for a limited time. */
+    private void requireKept(long notifyAfterMs) {
+        if (notifyAfterMs == 0) {
+            throw invalid("only the mode notify can wait until a message is read", "use the mode notify");
+        }
+        if (2 * notifyAfterMs
+                > Math.min(
+                        AFTER_MAX.toMillis(),
+                        context.config().retention().history().toMillis())) {
+            throw invalid(
+                    "the delay for unread messages must be at most 12 hours, and at most half of retention.history",
+                    "choose a shorter delay");
+        }
     }
 
     private void requireAllowed(String url) {

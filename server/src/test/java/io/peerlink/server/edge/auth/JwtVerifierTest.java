@@ -366,7 +366,8 @@ final class JwtVerifierTest {
                 true,
                 "",
                 "scope",
-                scopes);
+                scopes,
+                false);
         return new JwtVerifier(List.of(issuer), Runnable::run, nanos::get);
     }
 

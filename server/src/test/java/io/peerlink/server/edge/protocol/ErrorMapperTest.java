@@ -25,6 +25,10 @@ final class ErrorMapperTest {
                         .replaceFirst("^NOT_(THE_SENDER|A_BACK_END)$", "NOT_PERMITTED")
                         .replaceFirst("^SCHEDULE_(REVOKED|CANCELLED)$", "NOT_PERMITTED")
                         .replace("SCHEDULE_BYTES_FULL", "TOO_MANY_SCHEDULES")
+                        .replaceFirst("^EDIT_(OF_SEALED|TOO_LATE)$", "NOT_EDITABLE")
+                        .replaceFirst("^(EDIT_BY_OTHER|CONFINED)$", "NOT_PERMITTED")
+                        .replace("EDIT_TOO_LARGE", "BODY_TOO_LARGE")
+                        .replace("BAD_TITLE", "BAD_REQUEST")
                         .replace("ERASED", "WRONG_KEY")
                         .replace("OTHER_SUBJECT", "BAD_TOKEN"));
         assertThat(error.getMessage()).isNotBlank();

@@ -92,7 +92,8 @@ final class WebhookSenderTest {
                 0,
                 false,
                 1,
-                1);
+                1,
+                false);
         return new WebhookSender(config, resolver, CLIENT, System::currentTimeMillis)
                 .send(webhook, Post.of("post", "{}", List.of()), timeout)
                 .join();

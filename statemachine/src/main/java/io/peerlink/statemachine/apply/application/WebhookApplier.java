@@ -44,7 +44,9 @@ public final class WebhookApplier {
             case SET -> {
                 WebhookRecord.Builder webhook = set(before, command.getSet()).setSetBy(peer);
                 if (state.entry().reached(Formats.VERSION_0_4)) {
-                    webhook.setToken(Tokens.id(command.getCaller().getToken())).clearRevoked();
+                    webhook.setToken(Tokens.id(command.getCaller().getToken()))
+                            .clearRevoked()
+                            .setUntilRead(command.getSet().getUntilRead());
                 }
                 state.webhooks().put(owner, webhook);
             }

@@ -109,7 +109,7 @@ public final class ChangeGroupApplier {
             return Rejection.TOO_MANY_INVITED;
         }
         state.peers().invite(peer, group, caller);
-        state.groups().countInvited(group, 1);
+        state.groups().countInvited(group, peer, 1);
         return null;
     }
 

@@ -29,6 +29,8 @@ public final class CreateGroupApplier {
                             ChangeGroup.Update.newBuilder()
                                     .setSharedHistory(request.getSharedHistory())
                                     .setAnnouncements(request.getAnnouncements())
+                                    .setTitle(request.getTitle())
+                                    .setRetentionMs(request.getRetentionMs())
                                     .build(),
                             0);
         }
@@ -39,6 +41,9 @@ public final class CreateGroupApplier {
         RequestResult result = apply(peer, request.getGroup(), NameKind.QUEUE);
         if (result instanceof RequestResult.Done) {
             new QueueApplier(state).create(request);
+            new QueueApplier(state)
+                    .setRetention(
+                            request.getGroup().getGroup(), request.getGroup().getRetentionMs());
         }
         return result;
     }

@@ -29,7 +29,7 @@ public final class JoinGroupApplier {
                 }
                 if (invited) {
                     state.peers().uninvite(peer, group);
-                    state.groups().countInvited(group, -1);
+                    state.groups().countInvited(group, peer, -1);
                 }
                 long last = state.messages().of(group).lastSequence();
                 // A former reader rejoins as a reader, unless an admin has invited it back.
@@ -55,7 +55,7 @@ public final class JoinGroupApplier {
         }
         if (state.peers().isInvited(peer, group)) {
             state.peers().uninvite(peer, group);
-            state.groups().countInvited(group, -1);
+            state.groups().countInvited(group, peer, -1);
         }
         state.groups().removeFormerReader(group, peer);
         state.groups().join(group, peer, state.messages().of(group).lastSequence(), role);

@@ -79,7 +79,7 @@ public final class LeaveGroupApplier {
     /** Removes a pending invitation. */
     void decline(String peer, String group) {
         if (state.peers().isInvited(peer, group)) {
-            state.groups().countInvited(group, -1);
+            state.groups().countInvited(group, peer, -1);
         }
         state.peers().uninvite(peer, group);
     }

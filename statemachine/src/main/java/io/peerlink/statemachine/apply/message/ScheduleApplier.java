@@ -44,7 +44,7 @@ public final class ScheduleApplier {
     public RequestResult add(String sender, ByteString token, SendMessage request, ByteString body) {
         NameKind kind = state.nameKind(request.getTo());
         Schedule schedule = request.getSchedule();
-        Rejection refusal = sends.refusal(sender, request.getTo(), kind);
+        Rejection refusal = sends.refusal(sender, request, kind);
         if (refusal == null) {
             refusal = quotaRefusal(sender, schedule);
         }

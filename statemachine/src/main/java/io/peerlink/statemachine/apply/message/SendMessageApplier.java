@@ -12,6 +12,7 @@ import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.apply.queue.JobLifecycle;
 import io.peerlink.statemachine.apply.queue.QueueApplier;
+import io.peerlink.statemachine.apply.shared.Callers;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.InboxShares;
@@ -73,7 +74,7 @@ public final class SendMessageApplier {
         Route route = knownRoute(sender, request.getTo());
         if (route == null) {
             NameKind kind = state.nameKind(request.getTo());
-            Rejection refusal = refusal(sender, request.getTo(), kind);
+            Rejection refusal = refusal(sender, request, kind);
             if (refusal == null && kind == NameKind.GROUP) {
                 // Check the limit before resolving the members' inboxes, which is expensive for a large group.
                 refusal = fanOutRefusal();
@@ -195,10 +196,10 @@ public final class SendMessageApplier {
     }
 
     /** Returns why the sender may not send to this name, or null if it may. */
-    @Nullable Rejection refusal(String sender, String to, NameKind kind) {
+    @Nullable Rejection refusal(String sender, SendMessage request, NameKind kind) {
+        String to = request.getTo();
         return switch (kind) {
-            // A blocked sender gets the same error as for an unknown name.
-            case PEER -> state.peers().refuses(to, sender) ? Rejection.UNKNOWN_NAME : null;
+            case PEER -> Callers.directRefusal(state, request.getConfinedIssuersList(), sender, to);
             case GROUP, QUEUE -> {
                 MemberRecord member = state.groups().member(to, sender);
                 if (member == null) {

@@ -3,6 +3,7 @@ package io.peerlink.statemachine.apply.peer;
 import io.peerlink.log.v1.HidePresence;
 import io.peerlink.log.v1.SetProfile;
 import io.peerlink.state.v1.ProfileRecord;
+import io.peerlink.statemachine.Formats;
 import io.peerlink.statemachine.Outcome.RequestResult;
 import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.Directory;
@@ -30,7 +31,10 @@ public final class ProfileApplier {
                         .setDescription(request.getDescription())
                         .addAllTags(request.getTagsList())
                         .addAllTerms(request.getTermsList())
-                        .build());
+                        .build(),
+                (request.hasListed() && state.entry().reached(Formats.VERSION_0_4))
+                        ? request.getListed()
+                        : !Directory.isUnlisted(state.transaction(), peer));
         return new RequestResult.Done(peer, state.clockMs());
     }
 

@@ -43,7 +43,7 @@ public final class SetBlockedApplier {
             for (String group : state.peers().invitationsBy(peer, other)) {
                 // An invitation to an earlier group of this name is not in the count.
                 if (state.peers().isInvited(peer, group) || !state.entry().reached(Formats.VERSION_0_4)) {
-                    state.groups().countInvited(group, -1);
+                    state.groups().countInvited(group, peer, -1);
                 }
                 state.peers().uninvite(peer, group);
             }

@@ -41,7 +41,8 @@ public final class TokenApplier {
         long expiresAtMs = grant.getTtlMs() <= 0 ? 0 : state.clockMs() + Math.min(grant.getTtlMs(), TTL_MS_MAX);
         TokenView parent = parent(command.getCaller());
         if (parent != null) {
-            if ((grant.getScopes() & ~parent.scopes()) != 0) {
+            int implied = state.entry().reached(Formats.VERSION_0_4) ? command.getImpliedScopes() : 0;
+            if ((grant.getScopes() & ~(parent.scopes() | implied)) != 0) {
                 return new Outcome.Refused(Rejection.NOT_PERMITTED);
             }
             if (expiresAtMs == 0 || parent.hasExpired(expiresAtMs)) {

@@ -1,5 +1,6 @@
 package io.peerlink.statemachine.apply.queue;
 
+import io.peerlink.log.v1.ChangeGroup;
 import io.peerlink.log.v1.CreateQueue;
 import io.peerlink.log.v1.QueueCommand;
 import io.peerlink.log.v1.SendMessage;
@@ -126,7 +127,22 @@ public final class QueueApplier {
                 || command.hasPurgeScheduled();
     }
 
-    private static Outcome update(OpenQueue queue, QueueCommand.Update update) {
+    public void setRetention(String queue, long retentionMs) {
+        if (state.entry().reached(Formats.VERSION_0_4)) {
+            state.groups()
+                    .update(
+                            queue,
+                            ChangeGroup.Update.newBuilder()
+                                    .setRetentionMs(retentionMs)
+                                    .build(),
+                            0);
+        }
+    }
+
+    private Outcome update(OpenQueue queue, QueueCommand.Update update) {
+        if (update.hasRetentionMs()) {
+            setRetention(queue.name(), update.getRetentionMs());
+        }
         QueueRecordOrBuilder now = queue.record();
         queue.configure(
                 update.hasMaxAttempts() ? Math.max(1, update.getMaxAttempts()) : now.getMaxAttempts(),

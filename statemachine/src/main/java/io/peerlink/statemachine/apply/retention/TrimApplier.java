@@ -9,6 +9,8 @@ import io.peerlink.state.v1.TenureRecord;
 import io.peerlink.statemachine.Outcome;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Floors;
+import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Table;
@@ -16,7 +18,7 @@ import io.peerlink.statemachine.store.Transaction;
 import java.util.List;
 
 /**
- * Deletes the rows that the leader's plan names. It reads only the plan counter and the named tenures.
+ * Deletes the rows that the leader's plan names. It reads only the plan counter, the named tenures and the conversations' revisions.
  *
  * <p>A late plan is safe because finality is permanent. The counter rejects duplicates, and plans that would overwrite a newer floor.
  */
@@ -53,6 +55,14 @@ public final class TrimApplier {
         delete(Tables.MESSAGES, prefix, trim.getRunsList());
         delete(Tables.JOBS, prefix, trim.getJobsList());
         trim.getPeersList().forEach(peer -> prune(conversation, peer));
+        if (trim.getRunsCount() > 0) {
+            long lastRun =
+                    trim.getRunsList().stream().mapToLong(Long::longValue).sum();
+            new Revisions(state, conversation)
+                    .trimmed(
+                            new Interval(trim.getRuns(0), trim.getFloor().getCheckedBelow() - 1),
+                            lastRun > trim.getFloor().getFirstSequence());
+        }
     }
 
     private void prune(String conversation, PeerTrim trim) {

@@ -8,6 +8,7 @@ import io.peerlink.statemachine.Rejection;
 import io.peerlink.statemachine.state.EntryState;
 import io.peerlink.statemachine.state.Peers;
 import io.peerlink.statemachine.state.SessionLedger;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Rechecks a caller's credential in log order, so that a command in flight cannot outlive a revocation. */
@@ -63,6 +64,18 @@ public final class Callers {
         }
         boolean replaced = peer.getKeyChanges() != 0 && refusal(state, caller) == Rejection.WRONG_KEY;
         return replaced || peer.getPublicKey().isEmpty() ? Rejection.WRONG_KEY : null;
+    }
+
+    /** Returns why the sender may not write to this peer, or null if it may. A blocked sender gets the error for an unknown name. */
+    public static @Nullable Rejection directRefusal(
+            EntryState state, List<String> confinedIssuers, String sender, String to) {
+        if (state.peers().refuses(to, sender)) {
+            return Rejection.UNKNOWN_NAME;
+        }
+        return state.entry().reached(Formats.VERSION_0_4)
+                        && Peers.isConfined(state.transaction(), confinedIssuers, sender, to)
+                ? Rejection.CONFINED
+                : null;
     }
 
     private static boolean isOtherSubject(PeerRecord peer, JwtGrant jwt) {

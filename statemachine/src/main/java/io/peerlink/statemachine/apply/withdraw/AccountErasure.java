@@ -20,6 +20,7 @@ import io.peerlink.statemachine.state.FailureReasons;
 import io.peerlink.statemachine.state.InboxRows;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.OpenInbox;
+import io.peerlink.statemachine.state.Reactions;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -98,6 +99,19 @@ final class AccountErasure {
         return rows.isEmpty();
     }
 
+    boolean removeReactions(ErasureRecord.Builder erasure) {
+        byte[] from =
+                erasure.getResumeAt().isEmpty() ? prefix : erasure.getResumeAt().toByteArray();
+        var rows = state.transaction().page(Tables.REACTIONS, from, KeyCodec.endOf(prefix), ROWS_PER_STEP / 4);
+        for (var row : rows) {
+            new Reactions(state, KeyCodec.nameAt(row.key(), prefix.length), row.lastNumber())
+                    .remove(peer, row.value().getKeysList());
+            erasure.setResumeAt(ByteString.copyFrom(row.key()));
+        }
+        budget.charge(10L * rows.size());
+        return rows.isEmpty();
+    }
+
     /** Ends one membership, or else some invitations and blocks. */
     boolean endRelations() {
         List<String> groups = secondNames(Tables.MEMBERSHIPS, 1);
@@ -108,7 +122,7 @@ final class AccountErasure {
         List<String> invitations = secondNames(Tables.INVITATIONS, ROWS_PER_STEP);
         for (String group : invitations) {
             if (state.peers().isInvited(peer, group)) {
-                state.groups().countInvited(group, -1);
+                state.groups().countInvited(group, peer, -1);
             }
             state.peers().uninvite(peer, group);
         }

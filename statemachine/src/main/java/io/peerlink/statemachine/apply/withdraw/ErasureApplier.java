@@ -57,7 +57,7 @@ public final class ErasureApplier {
             state.invites().remove(state.peers().erase(peer));
             state.inboxes().of(peer).close();
             state.report(Effect.AccessEnded.ofPeer(peer, callerIncarnation, Rejection.ERASED));
-            Directory.replace(state.transaction(), peer, ProfileRecord.getDefaultInstance());
+            Directory.replace(state.transaction(), peer, ProfileRecord.getDefaultInstance(), false);
             store(
                     peer,
                     ErasureRecord.newBuilder()
@@ -109,6 +109,7 @@ public final class ErasureApplier {
             case LOCATING_REASONS -> reasons.locate();
             case ERASING_REASONS -> reasons.erase();
             case ERASING_IDEMPOTENCY_KEYS -> account.deleteIdempotencyKeys(erasure);
+            case ERASING_REACTIONS -> account.removeReactions(erasure);
             case ERASING_DONE, UNRECOGNIZED ->
                 throw new IllegalStateException("no step left in the erasure of " + peer);
         };
@@ -153,7 +154,8 @@ public final class ErasureApplier {
             }
             case LOCATING_REASONS -> ErasurePhase.ERASING_REASONS;
             case ERASING_REASONS -> ErasurePhase.ERASING_IDEMPOTENCY_KEYS;
-            case ERASING_IDEMPOTENCY_KEYS, ERASING_DONE, UNRECOGNIZED -> ErasurePhase.ERASING_DONE;
+            case ERASING_IDEMPOTENCY_KEYS -> ErasurePhase.ERASING_REACTIONS;
+            case ERASING_REACTIONS, ERASING_DONE, UNRECOGNIZED -> ErasurePhase.ERASING_DONE;
         };
     }
 

@@ -12,6 +12,7 @@ import io.peerlink.statemachine.state.FormerMembers;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.Messages;
 import io.peerlink.statemachine.state.Participants;
+import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.StoredRun;
 import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.store.KeyCodec;
@@ -88,6 +89,7 @@ final class MessageErasure {
         window.runs()
                 .forEach(run ->
                         state.transaction().delete(Tables.MESSAGES, KeyCodec.numbered(conversation, run.first())));
+        recordChange(conversation, window);
         if (advance(withdrawals, window, all)) {
             state.messages().of(conversation).unlist(state.transaction());
             FailureReasons.addLocation(state, peer, conversation);
@@ -192,7 +194,17 @@ final class MessageErasure {
                                         .toList());
             }
         }
+        if (!window.parts().isEmpty()) {
+            recordChange(group, window);
+        }
         advance(withdrawals, window, all);
+    }
+
+    private void recordChange(String conversation, Window window) {
+        if (!window.runs().isEmpty()) {
+            new Revisions(state, conversation)
+                    .erased(new Interval(window.runs().get(0).first(), window.next() - 1));
+        }
     }
 
     /** Reads the next runs in the range, and cancels at most {@code partsMax} ranges of the peer's messages in them. */

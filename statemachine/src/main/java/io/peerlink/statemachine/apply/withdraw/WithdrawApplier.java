@@ -18,10 +18,9 @@ import io.peerlink.statemachine.state.GroupVisibility;
 import io.peerlink.statemachine.state.Interval;
 import io.peerlink.statemachine.state.JobRange;
 import io.peerlink.statemachine.state.Replies;
+import io.peerlink.statemachine.state.Revisions;
 import io.peerlink.statemachine.state.StoredRun;
-import io.peerlink.statemachine.state.Tables;
 import io.peerlink.statemachine.state.UndeliveredRanges;
-import io.peerlink.statemachine.store.KeyCodec;
 import io.peerlink.statemachine.store.Row;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,7 @@ public final class WithdrawApplier {
         if (refusal != null) {
             return new Outcome.Refused(refusal);
         }
-        Row<MessageRun> row = find(command.getConversation(), command.getSequence());
+        Row<MessageRun> row = state.messages().runAt(command.getConversation(), command.getSequence());
         if (row == null) {
             return new Outcome.Refused(Rejection.UNKNOWN_MESSAGE);
         }
@@ -51,18 +50,6 @@ public final class WithdrawApplier {
         long offset = command.getSequence() - row.lastNumber();
         refusal = offset < run.length() ? refusal(command, run.sender((int) offset)) : Rejection.UNKNOWN_MESSAGE;
         return refusal == null ? withdraw(command, row.lastNumber(), run) : new Outcome.Refused(refusal);
-    }
-
-    /** Returns the last run that starts at or before the sequence, or null. */
-    private @Nullable Row<MessageRun> find(String conversation, long sequence) {
-        if (conversation.indexOf(0) >= 0
-                || sequence < state.messages().floor(conversation)
-                || sequence > state.messages().of(conversation).lastSequence()) {
-            return null;
-        }
-        state.messages().seal(conversation);
-        return state.transaction()
-                .floor(Tables.MESSAGES, KeyCodec.prefix(conversation), KeyCodec.numbered(conversation, sequence));
     }
 
     private @Nullable Rejection refusal(Withdraw command, String sender) {
@@ -97,6 +84,7 @@ public final class WithdrawApplier {
         if (command.getRetract() && !run.isRetracted(offset)) {
             state.messages().of(conversation).retract(state.transaction(), first, run, List.of(message));
             withdrawals.announceRetraction(message);
+            new Revisions(state, conversation).retracted(sequence);
         }
         Conversations.otherSide(conversation, run.sender(offset))
                 .filter(recipient -> command.getRetract() || isCancelled(conversation, recipient, sequence))

@@ -86,6 +86,11 @@ public final class JsonFields {
         return find(name).map(value -> Parameters.parseDuration(name, text(name, value, "a string such as \"30s\"")));
     }
 
+    /** Reads an ISO 8601 time as epoch milliseconds. */
+    public Optional<Long> time(String name) {
+        return optionalText(name).map(text -> Parameters.parseTime(name, text));
+    }
+
     public ByteString base64(String name) {
         try {
             return ByteString.copyFrom(Base64.getDecoder().decode(text(name)));

@@ -65,15 +65,22 @@ public final class Parameters {
 
     /** Reads a time as epoch milliseconds, rounded up. */
     public Optional<Long> time(String name) {
-        return text(name).map(value -> {
-            try {
-                return Times.parseQuery(value).plusNanos(999_999).toEpochMilli();
-            } catch (IllegalArgumentException e) {
-                throw Problem.badRequest(name + " " + Problem.quote(value) + " " + e.getMessage(), Times.hint());
-            } catch (ArithmeticException e) {
-                throw Problem.badRequest(name + " " + Problem.quote(value) + " is out of range", Times.hint());
-            }
-        });
+        return text(name).map(value -> parseTime(name, value));
+    }
+
+    /** Like {@link #number}, but also accepts 0, the position before the first item. */
+    public Optional<Long> position(String name) {
+        return text(name).map(value -> value.equals("0") ? 0 : parseNumber(name, value));
+    }
+
+    static long parseTime(String name, String value) {
+        try {
+            return Times.parseQuery(value).plusNanos(999_999).toEpochMilli();
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest(name + " " + Problem.quote(value) + " " + e.getMessage(), Times.hint());
+        } catch (ArithmeticException e) {
+            throw Problem.badRequest(name + " " + Problem.quote(value) + " is out of range", Times.hint());
+        }
     }
 
     /** Accepts any case, and returns the choice in lower case. */

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 /** The routes for registration, tokens, keys and the block list. */
 final class AccountRoutes {
     private static final String SCOPE_PREFIX = "SCOPE_";
-    private static final List<String> SCOPES = List.of("send", "receive", "manage");
+    private static final List<String> SCOPES = List.of("send", "receive", "manage", "self");
 
     private AccountRoutes() {}
 

@@ -22,7 +22,7 @@ final class BackEndRoutes {
     static List<Route> all() {
         return List.of(
                 Route.of("PUT /v1/issuers/{issuer}/users/{subject}", BackEndRoutes::putUser)
-                        .withFields("display_name", "description", "tags"),
+                        .withFields("display_name", "description", "tags", "listed"),
                 Route.of("DELETE /v1/issuers/{issuer}/users/{subject}", BackEndRoutes::eraseUser),
                 Route.of("POST /v1/groups/{group}/members", BackEndRoutes::addMembers)
                         .withFields("names", "role")
@@ -47,6 +47,9 @@ final class BackEndRoutes {
         exchange.fields()
                 .texts("tags")
                 .ifPresent(tags -> request.getProfileBuilder().addAllTags(tags));
+        exchange.fields()
+                .optionalFlag("listed")
+                .ifPresent(listed -> request.getProfileBuilder().setListed(listed));
         return exchange.callIdempotent(Operations.PUT_USER, request::build)
                 .thenApply(user -> Reply.ok(Json.object("name", user.getName(), "created", user.getCreated())));
     }

@@ -13,15 +13,30 @@ final class ChatJson {
 
     static JsonObject conversation(ConversationSummary summary) {
         return Json.object(
-                "conversation", summary.getConversation(),
-                "name", summary.getName(),
-                "group", summary.getGroup(),
-                "active_at", Json.time(summary.getActiveAtMs()),
+                "conversation",
+                summary.getConversation(),
+                "name",
+                summary.getName(),
+                "group",
+                summary.getGroup(),
+                "active_at",
+                Json.time(summary.getActiveAtMs()),
                 "last_message",
-                        summary.hasLastMessage() ? MessageJson.single(summary.getLastMessage()) : JsonNull.INSTANCE,
-                "read_up_to", summary.getReadUpToSequence(),
-                "unread", summary.getUnread(),
-                "unread_is_minimum", summary.getUnreadIsMinimum());
+                summary.hasLastMessage() ? MessageJson.single(summary.getLastMessage()) : JsonNull.INSTANCE,
+                "read_up_to",
+                summary.getReadUpToSequence(),
+                "unread",
+                summary.getUnread(),
+                "unread_is_minimum",
+                summary.getUnreadIsMinimum(),
+                "display_name",
+                summary.getDisplayName(),
+                "revision",
+                Json.orNull(summary.getRevision()),
+                "muted",
+                summary.getMuted(),
+                "muted_until",
+                Json.time(summary.getMutedUntilMs()));
     }
 
     static JsonObject presence(Presence presence) {
@@ -45,6 +60,12 @@ final class ChatJson {
                         "peer", signal.getTyping().getPeer(),
                         "stopped", signal.getTyping().getStopped()));
             case PRESENCE -> List.of(presence(signal.getPresence()));
+            case CHANGED ->
+                List.of(Json.object("conversation", signal.getChanged().getConversation()));
+            case GROUP_CHANGED ->
+                List.of(Json.object("conversation", signal.getGroupChanged().getConversation()));
+            case MUTE_CHANGED ->
+                List.of(Json.object("conversation", signal.getMuteChanged().getConversation()));
             case WATCHING -> List.of(Json.object());
             case CANCELLED_JOB, KIND_NOT_SET -> List.of();
         };

@@ -5,6 +5,7 @@ import io.peerlink.protocol.v1.HidePresence;
 import io.peerlink.protocol.v1.ListConversationsRequest;
 import io.peerlink.protocol.v1.Request;
 import io.peerlink.protocol.v1.SendTypingRequest;
+import io.peerlink.protocol.v1.SetMuteRequest;
 import io.peerlink.protocol.v1.Watch;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.protocol.Names;
@@ -15,7 +16,7 @@ import io.peerlink.server.edge.web.http.Route;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The routes for the conversation list, typing, presence and the stream of signals. */
+/** The routes for the conversation list, mutes, typing, presence and the stream of signals. */
 final class ChatRoutes {
     private static final int PEERS_MAX = 1_000;
 
@@ -26,11 +27,15 @@ final class ChatRoutes {
                 Route.of("GET /v1/conversations", ChatRoutes::conversations).withQuery("after", "limit"),
                 Route.of("POST /v1/conversations/{name}/typing", ChatRoutes::typing)
                         .withFields("stopped"),
+                Route.of("PUT /v1/conversations/{name}/mute", ChatRoutes::mute).withFields("until"),
+                Route.of(
+                        "DELETE /v1/conversations/{name}/mute",
+                        exchange -> setMute(exchange, SetMuteRequest.newBuilder())),
                 Route.of("GET /v1/presence", ChatRoutes::presence).withQuery("peers"),
                 Route.of("PUT /v1/me/presence/hidden", exchange -> hidePresence(exchange, true)),
                 Route.of("DELETE /v1/me/presence/hidden", exchange -> hidePresence(exchange, false)),
                 Route.of("GET /v1/signals", ChatRoutes::signals)
-                        .withQuery("presence", "ticket")
+                        .withQuery("presence", "ticket", "changes")
                         .withAccess(Route.Access.PUBLIC));
     }
 
@@ -44,6 +49,22 @@ final class ChatRoutes {
                         "conversations",
                         Json.array(page.getConversationsList(), ChatJson::conversation),
                         page.getCursor())));
+    }
+
+    private static CompletableFuture<Reply> mute(Exchange exchange) {
+        return setMute(
+                exchange,
+                SetMuteRequest.newBuilder()
+                        .setMuted(true)
+                        .setUntilMs(exchange.fields()
+                                .time("until")
+                                .map(untilMs -> Math.max(1, untilMs))
+                                .orElse(0L)));
+    }
+
+    private static CompletableFuture<Reply> setMute(Exchange exchange, SetMuteRequest.Builder request) {
+        return exchange.callIdempotent(Operations.SET_MUTE, request.setConversation(exchange.path("name"))::build)
+                .thenApply(done -> Reply.NO_CONTENT);
     }
 
     private static CompletableFuture<Reply> typing(Exchange exchange) {
@@ -73,6 +94,7 @@ final class ChatRoutes {
         Watch watch = Watch.newBuilder()
                 .setOwnActivity(true)
                 .setTyping(true)
+                .setChanges(exchange.query().flag("changes"))
                 .addAllPresenceOf(names(exchange, "presence"))
                 .build();
         return CredentialChecks.authenticateStream(exchange)

@@ -27,7 +27,7 @@ final class DirectoryRoutes {
                                 .thenApply(found -> Reply.ok(entry(found.getPeer(), found.getProfile())))),
                 Route.of("GET /v1/me/profile", DirectoryRoutes::ownProfile),
                 Route.of("PUT /v1/me/profile", DirectoryRoutes::publish)
-                        .withFields("display_name", "description", "tags"),
+                        .withFields("display_name", "description", "tags", "listed"),
                 Route.of(
                         "DELETE /v1/me/profile",
                         exchange -> MessageRoutes.submit(
@@ -58,7 +58,13 @@ final class DirectoryRoutes {
         return profile(exchange, "")
                 .thenApply(own -> Reply.ok(Json.merge(
                         entry(own.getPeer(), own.getProfile()),
-                        Json.object("listed", own.hasProfile(), "presence_hidden", own.getPresenceHidden()))));
+                        Json.object(
+                                "listed",
+                                own.hasProfile()
+                                        && (!own.getProfile().hasListed()
+                                                || own.getProfile().getListed()),
+                                "presence_hidden",
+                                own.getPresenceHidden()))));
     }
 
     private static CompletableFuture<Reply> publish(Exchange exchange) {
@@ -66,6 +72,7 @@ final class DirectoryRoutes {
                 .setDisplayName(exchange.fields().optionalText("display_name").orElse(""))
                 .setDescription(exchange.fields().optionalText("description").orElse(""))
                 .addAllTags(exchange.fields().texts("tags").orElse(List.of()));
+        exchange.fields().optionalFlag("listed").ifPresent(profile::setListed);
         return MessageRoutes.submit(
                 exchange,
                 Request.newBuilder().setSetProfile(SetProfile.newBuilder().setProfile(profile)));

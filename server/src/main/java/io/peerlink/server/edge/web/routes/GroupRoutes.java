@@ -11,6 +11,7 @@ import io.peerlink.protocol.v1.SubmitRequest;
 import io.peerlink.protocol.v1.UpdateGroupRequest;
 import io.peerlink.server.edge.api.Operations;
 import io.peerlink.server.edge.web.http.Exchange;
+import io.peerlink.server.edge.web.http.JsonFields;
 import io.peerlink.server.edge.web.http.Parameters;
 import io.peerlink.server.edge.web.http.Reply;
 import io.peerlink.server.edge.web.http.Route;
@@ -30,9 +31,9 @@ final class GroupRoutes {
                         .withQuery("after", "limit", "public"),
                 Route.of("GET /v1/groups/{group}", GroupRoutes::get),
                 Route.of("PATCH /v1/groups/{group}", GroupRoutes::update)
-                        .withFields("private", "history", "announcements"),
+                        .withFields("private", "history", "announcements", "title", "retention"),
                 Route.of("POST /v1/groups", GroupRoutes::create)
-                        .withFields("name", "private", "history", "announcements"),
+                        .withFields("name", "private", "history", "announcements", "title", "retention"),
                 Route.of("GET /v1/invitations", GroupRoutes::invitations).withQuery("after", "limit"));
     }
 
@@ -41,12 +42,22 @@ final class GroupRoutes {
         request.getRequestBuilder()
                 .getCreateGroupBuilder()
                 .setGroup(exchange.fields().text("name"))
+                .setTitle(exchange.fields().optionalText("title").orElse(""))
+                .setRetentionMs(retentionMs(exchange.fields()).orElse(0L))
                 .setSharedHistory(sharedHistory(exchange).orElse(false))
                 .setAnnouncements(exchange.fields().flag("announcements"))
                 .setPrivate(exchange.fields().flag("private"));
         return exchange.call(Operations.SUBMIT, request.build())
                 .thenApply(response ->
                         Reply.created(Json.object("group", response.getDone().getSubject())));
+    }
+
+    /** Reads the retention of a group or a queue. The word "default" gives 0. */
+    static Optional<Long> retentionMs(JsonFields fields) {
+        return fields.optionalText("retention")
+                .filter("default"::equals)
+                .map(any -> 0L)
+                .or(() -> fields.duration("retention").map(SendRequest::ttlMs));
     }
 
     private static Optional<Boolean> sharedHistory(Exchange exchange) {
@@ -70,6 +81,8 @@ final class GroupRoutes {
         exchange.fields().optionalFlag("private").ifPresent(request::setPrivate);
         exchange.fields().optionalFlag("announcements").ifPresent(request::setAnnouncements);
         sharedHistory(exchange).ifPresent(request::setSharedHistory);
+        exchange.fields().optionalText("title").ifPresent(request::setTitle);
+        retentionMs(exchange.fields()).ifPresent(request::setRetentionMs);
         return exchange.callIdempotent(Operations.UPDATE_GROUP, request::build)
                 .thenApply(info -> Reply.ok(group(info)));
     }
@@ -99,7 +112,11 @@ final class GroupRoutes {
                 "role",
                 Json.orNull(info.getRoleValue() == 0 ? "" : Json.lowerCase(info.getRole())),
                 "visible_after",
-                info.getVisibleAfter());
+                info.getVisibleAfter(),
+                "title",
+                info.getTitle(),
+                "retention_ms",
+                info.getRetentionMs());
     }
 
     private static CompletableFuture<Reply> list(Exchange exchange) {

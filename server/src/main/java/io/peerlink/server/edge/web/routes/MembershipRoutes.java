@@ -114,6 +114,8 @@ final class MembershipRoutes {
         return Json.object(
                 "peer",
                 member.getPeer(),
+                "display_name",
+                member.getDisplayName(),
                 "since",
                 Json.time(member.getSinceMs()),
                 "role",

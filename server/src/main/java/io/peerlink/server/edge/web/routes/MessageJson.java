@@ -10,12 +10,15 @@ import io.peerlink.protocol.v1.JobAttempt;
 import io.peerlink.protocol.v1.JobStatus;
 import io.peerlink.protocol.v1.Messages;
 import io.peerlink.protocol.v1.Notice;
+import io.peerlink.protocol.v1.Reaction;
 import io.peerlink.protocol.v1.Receipt;
 import io.peerlink.protocol.v1.ReceiptKind;
 import io.peerlink.protocol.v1.RecipientState;
 import io.peerlink.protocol.v1.RecipientStatus;
+import io.peerlink.protocol.v1.StateCounts;
 import io.peerlink.text.BodyCharset;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -83,7 +86,28 @@ final class MessageJson {
                 "body_base64",
                 textIsBody ? Optional.empty() : Optional.of(Json.base64(body)),
                 "retracted",
-                Json.ifTrue(run.getRetracted()));
+                Json.ifTrue(run.getRetracted()),
+                "edited_at",
+                run.getEditedAtMs() == 0 ? Optional.empty() : Json.time(run.getEditedAtMs()),
+                "reactions",
+                run.getReactionsCount() == 0
+                        ? Optional.empty()
+                        : Json.array(run.getReactionsList(), MessageJson::reaction),
+                "states",
+                run.hasStates() ? states(run.getStates()) : Optional.empty());
+    }
+
+    private static JsonObject reaction(Reaction reaction) {
+        return Json.object("key", reaction.getKey(), "count", reaction.getCount(), "mine", reaction.getMine());
+    }
+
+    /** Omits the states without a recipient. */
+    private static JsonObject states(StateCounts counts) {
+        JsonObject states = new JsonObject();
+        counts.getAllFields()
+                .forEach(
+                        (field, count) -> states.addProperty(field.getName().toUpperCase(Locale.ROOT), (Number) count));
+        return states;
     }
 
     static JsonObject item(InboxItem item, boolean cancellations) {

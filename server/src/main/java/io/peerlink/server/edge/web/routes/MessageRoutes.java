@@ -1,8 +1,6 @@
 package io.peerlink.server.edge.web.routes;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.peerlink.protocol.v1.GetHistoryRequest;
 import io.peerlink.protocol.v1.GetStatusRequest;
 import io.peerlink.protocol.v1.GetStatusResponse;
 import io.peerlink.protocol.v1.ListPendingRequest;
@@ -26,7 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The routes for sending, history, status and read marks. */
+/** The routes for sending, status and read marks. */
 final class MessageRoutes {
     static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(30);
     /** The longest wait that a request may ask for. The core has the same limit for long polls. */
@@ -41,8 +39,6 @@ final class MessageRoutes {
                 Route.of("POST /v1/conversations/{name}/messages", MessageRoutes::send)
                         .withQuery("ttl", "in_reply_to", "receipts", "wait", "timeout", "delay", "at")
                         .withRawBody(),
-                Route.of("GET /v1/conversations/{name}/messages", MessageRoutes::history)
-                        .withQuery("before", "limit"),
                 Route.of("GET /v1/conversations/{name}/messages/{n}/status", MessageRoutes::status)
                         .withQuery("after", "limit", "cancellations"),
                 Route.of("POST /v1/conversations/{name}/read", MessageRoutes::markRead)
@@ -114,20 +110,6 @@ final class MessageRoutes {
             }
             return StateWait.await(exchange, sent, wanted.get(), timeout)
                     .thenApply(state -> Reply.created(Json.merge(body, state)));
-        });
-    }
-
-    private static CompletableFuture<Reply> history(Exchange exchange) {
-        GetHistoryRequest request = GetHistoryRequest.newBuilder()
-                .setConversation(exchange.path("name"))
-                .setByName(true)
-                .setBeforeSequence(exchange.query().number("before").orElse(0L))
-                .setPageSize(exchange.query().pageSize())
-                .build();
-        return exchange.call(Operations.GET_HISTORY, request).thenApply(page -> {
-            JsonArray messages = new JsonArray();
-            page.getMessagesList().forEach(run -> MessageJson.messages(run).forEach(messages::add));
-            return Reply.ok(Json.object("messages", messages, "more", page.getMore()));
         });
     }
 

@@ -33,9 +33,9 @@ final class QueueRoutes {
                 Route.of("GET /v1/queues", exchange -> list(exchange, Operations.LIST_QUEUES))
                         .withQuery("after", "limit"),
                 Route.of("POST /v1/queues", QueueRoutes::create)
-                        .withFields("name", "private", "max_attempts", "lease", "backoff", "paused"),
+                        .withFields("name", "private", "max_attempts", "lease", "backoff", "paused", "retention"),
                 Route.of("PATCH /v1/queues/{queue}", exchange -> update(exchange, Operations.UPDATE_QUEUE))
-                        .withFields("max_attempts", "lease", "backoff", "paused"),
+                        .withFields("max_attempts", "lease", "backoff", "paused", "retention"),
                 Route.of("GET /v1/queues/{queue}", QueueRoutes::get),
                 Route.of("GET /v1/queues/{queue}/dead", QueueRoutes::deadLetters)
                         .withQuery("after", "limit"),
@@ -64,6 +64,7 @@ final class QueueRoutes {
                 .setPrivate(fields.flag("private"))
                 .setPaused(fields.flag("paused"))
                 .getSettingsBuilder()
+                .setRetentionMs(GroupRoutes.retentionMs(fields).orElse(0L))
                 .setMaxAttempts(fields.count("max_attempts").orElse(0))
                 .setLeaseMs(fields.duration("lease").map(SendRequest::ttlMs).orElse(0L))
                 .setBackoffMs(fields.duration("backoff").map(SendRequest::ttlMs).orElse(0L));
@@ -79,6 +80,7 @@ final class QueueRoutes {
         fields.duration("lease").map(Duration::toMillis).ifPresent(request::setLeaseMs);
         fields.duration("backoff").map(Duration::toMillis).ifPresent(request::setBackoffMs);
         fields.optionalFlag("paused").ifPresent(request::setPaused);
+        GroupRoutes.retentionMs(fields).ifPresent(request::setRetentionMs);
         return exchange.callIdempotent(operation, request::build).thenApply(info -> Reply.ok(queue(info)));
     }
 
@@ -111,6 +113,8 @@ final class QueueRoutes {
                 info.getSettings().getLeaseMs(),
                 "backoff_ms",
                 info.getSettings().getBackoffMs(),
+                "retention_ms",
+                info.getSettings().getRetentionMs(),
                 "members",
                 info.getMembers(),
                 "workers",

@@ -35,6 +35,7 @@ public final class Routes {
                         LeaseRoutes.all(),
                         ReplyRoutes.all(),
                         ChatRoutes.all(),
+                        TimelineRoutes.all(),
                         OutboxRoutes.all(),
                         QueueRoutes.all(),
                         JobRoutes.all(),

@@ -72,7 +72,7 @@ final class SendRequest {
         return Math.max(1, ttl.toMillis());
     }
 
-    private static String contentType(Exchange exchange) {
+    static String contentType(Exchange exchange) {
         String declared = exchange.header("Content-Type").orElse("");
         if (!declared.isEmpty() && !declared.equalsIgnoreCase(FORM)) {
             requireValidText(declared, exchange.body());

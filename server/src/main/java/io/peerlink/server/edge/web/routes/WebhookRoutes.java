@@ -43,7 +43,7 @@ final class WebhookRoutes {
 
     private List<Route> routes() {
         return List.of(
-                Route.of("PUT " + path, this::set).withFields("url", "mode", "after"),
+                Route.of("PUT " + path, this::set).withFields("url", "mode", "after", "until"),
                 Route.of(
                         "GET " + path,
                         exchange -> exchange.call(Operations.GET_WEBHOOK, selection(exchange))
@@ -72,6 +72,9 @@ final class WebhookRoutes {
                 .setIssuer(issuer.apply(exchange))
                 .setUrl(fields.text("url"))
                 .setAfterMs(fields.duration("after").map(SendRequest::ttlMs).orElse(0L));
+        fields.optionalText("until")
+                .map(state -> Parameters.parseChoice("until", state, List.of("delivered", "read")))
+                .ifPresent(state -> request.setUntilRead(state.equals("read")));
         fields.optionalText("mode")
                 .map(mode -> Parameters.parseChoice("mode", mode, List.of("deliver", "notify")))
                 .ifPresent(mode -> request.setMode(
@@ -113,6 +116,8 @@ final class WebhookRoutes {
                 mode(info.getMode()),
                 "after_ms",
                 info.getAfterMs() == 0 ? JsonNull.INSTANCE : info.getAfterMs(),
+                "until",
+                info.getUntilRead() ? "read" : "delivered",
                 "paused",
                 info.getPaused(),
                 "created_at",

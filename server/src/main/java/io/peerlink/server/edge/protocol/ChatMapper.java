@@ -1,0 +1,150 @@
+package io.peerlink.server.edge.protocol;
+
+import io.peerlink.log.v1.ChatCommand;
+import io.peerlink.log.v1.Command;
+import io.peerlink.protocol.v1.EditMessageRequest;
+import io.peerlink.protocol.v1.Error;
+import io.peerlink.protocol.v1.ErrorCode;
+import io.peerlink.protocol.v1.Request;
+import io.peerlink.protocol.v1.SetMuteRequest;
+import io.peerlink.protocol.v1.SetReactionRequest;
+import io.peerlink.server.config.Issuer;
+import io.peerlink.server.config.ServerConfig;
+import io.peerlink.server.edge.auth.Principal;
+import io.peerlink.statemachine.MessageRetention;
+import io.peerlink.statemachine.Rejection;
+import io.peerlink.text.Durations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+
+/** Validates edits, reactions, mutes and the settings of conversations, and builds their commands. Invalid input throws {@link RouterException}. */
+public final class ChatMapper {
+    private static final int TITLE_MAX = 100;
+    private static final int KEY_BYTES_MAX = 64;
+    private static final long RETENTION_MS_MIN = 1_000;
+    /** A URL path cannot carry one or two dots as a segment. */
+    private static final Pattern KEY = Pattern.compile("(?!\\.{1,2}$)[^\\p{Z}\\p{Cc}\\x{fffd}]+");
+
+    private final ServerConfig.Limits limits;
+    private final MessageRetention retention;
+    private final List<String> confinedIssuers;
+    private final BooleanSupplier storageLow;
+
+    ChatMapper(ServerConfig config, BooleanSupplier storageLow) {
+        this.limits = config.limits();
+        this.retention = config.retention().ofMessages();
+        this.storageLow = storageLow;
+        this.confinedIssuers = config.access().issuers().stream()
+                .filter(Issuer::confined)
+                .map(Issuer::name)
+                .toList();
+    }
+
+    public MessageRetention retention() {
+        return retention;
+    }
+
+    /** Returns the issuers whose users can send direct messages only to their back end. */
+    public List<String> confinedIssuers() {
+        return confinedIssuers;
+    }
+
+    public Command edit(Principal caller, EditMessageRequest request) {
+        require(!storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
+        require(request.getBody().size() <= limits.bodyBytes(), Rejection.BODY_TOO_LARGE);
+        require(RequestMapper.isContentType(request.getContentType()), Rejection.BAD_CONTENT_TYPE);
+        if (limits.editWindow().isZero()) {
+            throw new RouterException(
+                    ErrorCode.NOT_EDITABLE,
+                    "edits are disabled (limits.edit-window)",
+                    "retract the message, and send a new one");
+        }
+        return build(command(caller, request.getConversation())
+                .setSequence(request.getSequence())
+                .setEdit(ChatCommand.Edit.newBuilder()
+                        .setBody(request.getBody())
+                        .setContentType(request.getContentType())
+                        .setWindowMs(limits.editWindow().toMillis())));
+    }
+
+    public Command react(Principal caller, SetReactionRequest request) {
+        require(request.getRemove() || !storageLow.getAsBoolean(), Rejection.STORAGE_LOW);
+        if (request.getKeyBytes().size() > KEY_BYTES_MAX
+                || !KEY.matcher(request.getKey()).matches()) {
+            throw new RouterException(
+                    ErrorCode.BAD_REQUEST,
+                    "the key of a reaction must be 1 to 64 bytes of UTF-8 without spaces or control characters, and not . or ..",
+                    "use an emoji or a short word");
+        }
+        return build(command(caller, request.getConversation())
+                .setSequence(request.getSequence())
+                .setReact(
+                        ChatCommand.React.newBuilder().setKey(request.getKey()).setRemove(request.getRemove())));
+    }
+
+    public Command mute(Principal caller, SetMuteRequest request) {
+        long untilMs = request.getUntilMs() == 0 ? Long.MAX_VALUE : request.getUntilMs();
+        return build(command(caller, request.getConversation()).setMuteUntilMs(request.getMuted() ? untilMs : 0));
+    }
+
+    public static Command polled(Principal caller) {
+        return build(ChatCommand.newBuilder()
+                .setCaller(FrameMapper.caller(caller))
+                .setPolled(ChatCommand.Polled.getDefaultInstance()));
+    }
+
+    /** Checks the title and the retention of a request that creates a group or a queue. */
+    Optional<Rejection> settingsFault(Request request) {
+        return switch (request.getKindCase()) {
+            case CREATE_GROUP ->
+                fault(
+                        request.getCreateGroup().getTitle(),
+                        request.getCreateGroup().getRetentionMs());
+            case CREATE_QUEUE ->
+                fault("", request.getCreateQueue().getSettings().getRetentionMs());
+            default -> Optional.empty();
+        };
+    }
+
+    public void requireValid(String title, long retentionMs) {
+        fault(title, retentionMs).ifPresent(fault -> {
+            throw new RouterException(fault == Rejection.BAD_RETENTION ? badRetention() : ErrorMapper.error(fault));
+        });
+    }
+
+    Error badRetention() {
+        Error error = ErrorMapper.error(Rejection.BAD_RETENTION);
+        return error.toBuilder()
+                .setMessage(error.getMessage() + " (" + Durations.format(Duration.ofMillis(retention.maxMs())) + ")")
+                .build();
+    }
+
+    private Optional<Rejection> fault(String title, long retentionMs) {
+        if (!ProfileMapper.fits(title, TITLE_MAX)) {
+            return Optional.of(Rejection.BAD_TITLE);
+        }
+        return retentionMs == 0 || (retentionMs >= RETENTION_MS_MIN && retentionMs <= retention.maxMs())
+                ? Optional.empty()
+                : Optional.of(Rejection.BAD_RETENTION);
+    }
+
+    private void require(boolean condition, Rejection otherwise) {
+        if (!condition) {
+            throw new RouterException(ErrorMapper.error(otherwise, limits));
+        }
+    }
+
+    private ChatCommand.Builder command(Principal caller, String conversation) {
+        return ChatCommand.newBuilder()
+                .setCaller(FrameMapper.caller(caller))
+                .addAllConfinedIssuers(confinedIssuers)
+                .setConversation(RequestMapper.requireConversation(conversation));
+    }
+
+    private static Command build(ChatCommand.Builder command) {
+        return Command.newBuilder().setChatCommand(command).build();
+    }
+}

@@ -1,0 +1,30 @@
+package io.peerlink.statemachine;
+
+import java.time.Duration;
+
+/**
+ * The configured times for which messages are kept once they are final.
+ *
+ * @param historyMs for direct conversations, and the default for groups
+ * @param jobsMs the default for queues
+ * @param maxMs caps the own retention of a group or queue
+ */
+public record MessageRetention(long historyMs, long jobsMs, long maxMs) {
+    /** Ten times the longest period of the pass over all conversations. Part of the log format. */
+    private static final long SHORT_MS = Duration.ofHours(10).toMillis();
+
+    /** Returns true if this retention needs the frequent pass of {@link TrimView#shortHistory}. */
+    public static boolean isShort(long retentionMs) {
+        return retentionMs > 0 && retentionMs < SHORT_MS;
+    }
+
+    /** @param ownMs 0 for the default */
+    public long ofGroup(long ownMs) {
+        return ownMs == 0 ? historyMs : Math.min(ownMs, maxMs);
+    }
+
+    /** @param ownMs 0 for the default */
+    public long ofQueue(long ownMs) {
+        return ownMs == 0 ? jobsMs : Math.min(ownMs, maxMs);
+    }
+}

@@ -1,0 +1,51 @@
+package io.peerlink.statemachine;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What a device needs to keep a copy of a conversation current, under the rules of {@link StateView}. */
+public interface TimelineView {
+    /** Like {@link StateView#history}, in either direction. The viewer's direct conversation without messages gives an empty page. */
+    Optional<Page> history(String viewer, String conversation, Selection selection);
+
+    /** Returns true if the viewer takes or took part in a group, or in a direct conversation that has had a message. */
+    boolean knows(String viewer, String conversation);
+
+    /** Returns the visible messages that changed after a revision, in the order of their last change. Empty if the client must reload. */
+    Optional<Page> changes(String viewer, String conversation, Revision since, int messagesMax);
+
+    /** Returns those of the peers whose history covers one of the sequences {@code first..last}. */
+    List<String> readers(List<String> peers, String conversation, long first, long last);
+
+    /** @param after {@link OwnReactions#position} of the previous page's last entry; empty for the first page */
+    List<OwnReactions> reactionsOf(String peer, ByteString after, int entriesMax);
+
+    /**
+     * @param after if present, the page starts after this sequence instead of ending at the newest message
+     * @param before 0 for no bound
+     */
+    record Selection(OptionalLong after, long before, int messagesMax, boolean states) {}
+
+    /**
+     * A position in a conversation's changes. It is valid in one history of the cluster, and while the viewer can read the same range.
+     *
+     * @param visibleFrom the first sequence that the viewer's current membership shows; 0 without one
+     */
+    record Revision(long epoch, long visibleFrom, long number) {}
+
+    /** @param revision empty before log format 15 */
+    record Page(List<Message> messages, boolean more, Optional<Revision> revision, long trimmedUpTo) {}
+
+    /** @param states the number of recipients in each state that has any */
+    record Message(
+            StateView.MessagesView content,
+            List<Reaction> reactions,
+            Optional<Map<StateView.RecipientState, Integer>> states) {}
+
+    record Reaction(String key, int count, boolean mine) {}
+
+    record OwnReactions(String conversation, long sequence, List<String> keys, ByteString position) {}
+}

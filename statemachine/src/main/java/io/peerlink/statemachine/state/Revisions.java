@@ -1,0 +1,149 @@
+package io.peerlink.statemachine.state;
+
+import io.peerlink.state.v1.ChangeRecord;
+import io.peerlink.state.v1.ChangedMessageRecord;
+import io.peerlink.state.v1.RevisionRecord;
+import io.peerlink.statemachine.Effect;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.Rows;
+import io.peerlink.statemachine.store.Transaction;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+/**
+ * Records which messages of one conversation changed after they were sent. Before log format 15, it records nothing. Apply thread only.
+ *
+ * <p>A revision derives from the log index. A counter would show a peer how many messages changed that it cannot read.
+ */
+public final class Revisions {
+    /** Numbers the changes within one entry, which the entry's budgets keep far below this range. */
+    private static final int BITS_PER_ENTRY = 20;
+
+    private final EntryState state;
+    private final Transaction transaction;
+    private final String conversation;
+
+    public Revisions(EntryState state, String conversation) {
+        this.state = state;
+        this.transaction = state.transaction();
+        this.conversation = conversation;
+    }
+
+    public static RevisionRecord of(Rows rows, String conversation) {
+        return Objects.requireNonNullElse(
+                rows.get(Tables.REVISIONS, KeyCodec.name(conversation)), RevisionRecord.getDefaultInstance());
+    }
+
+    /** Returns the default instance for a message that never changed. */
+    public static ChangedMessageRecord ofMessage(Rows rows, String conversation, long sequence) {
+        return Objects.requireNonNullElse(
+                rows.get(Tables.CHANGED_MESSAGES, KeyCodec.numbered(conversation, sequence)),
+                ChangedMessageRecord.getDefaultInstance());
+    }
+
+    /** Returns a revision above all changes up to this log entry, and below all later ones. */
+    public static long afterEntry(long index) {
+        return ((index + 1) << BITS_PER_ENTRY) - 1;
+    }
+
+    /** Moves the message to the end of the list of changes. */
+    public void changed(long sequence, UnaryOperator<ChangedMessageRecord.Builder> change) {
+        RevisionRecord.Builder record = next();
+        ChangedMessageRecord before = ofMessage(transaction, conversation, sequence);
+        if (before.getRevision() == 0) {
+            record.setChangedMessages(record.getChangedMessages() + 1);
+        } else {
+            transaction.delete(Tables.CHANGES, key(before.getRevision()));
+        }
+        transaction.put(
+                Tables.CHANGES,
+                key(record.getRevision()),
+                ChangeRecord.newBuilder().setSequence(sequence).build());
+        transaction.put(
+                Tables.CHANGED_MESSAGES,
+                key(sequence),
+                change.apply(before.toBuilder())
+                        .setRevision(record.getRevision())
+                        .build());
+        store(record);
+        state.report(new Effect.MessagesChanged(conversation, sequence, sequence));
+    }
+
+    public void retracted(long sequence) {
+        if (isRecording()) {
+            if (ofMessage(transaction, conversation, sequence).getReactionsCount() > 0) {
+                cleanLater(new Interval(sequence, sequence));
+            }
+            changed(sequence, ChangedMessageRecord.Builder::clearReactions);
+        }
+    }
+
+    /** Records that an erasure retracted or deleted messages in the range. They can be too many to list, so clients must reload. */
+    public void erased(Interval range) {
+        if (isRecording()) {
+            requireReload();
+            cleanLater(range);
+            state.report(new Effect.MessagesChanged(conversation, range.first(), range.last()));
+        }
+    }
+
+    /** @param aboveFloor true if some of the deleted messages follow a kept one, so that the floor does not describe the deletion */
+    public void trimmed(Interval range, boolean aboveFloor) {
+        if (isRecording()) {
+            if (aboveFloor) {
+                requireReload();
+            }
+            cleanLater(range);
+        }
+    }
+
+    /** Deletes the rows of a changed message that is no longer stored. */
+    public void forget(long sequence, ChangedMessageRecord message) {
+        RevisionRecord before = of(transaction, conversation);
+        transaction.delete(Tables.CHANGES, key(message.getRevision()));
+        transaction.delete(Tables.CHANGED_MESSAGES, key(sequence));
+        store(before.toBuilder()
+                .setChangedMessages(before.getChangedMessages() - 1)
+                .setCompleteAfter(Math.max(before.getCompleteAfter(), message.getRevision())));
+    }
+
+    private void requireReload() {
+        RevisionRecord.Builder record = next();
+        store(record.setCompleteAfter(record.getRevision()));
+    }
+
+    private void cleanLater(Interval range) {
+        if (of(transaction, conversation).getChangedMessages() > 0) {
+            state.taskQueue()
+                    .put(new ScheduledTask(
+                            ScheduledTask.Type.CHANGE_CLEANUP,
+                            state.clockMs(),
+                            conversation,
+                            range.first(),
+                            range.last(),
+                            ""));
+        }
+    }
+
+    private boolean isRecording() {
+        return state.entry().reached(Formats.VERSION_0_4);
+    }
+
+    private RevisionRecord.Builder next() {
+        RevisionRecord before = of(transaction, conversation);
+        return before.toBuilder()
+                .setRevision(Math.max(
+                                before.getRevision(),
+                                afterEntry(state.entry().position().index() - 1))
+                        + 1);
+    }
+
+    private byte[] key(long number) {
+        return KeyCodec.numbered(conversation, number);
+    }
+
+    private void store(RevisionRecord.Builder record) {
+        transaction.put(Tables.REVISIONS, KeyCodec.name(conversation), record.build());
+    }
+}

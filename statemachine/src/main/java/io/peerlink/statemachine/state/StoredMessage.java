@@ -1,0 +1,21 @@
+package io.peerlink.statemachine.state;
+
+/** One message and the run that holds it, which starts at the sequence {@code first}. */
+public record StoredMessage(long sequence, long first, StoredRun run) {
+    public int offset() {
+        return (int) (sequence - first);
+    }
+
+    public String sender() {
+        return run.sender(offset());
+    }
+
+    public boolean isRetracted() {
+        return run.isRetracted(offset());
+    }
+
+    /** Returns the cost of reading the run: one unit, and one more for each KiB. */
+    public int cost() {
+        return 1 + run.bytes() / 1_024;
+    }
+}

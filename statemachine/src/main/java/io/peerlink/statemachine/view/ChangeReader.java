@@ -1,0 +1,188 @@
+package io.peerlink.statemachine.view;
+
+import io.peerlink.state.v1.AppliedRecord;
+import io.peerlink.state.v1.ChangeRecord;
+import io.peerlink.state.v1.ConversationRecord;
+import io.peerlink.state.v1.FormerMemberRecord;
+import io.peerlink.state.v1.ReactionCount;
+import io.peerlink.state.v1.RevisionRecord;
+import io.peerlink.statemachine.Formats;
+import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.TimelineView.Message;
+import io.peerlink.statemachine.TimelineView.Page;
+import io.peerlink.statemachine.TimelineView.Reaction;
+import io.peerlink.statemachine.TimelineView.Revision;
+import io.peerlink.statemachine.state.Floors;
+import io.peerlink.statemachine.state.FormerMembers;
+import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Reactions;
+import io.peerlink.statemachine.state.Revisions;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.ReadSnapshot;
+import io.peerlink.statemachine.store.Row;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Reads the changes and reactions of one conversation, as one peer may see them. An instance serves one call. */
+final class ChangeReader {
+    /** After this many changes to messages that the viewer cannot read, reloading is cheaper than the search. */
+    private static final int HIDDEN_MAX = 10_000;
+
+    private static final int LOOK_BACK_MAX = 50;
+    /** A page ends once it has decoded runs of this size. Changes are in no order of position, so each may need another run. */
+    private static final long RUN_BYTES_MAX = 32L << 20;
+
+    private final ReadSnapshot rows;
+    private final MessageReader messages;
+    private final String conversation;
+    private final String viewer;
+    private final RevisionRecord record;
+    private final AppliedRecord applied;
+    private final long visibleFrom;
+
+    ChangeReader(ReadSnapshot rows, MessageReader messages, String conversation, String viewer) {
+        this.rows = rows;
+        this.messages = messages;
+        this.conversation = conversation;
+        this.viewer = viewer;
+        this.record = Revisions.of(rows, conversation);
+        this.applied = Objects.requireNonNullElse(
+                rows.get(Tables.APPLIED, Tables.appliedKey()), AppliedRecord.getDefaultInstance());
+        Interval visible = GroupVisibility.latestVisible(rows, conversation, viewer, Interval.OPEN);
+        this.visibleFrom = visible != null && visible.last() == Interval.OPEN ? visible.first() : 0;
+    }
+
+    /** Returns the current revision, which does not move with changes that the viewer cannot see. */
+    Optional<Revision> revision() {
+        return applied.getClusterFormat() < Formats.VERSION_0_4 ? Optional.empty() : Optional.of(at(newestVisible()));
+    }
+
+    private Revision at(long number) {
+        return new Revision(applied.getEpoch(), visibleFrom, number);
+    }
+
+    /** The snapshot's own position is always a valid revision, and reveals nothing about the conversation. */
+    private long now() {
+        return Revisions.afterEntry(applied.getIndex());
+    }
+
+    private long newestVisible() {
+        if (visibleFrom == 0) {
+            return now();
+        }
+        if (visibleFrom == 1 || record.getRevision() == record.getCompleteAfter()) {
+            return record.getRevision();
+        }
+        long[] newest = {record.getCompleteAfter()};
+        int[] hidden = {0};
+        rows.scanBack(
+                Tables.CHANGES,
+                KeyCodec.numbered(conversation, record.getCompleteAfter()),
+                KeyCodec.numbered(conversation, record.getRevision()),
+                row -> {
+                    if (canRead(row.value().getSequence())) {
+                        newest[0] = row.lastNumber();
+                        return false;
+                    }
+                    return ++hidden[0] < LOOK_BACK_MAX;
+                });
+        return hidden[0] == LOOK_BACK_MAX ? now() : newest[0];
+    }
+
+    private boolean canRead(long sequence) {
+        return (visibleFrom > 0 && sequence >= visibleFrom)
+                || GroupVisibility.canRead(rows, conversation, viewer, sequence, sequence);
+    }
+
+    /** Returns the sequences from the floor to the last message. */
+    Interval stored() {
+        ConversationRecord stored = Objects.requireNonNullElse(
+                rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation)), ConversationRecord.getDefaultInstance());
+        return new Interval(Floors.of(rows, conversation, stored.getFirstSequence()), stored.getLastSequence());
+    }
+
+    /** A former member does not learn how many messages followed its membership. */
+    long trimmedUpTo() {
+        long trimmed = stored().first() - 1;
+        if (visibleFrom > 0) {
+            return trimmed;
+        }
+        FormerMemberRecord former = FormerMembers.find(rows, conversation, viewer);
+        return former == null ? 0 : Math.min(trimmed, former.getUntilSequence());
+    }
+
+    List<Reaction> reactions(StateView.MessagesView message) {
+        List<ReactionCount> counts = record.getChangedMessages() == 0 || message.retracted()
+                ? List.of()
+                : Revisions.ofMessage(rows, conversation, message.firstSequence())
+                        .getReactionsList();
+        List<String> own =
+                counts.isEmpty() ? List.of() : Reactions.keysOf(rows, viewer, conversation, message.firstSequence());
+        return counts.stream()
+                .map(count -> new Reaction(count.getKey(), count.getCount(), own.contains(count.getKey())))
+                .toList();
+    }
+
+    /** Returns empty if the client must reload. */
+    Optional<Page> changes(Revision since, int messagesMax) {
+        if (!since.equals(at(since.number())) || since.number() < record.getCompleteAfter() || since.number() > now()) {
+            return Optional.empty();
+        }
+        Scan scan = new Scan(messagesMax);
+        if (since.number() < record.getRevision()) {
+            rows.scanFrom(Tables.CHANGES, KeyCodec.prefix(conversation), since.number() + 1, scan::add);
+        }
+        return scan.incomplete
+                ? Optional.empty()
+                : Optional.of(new Page(
+                        List.copyOf(scan.found),
+                        scan.more,
+                        scan.more ? Optional.of(at(scan.last)) : revision(),
+                        trimmedUpTo()));
+    }
+
+    private final class Scan {
+        private final int messagesMax;
+        private final long floor = stored().first();
+        private final List<Message> found = new ArrayList<>();
+        private long last;
+        private long bytes;
+        private long runBytes;
+        private int hidden;
+        private boolean more;
+        private boolean incomplete;
+
+        private Scan(int messagesMax) {
+            this.messagesMax = messagesMax;
+        }
+
+        private boolean add(Row<ChangeRecord> change) {
+            long sequence = change.value().getSequence();
+            if (!canRead(sequence)) {
+                incomplete = ++hidden > HIDDEN_MAX;
+                return !incomplete;
+            }
+            MessageReader.Found row = sequence < floor ? null : messages.find(conversation, sequence);
+            if (row == null) {
+                incomplete = true;
+                return false;
+            }
+            StateView.MessagesView message = row.view(sequence);
+            bytes += message.bodyBytes() + message.metadata().size();
+            runBytes += row.run().bytes();
+            more = !found.isEmpty()
+                    && (found.size() == messagesMax
+                            || bytes > StateView.HISTORY_BODY_BYTES_MAX
+                            || runBytes > RUN_BYTES_MAX);
+            if (!more) {
+                found.add(new Message(message, reactions(message), Optional.empty()));
+                last = change.lastNumber();
+            }
+            return !more;
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.peerlink.statemachine.view;
+
+import com.google.protobuf.ByteString;
+import io.peerlink.statemachine.Conversations;
+import io.peerlink.statemachine.StateView;
+import io.peerlink.statemachine.TimelineView;
+import io.peerlink.statemachine.TimelineView.Message;
+import io.peerlink.statemachine.TimelineView.Page;
+import io.peerlink.statemachine.TimelineView.Revision;
+import io.peerlink.statemachine.TimelineView.Selection;
+import io.peerlink.statemachine.state.Entitlements;
+import io.peerlink.statemachine.state.GroupVisibility;
+import io.peerlink.statemachine.state.Interval;
+import io.peerlink.statemachine.state.Tables;
+import io.peerlink.statemachine.store.KeyCodec;
+import io.peerlink.statemachine.store.ReadSnapshot;
+import io.peerlink.statemachine.store.RocksStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads each page and its revision from one snapshot. Thread-safe. */
+final class SnapshotTimelineView implements TimelineView {
+    private final RocksStore store;
+    private final RunCache runs;
+
+    SnapshotTimelineView(RocksStore store, RunCache runs) {
+        this.store = store;
+        this.runs = runs;
+    }
+
+    @Override
+    public Optional<Page> history(String viewer, String conversation, Selection selection) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            if (!Entitlements.isParticipant(rows, conversation, viewer)) {
+                return Optional.empty();
+            }
+            MessageReader messages = new MessageReader(rows, runs);
+            ChangeReader changes = new ChangeReader(rows, messages, conversation, viewer);
+            HistoryReader history = new HistoryReader(rows, messages, conversation);
+            StateView.HistoryPage page = selection.after().isPresent()
+                    ? history.readForward(
+                            viewer,
+                            changes.stored()
+                                    .clip(
+                                            Math.min(selection.after().getAsLong(), Interval.OPEN - 1) + 1,
+                                            selection.before() > 0 ? selection.before() - 1 : Interval.OPEN),
+                            selection.messagesMax())
+                    : history.read(viewer, selection.before(), selection.messagesMax())
+                            .orElse(new StateView.HistoryPage(List.of(), false));
+            var states = new StateCounter(rows, conversation, viewer)
+                    .count(selection.states() ? page.messages() : List.of());
+            return Optional.of(new Page(
+                    page.messages().stream()
+                            .map(message -> new Message(
+                                    message,
+                                    changes.reactions(message),
+                                    Optional.ofNullable(states.get(message.firstSequence()))))
+                            .toList(),
+                    page.more(),
+                    changes.revision(),
+                    changes.trimmedUpTo()));
+        }
+    }
+
+    @Override
+    public boolean knows(String viewer, String conversation) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return Entitlements.isParticipant(rows, conversation, viewer)
+                    && (!Conversations.isDirect(conversation)
+                            || rows.get(Tables.CONVERSATIONS, KeyCodec.name(conversation)) != null);
+        }
+    }
+
+    @Override
+    public Optional<Page> changes(String viewer, String conversation, Revision since, int messagesMax) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return new ChangeReader(rows, new MessageReader(rows, runs), conversation, viewer)
+                    .changes(since, messagesMax);
+        }
+    }
+
+    @Override
+    public List<String> readers(List<String> peers, String conversation, long first, long last) {
+        try (ReadSnapshot rows = store.snapshot()) {
+            return peers.stream()
+                    .filter(peer -> GroupVisibility.canRead(rows, conversation, peer, first, last))
+                    .toList();
+        }
+    }
+
+    @Override
+    public List<OwnReactions> reactionsOf(String peer, ByteString after, int entriesMax) {
+        byte[] prefix = KeyCodec.prefix(peer);
+        List<OwnReactions> found = new ArrayList<>();
+        try (ReadSnapshot rows = store.snapshot()) {
+            rows.scan(
+                    Tables.REACTIONS,
+                    KeyCodec.after(ByteString.copyFrom(prefix).concat(after).toByteArray()),
+                    KeyCodec.endOf(prefix),
+                    row -> found.add(new OwnReactions(
+                                    KeyCodec.nameAt(row.key(), prefix.length),
+                                    row.lastNumber(),
+                                    List.copyOf(row.value().getKeysList()),
+                                    ByteString.copyFrom(row.key()).substring(prefix.length)))
+                            && found.size() < entriesMax);
+        }
+        return found;
+    }
+}
